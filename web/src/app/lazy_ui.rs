@@ -32,7 +32,7 @@ use crate::saved;
 use crate::saved::trail::Held;
 use crate::search::{Finding, Search};
 use crate::story::Telling;
-use crate::words::Language;
+use crate::words::{Language, sentences};
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
@@ -312,7 +312,7 @@ impl LazyUi for WholeLazyUi {
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
         let moves = run.moves_in_words(language)?;
         let answer = run.answer_since_move(language).unwrap_or_default();
-        Some([&moves, situation, &answer].join(" ").trim_end().to_owned())
+        Some(sentences([&moves, situation, &answer]))
     }
 
     fn invitation(&self, model: &Model, language: Language) -> Option<String> {

@@ -12,9 +12,10 @@ use lockstep_core::check::{Check, LaneState, Verdict};
 use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
 
+use crate::app::words::stated;
 use crate::labs::page;
 use crate::run::Scene;
-use crate::words::{Language, say};
+use crate::words::{Language, say, sentences};
 
 /// The least time between two announcements while the run is played, in milliseconds.
 const PAUSE_MS: f64 = 2_000.0;
@@ -63,7 +64,10 @@ impl Told {
                 let found =
                     crate::words::words(scene.lab).finding(language, names, &scene.view, check);
                 let failed = || language.failed(check, failure, names);
-                Some((check, found.map_or_else(failed, |it| it.trim_end_matches('.').to_owned())))
+                Some((
+                    check,
+                    found.map_or_else(failed, |it| it.trim_end_matches(['.', '。']).to_owned()),
+                ))
             }
             _ => None,
         });
@@ -116,7 +120,7 @@ impl Speech {
                 let stepped = pace == Pace::Still && now.steps == told.steps + 1;
                 let happened = if stepped { last_step(scene, names, language) } else { Vec::new() };
                 let changed = difference(told, &now, language, !happened.is_empty());
-                [happened, changed].concat().join(" ")
+                sentences([happened, changed].concat())
             }
         };
         self.told = Some(now);
@@ -139,14 +143,15 @@ fn last_step(scene: &Scene, names: Names, language: Language) -> Vec<String> {
 fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec<String> {
     let mut said = Vec::new();
     if told.headline != now.headline {
-        said.push(format!("{}.", now.headline));
+        said.push(stated(language, &now.headline, ""));
     }
     if !stepped {
         for (before, (name, state)) in told.servers.iter().zip(&now.servers) {
             let was_away = matches!(before.1, LaneState::Down | LaneState::Paused);
             // That one follows again is told by who leads.
             if before.1 != *state && (was_away || *state != LaneState::Follower) {
-                said.push(format!("{name}: {}.", language.lane_state(*state)));
+                let state = language.lane_state(*state);
+                said.push(say!(language, "{name}: {state}.", "{name}: {state}."));
             }
         }
         if told.cuts != now.cuts {
@@ -169,7 +174,7 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
     said.extend(now.harm.clone().filter(|_| told.harm.is_none()));
     for (check, text) in &now.failing {
         if !told.failing.iter().any(|(other, _)| other == check) {
-            said.push(format!("{text}."));
+            said.push(stated(language, text, ""));
         }
     }
     said

@@ -11,7 +11,15 @@ use crate::metrics::words::MetricWord;
 use crate::paper::words::PaperWord;
 use crate::quiz::QuizWord;
 use crate::timeline::words::TimelineWord;
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, append_sentence, choose, say, sentences};
+
+/// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
+pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
+    // Translators: This makes a sentence of a headline. Only the full stop needs translating.
+    let mut text = say!(language, "{headline}.", "{headline}.");
+    append_sentence(&mut text, remark);
+    text
+}
 
 impl Language {
     /// A notice.
@@ -39,6 +47,7 @@ impl Language {
             Notice::CannotDo(reason) => self.reason(*reason).to_owned(),
             Notice::BadLink(problem) => {
                 let problem = self.problem(problem);
+                // Translators: {problem} is a clause, here and in the texts about files and runs.
                 say!(
                     self,
                     "This link cannot be opened — {problem}. Your run is still here.",
@@ -115,14 +124,15 @@ impl Language {
             )
             .to_owned(),
             Notice::Warning { problem, is_older } => {
-                let older = is_older.then(|| self.notice(lab, names, &Notice::OlderRules) + " ");
-                let (older, place, why) =
-                    (older.unwrap_or_default(), &problem.place, self.why_refused(problem));
-                say!(
+                let older = is_older.then(|| self.notice(lab, names, &Notice::OlderRules));
+                let (place, why) = (&problem.place, self.why_refused(problem));
+                // Translators: {place} is a path in a file. {why} is a clause.
+                let warning = say!(
                     self,
-                    "{older}This run opened, but has an error in {place}: {why}",
-                    "{older}Simulasi ini terbuka, tetapi ada kesalahan di {place}: {why}",
-                )
+                    "This run opened, but has an error in {place}: {why}",
+                    "Simulasi ini terbuka, tetapi ada kesalahan di {place}: {why}"
+                );
+                sentences([older.unwrap_or_default(), warning])
             }
             Notice::Counting => self.paper(PaperWord::Counting).to_owned(),
             Notice::Saved(said) => self.said(*said).to_owned(),

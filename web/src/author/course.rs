@@ -14,7 +14,7 @@ use crate::timeline::ruler::{horizon_us, tick_us};
 use crate::ui::Page;
 use crate::ui::scale::{ems, view_box};
 use crate::words::number::{fraction, microseconds, real, tenths};
-use crate::words::{Language, Word};
+use crate::words::{Language, Word, columns};
 
 /// The height of a sentence on the timeline.
 const HEIGHT: f64 = 30.0;
@@ -111,7 +111,7 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
         chip(Chip { nth: *nth, said, time_us: *time_us, at, room, width, is_here }, page, axis)
     };
     let hint = page.language.author(AuthorWord::Hint);
-    let has_room = first > real(hint.chars().count() as u64) * LETTER + 12.0;
+    let has_room = first > real(columns(hint) as u64) * LETTER + 12.0;
     html! {
         <svg
             class="sentences"
@@ -147,21 +147,25 @@ struct Chip {
 
 /// As much of a text as has room, and its width.
 fn fitted(text: &str, room: f64) -> String {
-    let letters = text.chars().count();
+    let letters = columns(text);
     let most = (0..letters).take_while(|nth| real(*nth as u64 + 1) * LETTER <= room).count();
     match most {
         _ if most == letters => text.to_owned(),
         0..4 => String::new(),
-        _ => text.chars().take(most - 1).chain(['…']).collect(),
+        _ => {
+            let starts = text.char_indices().map(|(end, _)| &text[..end]);
+            let start = starts.take_while(|start| columns(start) < most).last();
+            format!("{}…", start.unwrap_or_default())
+        }
     }
 }
 
 fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
     let Chip { nth, said, time_us, at, room, width, is_here } = chip;
     let time = format!("{} s", page.language.brief(time_us));
-    let before = 30.0 + real(time.chars().count() as u64) * LETTER;
+    let before = 30.0 + real(columns(&time) as u64) * LETTER;
     let text = fitted(&said, room - before - 10.0);
-    let wide = before + real(text.chars().count() as u64) * LETTER + 8.0;
+    let wide = before + real(columns(&text) as u64) * LETTER + 8.0;
     let (is_tight, least) = (room < before, LEAST.max(before).min(room.max(HANDLE)));
     let wide = if text.is_empty() { least } else { wide };
     // At the end of the line it stands back, so that all of it can be seen.
@@ -196,7 +200,7 @@ fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
 
 /// What a note says, or asks.
 fn said(note: &Caption, language: Language) -> String {
-    let said = language.pick(&note.english, &note.indonesian);
+    let said = language.caption(&note.english, &note.indonesian);
     let written = note.ask.as_ref().and_then(|question| question.written());
     match (said, &note.ask) {
         ("", Some(_)) => written.map_or("?", |words| language.text(words)).to_owned(),
@@ -253,6 +257,7 @@ mod tests {
     fn a_sentence_is_cut_where_the_next_one_begins() {
         assert_eq!(fitted("n1 is cut off.", 200.0), "n1 is cut off.");
         assert_eq!(fitted("n1 is cut off.", 60.0), "n1 is c…");
+        assert_eq!(fitted("领导者崩溃了。", 60.0), "领导者…");
         assert_eq!(fitted("n1 is cut off.", 20.0), "", "only its time is said");
     }
 

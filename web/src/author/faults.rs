@@ -8,12 +8,11 @@ use lockstep_core::scenario::{Caption, Scenario};
 use lockstep_core::sim::run::Goal;
 
 use crate::author::notes::repair;
-use crate::author::view::title;
 use crate::run::Run;
 
 /// Returns the story of `session`, with the title and source of `run` and these captions.
 pub(crate) fn story(run: &Run, session: &Session, captions: Vec<Caption>) -> Scenario {
-    let (title, source) = (title(run), run.source.clone());
+    let (title, source) = (run.title.clone(), run.source.clone());
     Scenario { captions, title, source, digest: None, ..Scenario::capture(session, run.until_us) }
 }
 

@@ -32,6 +32,7 @@ use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::Asking;
+use crate::author::notes::Slot;
 use crate::run::Run;
 use crate::words::Language;
 
@@ -222,7 +223,7 @@ impl Author {
     }
 
     /// What a field shows of a text: what is written in this language; and in its place, in grey,
-    /// what is written in the other.
+    /// what is written in the other. A language without a slot edits the text that its reader sees.
     #[must_use]
     pub fn shown<'a>(
         &self,
@@ -233,7 +234,9 @@ impl Author {
     ) -> (&'a str, &'a str) {
         let own = language.text(text);
         let typing = Typing { field, at: run.scene.moment, language };
-        let is_own = language == self.first || text.english != text.indonesian;
+        let is_translating = language != self.first
+            && [language, self.first].map(Slot::of).iter().all(|slot| *slot != Slot::Both);
+        let is_own = !is_translating || text.english != text.indonesian;
         if is_own || self.typing == Some(typing) { (own, "") } else { ("", own) }
     }
 }

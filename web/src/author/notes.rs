@@ -45,14 +45,52 @@ pub(crate) fn open(notes: &mut Vec<Caption>, branch: usize, at: Moment) -> usize
     })
 }
 
-/// Writes a text in a language. What is written in the first one alone is said in both.
-pub(crate) fn write(text: &mut Wording, written: String, language: Language, first: Language) {
+/// The part of a [`Wording`] that a language writes. Links hold exactly English and Indonesian.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Slot {
+    English,
+    Indonesian,
+    /// Any other language has no slot of its own, and fills both alike.
+    Both,
+}
+
+impl Slot {
+    /// Returns the slot of a language.
+    pub(crate) fn of(language: Language) -> Self {
+        Self::of_tag(language.tag())
+    }
+
+    pub(super) fn of_tag(tag: &str) -> Self {
+        match tag {
+            "en" => Self::English,
+            "id" => Self::Indonesian,
+            _ => Self::Both,
+        }
+    }
+}
+
+/// Stores a text of the page as if an author had written it. `text` gives it in a language.
+pub(crate) fn worded(language: Language, text: impl Fn(Language) -> String) -> Wording {
+    match Slot::of(language) {
+        Slot::Indonesian => {
+            Wording { english: text(Language::English), indonesian: text(language) }
+        }
+        Slot::English | Slot::Both => Wording::one(text(language)),
+    }
+}
+
+/// Writes a text into a slot. A text that is written only in the `first` slot is said in both.
+pub(crate) fn write(text: &mut Wording, written: String, slot: Slot, first: Slot) {
     let is_one = text.english == text.indonesian;
-    let [own, other] = match language {
-        Language::English => [&mut text.english, &mut text.indonesian],
-        Language::Indonesian => [&mut text.indonesian, &mut text.english],
+    let [own, other] = match slot {
+        Slot::English => [&mut text.english, &mut text.indonesian],
+        Slot::Indonesian => [&mut text.indonesian, &mut text.english],
+        Slot::Both => {
+            *text = Wording::one(written);
+            return;
+        }
     };
-    if language == first && (is_one || written.is_empty()) || other.is_empty() {
+    if slot == first && (is_one || written.is_empty()) || other.is_empty() {
         // An emptied text is gone in both.
         other.clone_from(&written);
     }

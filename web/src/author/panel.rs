@@ -26,7 +26,7 @@ fn query<'a>(asking: &Asking, run: &'a Run) -> Option<&'a String> {
 /// The strip while a question is chosen: the sentence, and the question with its time to choose.
 pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     let note = at(run, asking.at).map(|nth| &run.captions[nth]);
-    let said = note.map(|note| page.language.pick(&note.english, &note.indonesian));
+    let said = note.map(|note| page.language.caption(&note.english, &note.indonesian));
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let usual = query(asking, run).map(|query| {
         let answers = topic(lab, names, query, true).map(|topic| topic.answers);
@@ -35,20 +35,16 @@ pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
             Ok(Answers::Client) => AuthorWord::TapsClient,
             _ => AuthorWord::Chooses,
         };
-        (page.language.question(lab, query), how)
+        (page.language.asked_until(&page.language.question(lab, query)), how)
     });
     let written = note.and_then(|note| note.ask.as_ref()?.written());
     html! {
         <>
-            <p class="asked">{ page.language.text(&title(run)) }</p>
+            <p class="asked">{ page.language.text(&title(run, page.language)) }</p>
             <p class="plain">{ said }</p>
             <div class="question">
-                if let Some((question, how)) = usual {
-                    <h2>
-                        { page.language.asked_until(&question) }
-                        { times(asking, run, page) }
-                        { "?" }
-                    </h2>
+                if let Some(([before, after], how)) = usual {
+                    <h2>{ before }{ times(asking, run, page) }{ after }</h2>
                     <span class="hint">{ page.language.author(how) }</span>
                 } else {
                     <h2>

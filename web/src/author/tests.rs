@@ -1,5 +1,6 @@
 //! A story that somebody writes, as they do it.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Question, Wording, Words};
 use lockstep_core::sim::process::NodeId;
@@ -8,6 +9,7 @@ use crate::app::action::{Action as PageAction, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, fragment, page, seek, settle};
+use crate::author::notes::{Slot, worded, write};
 use crate::author::{Action, Field, Stage};
 use crate::interventions::Command;
 use crate::run::{Origin, Play};
@@ -124,6 +126,24 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
     assert_eq!(shown(&model), ("one".to_owned(), String::new()));
     says(&mut model, "");
     assert!(said(&model).is_empty(), "it is gone in both");
+}
+
+#[test]
+fn a_language_without_a_slot_replaces_the_text_in_both() {
+    assert_eq!(
+        ["en", "id", "zh-Hans"].map(Slot::of_tag),
+        [Slot::English, Slot::Indonesian, Slot::Both]
+    );
+    let translated = worded(Language::Indonesian, |language| language.tag().to_owned());
+    assert_eq!((&*translated.english, &*translated.indonesian), ("en", "id"));
+    for first in [Slot::English, Slot::Indonesian, Slot::Both] {
+        for mut text in [Wording::default(), Wording::one("n1 leads."), translated.clone()] {
+            write(&mut text, "n1 崩溃了。".to_owned(), Slot::Both, first);
+            assert_eq!(Language::ALL.map(|language| language.text(&text)), ["n1 崩溃了。"; 2]);
+            write(&mut text, String::new(), Slot::Both, first);
+            assert!(text.is_empty());
+        }
+    }
 }
 
 #[test]
@@ -298,7 +318,7 @@ fn who_only_wants_to_see_it_is_told_the_answer() {
     settle(&mut model);
     let verdict = model.story.and_then(|telling| telling.verdict).expect("the run has answered");
     assert_eq!((&*verdict.said.english, &*verdict.found.english), ("", "n5"));
-    assert_eq!(Language::English.verdict(&verdict), "The answer: n5.");
+    assert_eq!(Language::English.verdict(Lab::Raft, &verdict), "The answer: n5.");
 }
 
 fn visited(link: &str) -> Model {

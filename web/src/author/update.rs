@@ -8,7 +8,9 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::author::asking::{Asking, Offer, Own};
-use crate::author::notes::{ask, at, only_answers, open, put, remove, repair, say, write};
+use crate::author::notes::{
+    Slot, ask, at, only_answers, open, put, remove, repair, say, worded, write,
+};
 use crate::author::view::title;
 use crate::author::{Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing};
 use crate::author::{faults, notes};
@@ -93,7 +95,7 @@ pub(crate) fn update(
             author.typing = None;
             author.asking.get_or_insert_with(|| Asking::of(run)).own.get_or_insert_default();
         }
-        Action::Choose(query) => choose(author, run, query),
+        Action::Choose(query) => choose(author, run, language, query),
         Action::Answer(time_us) => answer(author, run, time_us),
         Action::Look => look(author, run),
         Action::Own(on) => {
@@ -150,9 +152,10 @@ pub(crate) fn look_ahead(run: &mut Run) {
 /// # Errors
 /// The story has outgrown what a link can hold.
 pub(crate) fn inject(author: &mut Author, run: &Run, choice: Choice) -> Result<Scenario, Problem> {
-    let before = faults::story(run, &run.session, run.captions.to_vec());
+    let titled = |story| Scenario { title: title(run, author.first), ..story };
+    let before = titled(faults::story(run, &run.session, run.captions.to_vec()));
     before.check()?;
-    let changed = faults::with_fault(run, choice);
+    let changed = titled(faults::with_fault(run, choice));
     changed.check()?;
     remember(author, run, Some(Box::new(before)));
     (author.typing, author.asking) = (None, None);
@@ -191,7 +194,7 @@ fn change(
     }
     author.typing = typing;
     // From the first change on, a story of the gallery is one's own.
-    run.title = title(run);
+    run.title = title(run, author.first);
     run.origin = Origin::Own;
     let mut notes = run.captions.to_vec();
     change(&mut notes, &mut run.title);
@@ -216,11 +219,15 @@ fn undo(author: &mut Author, run: &mut Run) -> Option<Request> {
 }
 
 fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Field, text: String) {
-    let first = author.first;
+    // A text in a language without a slot cannot be kept beside a translation.
+    if Slot::of(author.first) == Slot::Both {
+        author.first = language;
+    }
+    let (slot, first) = (Slot::of(language), Slot::of(author.first));
     let (here, branch) = (run.scene.moment, run.scene.branch);
     let typing = Some(Typing { field, at: here, language });
     let place = (field, if field == Field::Title { Moment::START } else { here });
-    if language != first {
+    if slot != first {
         author.translated.push(place);
     }
     let is_stale = author.is_borrowed && !author.translated.contains(&place);
@@ -228,7 +235,7 @@ fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Fiel
         if is_stale {
             *said = Wording::one(language.text(said).to_owned());
         }
-        write(said, text, language, first);
+        write(said, text, slot, first);
     };
     match field {
         Field::Title => {
@@ -248,13 +255,13 @@ fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Fiel
             });
         }
         Field::Question => {
-            own(author, |own| write(&mut own.words, text, language, first));
+            own(author, |own| write(&mut own.words, text, slot, first));
             ask_own(author, run, typing);
         }
         Field::Answer(nth) => {
             own(author, |own| {
                 if let Some(answer) = own.answers.get_mut(nth) {
-                    write(answer, text, language, first);
+                    write(answer, text, slot, first);
                 }
             });
             ask_own(author, run, typing);
@@ -285,10 +292,10 @@ fn shift(author: &mut Author, run: &mut Run, nth: usize, time_us: u64) {
 
 /// The class is asked what the run will answer. What has too many answers is a question for which
 /// its author writes some: the right one is there already.
-fn choose(author: &mut Author, run: &mut Run, query: String) {
+fn choose(author: &mut Author, run: &mut Run, language: Language, query: String) {
     let Some(asking) = author.asking.clone() else { return };
     if let Some(offer) = asking.offers.iter().find(|one| one.query == query && !one.is_closed) {
-        let own = with_answer(run, offer, asking.later);
+        let own = with_answer(run, language, offer, asking.later);
         author.asking = Some(Asking { own: Some(own), ..asking });
         return;
     }
@@ -315,19 +322,14 @@ fn choose(author: &mut Author, run: &mut Run, query: String) {
 }
 
 /// A question with the one answer that the run gives. Its author writes the wrong ones.
-fn with_answer(run: &Run, offer: &Offer, later: Moment) -> Own {
+fn with_answer(run: &Run, language: Language, offer: &Offer, later: Moment) -> Own {
     let lab = run.session.config().lab();
     let asked = |language: Language| {
         language.asked_at(&language.question(lab, &offer.query), later.time_us)
     };
-    let words = in_both(asked);
-    let answer = in_both(|language| language.told_answer(&offer.answer));
+    let words = worded(language, asked);
+    let answer = worded(language, |language| language.told_answer(&offer.answer));
     Own { words, answers: vec![answer, Wording::default()], right: 0 }
-}
-
-fn in_both(text: impl Fn(Language) -> String) -> Wording {
-    let [english, indonesian] = Language::ALL.map(text);
-    Wording { english, indonesian }
 }
 
 /// The run answers at another time.

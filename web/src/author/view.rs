@@ -6,7 +6,7 @@ use lockstep_core::scenario::{
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::author::notes::at;
+use crate::author::notes::{at, worded};
 use crate::author::words::AuthorWord;
 use crate::author::{Action, Author, Field, SENTENCE_FIELD, panel};
 use crate::run::{Origin, Run};
@@ -15,12 +15,10 @@ use crate::ui::icons::{icon, paths};
 use crate::words::Language;
 
 /// What the story is called. One of the gallery is called by what it asks.
-pub(crate) fn title(run: &Run) -> Wording {
+pub(crate) fn title(run: &Run, language: Language) -> Wording {
     match run.origin {
         Origin::Gallery(story) if run.title.is_empty() => {
-            let [english, indonesian] =
-                Language::ALL.map(|language| language.story_question(story));
-            Wording { english, indonesian }
+            worded(language, |language| language.story_question(story))
         }
         _ => run.title.clone(),
     }
@@ -34,9 +32,10 @@ pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
         english: english.clone(),
         indonesian: indonesian.clone(),
     });
+    let title = title(run, page.language);
     let form = html! {
         <>
-            { field(author, run, page, Field::Title, &title(run), AuthorWord::Title.into()) }
+            { field(author, run, page, Field::Title, &title, AuthorWord::Title.into()) }
             { field(
                 author,
                 run,

@@ -68,7 +68,7 @@ impl Language {
     #[must_use]
     pub const fn author(self, word: AuthorWord) -> &'static str {
         match word {
-            AuthorWord::Write => choose!(self, "Write", "Tulis"),
+            AuthorWord::Write => choose!(self, "Write", "Tulis", context = "write a story"),
             AuthorWord::New => choose!(self, "New story", "Cerita baru"),
             AuthorWord::MakeExercise => choose!(self, "Make an exercise", "Buat latihan"),
             AuthorWord::FaultHint => choose!(
@@ -87,7 +87,7 @@ impl Language {
             AuthorWord::WriteOn => choose!(self, "Back to writing", "Kembali menulis"),
             AuthorWord::Preview => choose!(self, "Preview", "Pratinjau"),
             AuthorWord::Ask => choose!(self, "Ask the class", "Tanya kelas"),
-            AuthorWord::Done => choose!(self, "Done", "Selesai"),
+            AuthorWord::Done => choose!(self, "Done", "Selesai", context = "close the form"),
             AuthorWord::Undo => choose!(self, "Undo", "Urungkan"),
             AuthorWord::Title => choose!(self, "Title", "Judul"),
             AuthorWord::Hint => {
@@ -97,7 +97,9 @@ impl Language {
                 choose!(self, "Your captions and their times", "Teks Anda dan waktunya")
             }
             AuthorWord::Look => choose!(self, "Show me", "Tunjukkan"),
-            AuthorWord::LookBack => choose!(self, "Back", "Kembali"),
+            AuthorWord::LookBack => {
+                choose!(self, "Back", "Kembali", context = "return from the answer")
+            }
             AuthorWord::AskNot => choose!(self, "Do not ask", "Jangan tanyakan"),
             AuthorWord::Own => choose!(self, "Write my own question", "Tulis pertanyaan sendiri"),
             AuthorWord::OfRun => {
@@ -145,20 +147,25 @@ impl Language {
     #[must_use]
     pub fn since(self, time_us: u64) -> String {
         let time = self.brief(time_us);
+        // Translators: This stands below an answer, and says since when it has been true.
         say!(self, "since {time} s.", "sejak {time} s.")
     }
 
-    /// The beginning of a question that says when it is answered: the time follows.
+    /// Words a question that says when it is answered. Returns the texts before and after the time.
     #[must_use]
-    pub fn asked_until(self, question: &str) -> String {
-        let question = question.trim_end_matches('?');
-        say!(self, "{question} at ", "{question} di ")
+    pub fn asked_until(self, question: &str) -> [String; 2] {
+        let (question, time) = (question.trim_end_matches(['?', '？']), '\0');
+        // Translators: {question} has no question mark. {time} is a menu of times with their unit.
+        let text = say!(self, "{question} at {time}?", "{question} di {time}?");
+        let (before, after) = text.split_once(time).unwrap_or((&text, ""));
+        [before, after].map(str::to_owned)
     }
 
     /// What will be so at a time.
     #[must_use]
     pub fn stated_at(self, statement: &str, time_us: u64) -> String {
         let time = self.brief(time_us);
+        // Translators: {statement} is a clause such as "n3 leads".
         say!(self, "{statement} at {time} s", "{statement} di {time} s")
     }
 

@@ -22,7 +22,7 @@ fn small(page: &Page<Action>, word: BranchWord, picture: &'static str, action: A
 
 /// What a note says, or asks.
 fn text(note: &Caption, language: Language) -> &str {
-    let said = language.pick(&note.english, &note.indonesian);
+    let said = language.caption(&note.english, &note.indonesian);
     match &note.ask {
         Some(question) if said.is_empty() => {
             question.written().map_or("?", |one| language.text(one))

@@ -4,7 +4,7 @@ use lockstep_core::analysis::compare::Side;
 use lockstep_core::lab::{Event, Names, What};
 use lockstep_core::sim::network::MessageId;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, append_sentence, choose, say, sentences};
 
 /// A fixed text about what an author does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,11 +53,11 @@ impl Language {
             BranchWord::Keep => choose!(self, "Keep it", "Biarkan"),
             BranchWord::Save => choose!(self, "Save", "Simpan"),
             BranchWord::CompareWith => choose!(self, "Compare with", "Bandingkan dengan"),
-            BranchWord::NoBranch => choose!(self, "none", "tidak ada"),
+            BranchWord::NoBranch => choose!(self, "none", "tidak ada", context = "no branch"),
             BranchWord::Comparing => choose!(self, "Comparing…", "Membandingkan…"),
-            BranchWord::GoThere => choose!(self, "Go there", "Ke sana"),
+            BranchWord::GoThere => choose!(self, "Go there", "Ke sana", context = "to an event"),
             BranchWord::Write => choose!(self, "Write a note", "Tulis catatan"),
-            BranchWord::Edit => choose!(self, "Edit", "Ubah"),
+            BranchWord::Edit => choose!(self, "Edit", "Ubah", context = "a note"),
             BranchWord::Next => choose!(self, "Next note", "Catatan berikutnya"),
             BranchWord::Previous => choose!(self, "Previous note", "Catatan sebelumnya"),
             BranchWord::NoNotes => choose!(
@@ -90,18 +90,24 @@ impl Language {
             "Hapus {name}? Intervensi yang ikut terhapus: {choices}.",
         );
         if notes > 0 {
-            text += &say!(
-                self,
-                " Notes to be deleted: {notes}.",
-                " Catatan yang ikut terhapus: {notes}."
+            append_sentence(
+                &mut text,
+                &say!(
+                    self,
+                    "Notes to be deleted: {notes}.",
+                    "Catatan yang ikut terhapus: {notes}."
+                ),
             );
         }
         if !children.is_empty() {
             let stay = children.join(", ");
-            text += &say!(
-                self,
-                " Its child branches are kept: {stay}.",
-                " Cabang turunannya tetap ada: {stay}.",
+            append_sentence(
+                &mut text,
+                &say!(
+                    self,
+                    "Its child branches are kept: {stay}.",
+                    "Cabang turunannya tetap ada: {stay}."
+                ),
             );
         }
         text
@@ -134,7 +140,7 @@ impl Language {
             did.filter_map(|event| self.event(names, event)).collect()
         });
         [0, 1].map(|nth: usize| {
-            let mut told = self.sentences(names, heads[nth]);
+            let mut told = self.first_events(names, heads[nth]);
             if told.is_empty() {
                 // What became of the message that matters on the other side?
                 let message = heads[1 - nth].iter().find_map(message_of);
@@ -143,14 +149,12 @@ impl Language {
             // What was done here alone, and what came of it.
             let alone = did[nth].iter().filter(|done| !did[1 - nth].contains(done));
             let alone: Vec<&str> = alone.map(String::as_str).take(4).collect();
-            if alone.is_empty() { told } else { format!("{} — {told}", alone.join(" ")) }
+            if alone.is_empty() { told } else { format!("{} — {told}", sentences(alone)) }
         })
     }
 
-    fn sentences(self, names: Names, events: &[Event]) -> String {
-        let told: Vec<String> =
-            events.iter().filter_map(|event| self.event(names, event)).take(3).collect();
-        told.join(" ")
+    fn first_events(self, names: Names, events: &[Event]) -> String {
+        sentences(events.iter().filter_map(|event| self.event(names, event)).take(3))
     }
 
     fn ending(self, names: Names, side: &Side, message: Option<MessageId>) -> String {

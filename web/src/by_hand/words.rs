@@ -15,19 +15,19 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
     let (layer, timer) = alarm.timer.split();
     let text = match timer {
         Timer::Election | Timer::RequestTimeout | Timer::Silence => {
-            choose!(language, "Time out", "Timeout")
+            choose!(language, "Time out", "Timeout", context = "fire a timer")
         }
         Timer::Heartbeat if alarm.is_candidate && layer == 0 => {
-            choose!(language, "Ask again", "Minta lagi")
+            choose!(language, "Ask again", "Minta lagi", context = "for votes")
         }
-        Timer::Heartbeat => "Heartbeat",
-        Timer::Retry => choose!(language, "Retry", "Coba lagi"),
+        Timer::Heartbeat => choose!(language, "Heartbeat", "Heartbeat"),
+        Timer::Retry => choose!(language, "Retry", "Coba lagi", context = "fire a timer"),
         Timer::Load => choose!(language, "Next request", "Permintaan baru"),
         Timer::Duty => choose!(language, "Leader task", "Tugas leader"),
-        Timer::Work => choose!(language, "Go on", "Lanjut"),
-        Timer::Renewal => choose!(language, "Renew", "Perbarui"),
+        Timer::Work => choose!(language, "Go on", "Lanjut", context = "fire a timer"),
+        Timer::Renewal => choose!(language, "Renew", "Perbarui", context = "a lease"),
         Timer::Retransmission => choose!(language, "Send again", "Kirim ulang"),
-        Timer::Probe | Timer::Lodged(_) => "Probe",
+        Timer::Probe | Timer::Lodged(_) => choose!(language, "Probe", "Probe"),
         Timer::OtherProbe => "Lifeguard",
     };
     match alarm.timer.name().split_once('_').filter(|_| layer > 0) {
@@ -39,8 +39,11 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
 
 /// Returns the whole name of a timer's button, which begins with its text.
 pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
-    let (text, timer) =
-        (alarm(language, it), it.name.map_or(language.timer(it.timer), |_| "timer"));
+    let (text, timer) = (
+        alarm(language, it),
+        it.name.map_or(language.timer(it.timer), |_| choose!(language, "timer", "timer")),
+    );
+    // Translators: {text} is a button's label. {timer} is such as "election timer".
     say!(language, "{text}: {node}'s {timer}", "{text}: {timer} {node}")
 }
 

@@ -91,17 +91,13 @@ pub(crate) fn by_lab(
     find_bug: &Callback<Lab>,
 ) -> Html {
     let entries = entries();
-    let [hunt, any_moves] = choose!(
+    let hunt = choose!(
         language,
-        [
-            "One rule of the protocol is broken. Make a check fail, then name the rule.",
-            "Any moves; for practice only",
-        ],
-        [
-            "Satu aturan protokol dirusak. Buat sebuah uji dilanggar, lalu sebutkan aturannya.",
-            "Langkah bebas; hanya untuk berlatih",
-        ],
+        "One rule of the protocol is broken. Make a check fail, then name the rule.",
+        "Satu aturan protokol dirusak. Buat sebuah uji dilanggar, lalu sebutkan aturannya."
     );
+    let any_moves =
+        choose!(language, "Any moves; for practice only", "Langkah bebas; hanya untuk berlatih");
     let section = |lab: Lab| {
         let of_lab = entries.iter().filter(|entry| entry.built_in.lab == lab);
         let cards = of_lab.map(|entry| entry.card(is_solved(entry.built_in.name), language));

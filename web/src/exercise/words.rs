@@ -9,7 +9,7 @@ use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 
-use crate::words::{Language, Word, capitalised, choose, say, words};
+use crate::words::{Language, Word, capitalised, choose, plural, say, words};
 
 /// Returns the name of a kind of move, as on its button.
 pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
@@ -17,7 +17,7 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::Crash => language.word(Word::Crash),
         MoveKind::Restart => language.word(Word::Restart),
         MoveKind::Pause => language.word(Word::PauseNode),
-        MoveKind::Resume => choose!(language, "Resume", "Lanjutkan"),
+        MoveKind::Resume => choose!(language, "Resume", "Lanjutkan", context = "a paused node"),
         MoveKind::Timeout => language.word(Word::TimeOut),
         MoveKind::Cut => language.word(Word::CutLink),
         MoveKind::Heal => language.word(Word::Heal),
@@ -43,19 +43,21 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
 
 /// Describes a move with its time: "0.490 s: n1 crashes."
 pub(crate) fn a_move(language: Language, names: Names, (at, choice): &Timed) -> String {
-    let what = match choice {
+    let sentence = match choice {
         Choice::ClockRate { node, rate_ppm } => {
             let (node, rate) = (names.name(*node), language.decimal(&unscaled(*rate_ppm, 6)));
             say!(language, "{node}'s clock runs at {rate}×.", "Jam {node} berjalan {rate}×.")
         }
         _ => language.choice(names, choice),
     };
-    format!("{} s: {what}", language.seconds(at.time_us))
+    let time = language.seconds(at.time_us);
+    say!(language, "{time} s: {sentence}", "{time} s: {sentence}")
 }
 
 /// Names a setting with a value: "PreVote: on".
 pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -> String {
-    format!("{}: {}", language.setting(setting), language.setting_value(setting, value))
+    let (name, value) = (language.setting(setting), language.setting_value(setting, value));
+    say!(language, "{name}: {value}", "{name}: {value}")
 }
 
 /// Returns line `index` of a goal: the author's words, or else its condition as a sentence.
@@ -73,6 +75,7 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
         (Outcome::Fails(None), true) => {
             say!(language, "No check fails.", "Tidak ada uji yang dilanggar.")
         }
+        // Translators: {what} is a clause such as "n3 leads".
         (Outcome::Ends(_), _) => say!(language, "At the end, {what}.", "Pada akhirnya, {what}."),
         (_, true) => say!(language, "At no time: {what}.", "Tidak pernah terjadi: {what}."),
         (_, false) => say!(language, "At some time: {what}.", "Pada suatu saat: {what}."),
@@ -82,6 +85,7 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
         Replay::With(name, value) => setting(language, (name, value)),
         Replay::WithYours => say!(language, "your setting", "setelan pilihan Anda"),
     };
+    // Translators: {changed} is "your setting", or a setting such as "PreVote: on".
     say!(
         language,
         "{sentence} (Replayed with {changed}.)",
@@ -99,6 +103,7 @@ pub(crate) fn finding(
     match (&line.outcome, &finding.answer, finding.seen_at) {
         (Outcome::Ends(fact), Some(answer), _) => {
             let found = language.statement(config.lab(), &fact.query, answer);
+            // Translators: {found} is a clause such as "n3 leads".
             say!(language, "In this run, {found}.", "Dalam simulasi ini, {found}.")
         }
         // Only a replay without its setting has no answer.
@@ -129,8 +134,7 @@ pub(crate) fn finding(
 
 /// Counts moves: "1 move", "2 moves".
 pub(crate) fn moves(language: Language, count: usize) -> String {
-    let ending = if count == 1 { "" } else { "s" };
-    say!(language, "{count} move{ending}", "{count} langkah")
+    plural!(language, count, "{count} move", "{count} moves", "{count} langkah")
 }
 
 /// Labels the step after a solved exercise that is handed in with a list.

@@ -8,9 +8,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::find::register::{INCIDENTS, SHELVES};
 use crate::words::stories::shows_bug;
-
-/// A text in English and in Indonesian. An empty Indonesian one is the same as the English one.
-pub(super) type Both = [&'static str; 2];
+use crate::words::{Text, text};
 
 /// A lab with its topics.
 #[derive(Debug)]
@@ -22,20 +20,20 @@ pub(super) struct Shelf {
 /// Stories about one thing.
 #[derive(Debug)]
 pub(super) struct Topic {
-    pub(super) name: Both,
+    pub(super) name: Text,
     /// Other terms that find all its stories, separated by commas.
-    pub(super) terms: Both,
+    pub(super) terms: Text,
     /// Its stories, each with the terms that find it before the others.
-    pub(super) stories: &'static [(Story, Both)],
+    pub(super) stories: &'static [(Story, Text)],
 }
 
 /// The topic of a lab without a shelf: its stories are found by their own words.
-static NO_TERMS: Topic = Topic { name: [""; 2], terms: [""; 2], stories: &[] };
+static NO_TERMS: Topic = Topic { name: Text::EMPTY, terms: Text::EMPTY, stories: &[] };
 
 /// A week of the course.
 #[derive(Debug)]
 pub(super) struct Week {
-    pub(super) name: Both,
+    pub(super) name: Text,
     pub(super) topics: &'static [&'static Topic],
     /// Where each of the [books](crate::find::register::BOOKS) treats it; empty if nowhere.
     pub(super) chapters: [&'static str; 2],
@@ -109,18 +107,20 @@ impl Group {
     }
 
     /// The terms that find all its stories.
-    pub(super) fn terms(self) -> Both {
-        let of_bugs = [
+    pub(super) fn terms(self) -> Text {
+        // Translators: Search terms, separated by commas. Add or drop any.
+        let of_bugs = text!(
             "planted bugs, bugs, rules, broken rules",
             "bug yang ditanam, bug, aturan, aturan yang dilanggar",
-        ];
+            context = "search terms"
+        );
         self.topic().map_or(of_bugs, |topic| topic.terms)
     }
 
     /// The terms that find one of its stories.
-    pub(super) fn terms_of(self, story: Story) -> Both {
+    pub(super) fn terms_of(self, story: Story) -> Text {
         let mut placed = self.topic().into_iter().flat_map(|topic| topic.stories);
-        placed.find(|(other, _)| *other == story).map_or(["", ""], |(_, terms)| *terms)
+        placed.find(|(other, _)| *other == story).map_or(Text::EMPTY, |(_, terms)| *terms)
     }
 }
 

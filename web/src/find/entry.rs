@@ -8,14 +8,16 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::exercise;
 use crate::find::catalogue::{Group, Topic, Week};
-use crate::find::query::{Query, Words};
+use crate::find::query::{Query, Words, searched};
 use crate::find::register::{challenges, comparisons, topic_of_exercise};
 use crate::list::{self, Target};
-use crate::words::Language;
+use crate::words::{Language, Text, text};
 use crate::write;
 
 /// The words that find every exercise.
-const EXERCISE_TERMS: &str = "exercise homework assignment latihan tugas";
+const EXERCISE_TERMS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!("exercise, homework, assignment", "latihan, tugas", context = "search terms");
 
 /// One line of the catalogue.
 #[derive(Clone, Copy, Debug)]
@@ -106,27 +108,33 @@ impl Entry {
         match self {
             Self::Exercise(exercise) => exercise.lab == lab,
             Self::Comparison(_) => comparisons::LABS.contains(&lab),
-            Self::Challenge(_) => Query::of(Language::English.lab(lab)).is_in(&self.words()),
+            Self::Challenge(_) => {
+                let english = Language::English;
+                Query::of(english, english.lab(lab)).is_in(&self.words(english))
+            }
             Self::Story(_) => false,
         }
     }
 
     /// Returns the words of its texts and terms. A story's terms are those of its group.
-    pub(super) fn words(self) -> Words {
-        let mut terms = match self {
-            Self::Exercise(BuiltIn { name, lab, .. }) => {
-                let of_topic = self.topic().map(|topic| [topic.name, topic.terms].concat());
-                let labs = Language::ALL.map(|language| language.lab(lab));
-                [&[name, EXERCISE_TERMS], &labs, &of_topic.unwrap_or_default()[..]].concat()
+    pub(super) fn words(self, language: Language) -> Words {
+        let (name, terms) = match self {
+            Self::Exercise(BuiltIn { name, .. }) => {
+                let of_topic = self.topic().into_iter().flat_map(|topic| [topic.name, topic.terms]);
+                (name, of_topic.chain([EXERCISE_TERMS]).collect())
             }
-            Self::Challenge(it) => vec![it.name(), challenges::TERMS, challenges::terms_of(it)],
-            Self::Comparison(story) => {
-                [&[story.name][..], &comparisons::NAME, &comparisons::TERMS].concat()
-            }
-            Self::Story(_) => Vec::new(),
+            Self::Challenge(it) => (it.name(), vec![challenges::TERMS, challenges::terms_of(it)]),
+            Self::Comparison(story) => (story.name, vec![comparisons::NAME, comparisons::TERMS]),
+            Self::Story(_) => ("", Vec::new()),
         };
-        let texts = Language::ALL.map(|language| [self.title(language), self.task(language)]);
-        terms.extend(texts.iter().flatten().map(String::as_str));
-        Words::of(&terms.join(" "))
+        let mut texts = vec![name.to_owned()];
+        for language in searched(language) {
+            texts.extend(terms.iter().map(|terms| language.translate(*terms).to_owned()));
+            texts.extend([self.title(language), self.task(language)]);
+            if let Self::Exercise(exercise) = self {
+                texts.push(language.lab(exercise.lab).to_owned());
+            }
+        }
+        Words::of(language, &texts.join(" "))
     }
 }

@@ -3,7 +3,8 @@
 use strsim::osa_distance;
 
 use crate::find::hits::{Hits, vocabulary};
-use crate::find::query::{Words, is_filler};
+use crate::find::query::{Words, is_wide_word};
+use crate::words::Language;
 
 /// How many searches are offered at most.
 const MAX_HINTS: usize = 4;
@@ -11,13 +12,12 @@ const MAX_HINTS: usize = 4;
 const LETTERS_PER_ERROR: usize = 4;
 
 /// Lists searches to try instead: the text without its typing errors, or its words one by one.
-pub(super) fn hints(text: &str) -> Vec<String> {
-    let Words(mut words) = Words::of(text);
-    words.retain(|word| !is_filler(word));
-    let known = vocabulary();
-    let words: Vec<String> = words.into_iter().map(|word| corrected(word, &known)).collect();
+pub(super) fn hints(language: Language, text: &str) -> Vec<String> {
+    let (typed, known) = (Words::of(language, text), vocabulary(language));
+    let words = typed.telling(language).into_iter();
+    let words: Vec<String> = words.map(|word| corrected(word.to_owned(), &known)).collect();
     let finds = |text: &String| {
-        let hits = Hits::of(text);
+        let hits = Hits::of(language, text);
         hits.count() > 0 || hits.absent.is_some()
     };
     if finds(&words.join(" ")) {
@@ -35,6 +35,10 @@ pub(super) fn hints(text: &str) -> Vec<String> {
 /// The known word that is nearest to a typed one, if one is near. A short word is near to too many
 /// others, and the first letter is seldom mistyped.
 fn corrected(word: String, known: &[String]) -> String {
+    // An input method produces whole words, so a similar wide word is a different one.
+    if is_wide_word(&word) {
+        return word;
+    }
     let most = word.len().saturating_sub(1) / LETTERS_PER_ERROR;
     let similar = known.iter().filter(|other| other.len().abs_diff(word.len()) <= most);
     let similar = similar.filter(|other| other.chars().next() == word.chars().next());

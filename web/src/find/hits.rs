@@ -1,38 +1,55 @@
 //! What a search finds, and in which order.
 //!
-//! Every story is searched in both languages, whichever the page speaks. Hits are listed by topic:
+//! Every story is searched in English and in the language of the page. Hits are listed by topic:
 //! the topic with the best [`Fit`] first, equal ones in the order in which one learns. Planted bugs
 //! and mere mentions are folded away below them, unless there is nothing else.
 
+use std::cell::RefCell;
 use std::cmp::Reverse;
+use std::rc::Rc;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::absent::Absent;
-use crate::find::catalogue::{Both, Group};
+use crate::find::catalogue::Group;
 use crate::find::entry::Entry;
 use crate::find::links;
-use crate::find::query::{Query, Words};
+use crate::find::query::{Query, Words, items, searched, versions};
 use crate::find::register::{ABSENT, SHELVES, is_named_by_general_term};
 use crate::find::words::FindWord;
 use crate::run::stories;
-use crate::words::Language;
+use crate::words::{Language, Text, text};
 
 /// How many questions are offered where a search finds none.
 const MAX_NEAREST: usize = 4;
 
 /// The headings of earlier releases, each with today's. Shared `#find=` addresses contain them.
-pub(super) const FORMER_HEADINGS: [(Both, &str); 9] = [
-    (["All questions", "Semua pertanyaan"], "All stories"),
-    (["Servers come and go", "Server masuk dan keluar"], "Membership changes"),
-    (["Lease and fencing", "Lease dan fencing"], "Leases and fencing"),
-    (["Waiting time", "Lama menunggu"], "Waiting time"),
-    (["A node fails", "Node yang gagal"], "Node failures"),
-    (["Done more than once", "Dikerjakan berulang"], "Duplicate processing"),
-    (["Start and election", "Mulai dan pemilihan"], "Startup and election"),
-    (["Failures and figures", "Kegagalan dan angka"], "Failures and metrics"),
-    (["It has happened", "Ini pernah terjadi"], "Real outages"),
+pub(super) const FORMER_HEADINGS: [(Text, &str); 9] = [
+    (text!("All questions", "Semua pertanyaan", context = "former heading"), "All stories"),
+    (
+        text!("Servers come and go", "Server masuk dan keluar", context = "former heading"),
+        "Membership changes",
+    ),
+    (
+        text!("Lease and fencing", "Lease dan fencing", context = "former heading"),
+        "Leases and fencing",
+    ),
+    (text!("Waiting time", "Lama menunggu", context = "former heading"), "Waiting time"),
+    (text!("A node fails", "Node yang gagal", context = "former heading"), "Node failures"),
+    (
+        text!("Done more than once", "Dikerjakan berulang", context = "former heading"),
+        "Duplicate processing",
+    ),
+    (
+        text!("Start and election", "Mulai dan pemilihan", context = "former heading"),
+        "Startup and election",
+    ),
+    (
+        text!("Failures and figures", "Kegagalan dan angka", context = "former heading"),
+        "Failures and metrics",
+    ),
+    (text!("It has happened", "Ini pernah terjadi", context = "former heading"), "Real outages"),
 ];
 
 /// How well a story fits a search, the best first.
@@ -60,6 +77,8 @@ pub(super) type Listed = Vec<(Group, Vec<Story>)>;
 /// What a search has found.
 #[derive(Debug, Default)]
 pub(super) struct Hits {
+    /// The language that was searched besides English.
+    pub(super) language: Language,
     pub(super) query: Query,
     /// What is shown at once.
     pub(super) best: Listed,
@@ -91,42 +110,57 @@ struct IndexedStory {
     sentences: Words,
 }
 
-thread_local! {
-    /// Made at the first search: it reads every story.
-    static INDEX: Vec<Indexed> = Group::all().map(Indexed::of).collect();
+/// All that a search reads, in English and one language of the page.
+struct Index {
+    language: Language,
+    groups: Vec<Indexed>,
     /// The comparisons, exercises and challenges, each with its words.
-    static OTHERS: Vec<(Entry, Words)> = Entry::others().map(|it| (it, it.words())).collect();
+    others: Vec<(Entry, Words)>,
 }
 
-fn split(terms: Both) -> Vec<Words> {
-    terms.iter().flat_map(|terms| terms.split(',')).map(Words::of).collect()
+thread_local! {
+    /// The index of each language, built at its first search: that reads every story.
+    static INDEXES: RefCell<Vec<Rc<Index>>> = const { RefCell::new(Vec::new()) };
+}
+
+impl Index {
+    fn of(language: Language) -> Rc<Self> {
+        INDEXES.with_borrow_mut(|indexes| {
+            if let Some(index) = indexes.iter().find(|index| index.language == language) {
+                return Rc::clone(index);
+            }
+            let groups = Group::all().map(|group| Indexed::of(language, group)).collect();
+            let others = Entry::others().map(|entry| (entry, entry.words(language))).collect();
+            let index = Rc::new(Self { language, groups, others });
+            indexes.push(Rc::clone(&index));
+            index
+        })
+    }
 }
 
 impl Indexed {
-    fn of(group: Group) -> Self {
-        let terms = group.terms();
-        let around =
-            [Language::ALL.map(|language| language.heading(group)).join(" "), terms.join(" ")];
+    fn of(language: Language, group: Group) -> Self {
+        let split = |terms| items(language, terms).map(|term| Words::of(language, term)).collect();
         let entry = |story: Story| {
-            let own = group.terms_of(story);
-            let asked =
-                Language::ALL.map(|said| [said.story_question(story), said.story(story)].join(" "));
-            let question =
-                [&around.join(" "), &own.join(" "), &asked.join(" "), story.name()].join(" ");
-            let notes = stories::scenario(story).captions.into_iter();
-            let said: Vec<String> =
-                notes.flat_map(|note| [note.english, note.indonesian]).collect();
+            let (own, notes) = (group.terms_of(story), stories::scenario(story).captions);
+            let (mut asked, mut said) = (vec![story.name().to_owned()], Vec::new());
+            for it in searched(language) {
+                asked.extend([it.heading(group), it.story_question(story), it.story(story)]);
+                asked.extend([group.terms(), own].map(|terms| it.translate(terms).to_owned()));
+                said.extend(notes.iter().map(|note| it.caption(&note.english, &note.indonesian)));
+            }
+            let question = asked.join(" ");
             IndexedStory {
                 story,
                 terms: split(own),
-                sentences: Words::of(&format!("{question} {}", said.join(" "))),
-                question: Words::of(&question),
+                sentences: Words::of(language, &format!("{question} {}", said.join(" "))),
+                question: Words::of(language, &question),
             }
         };
         Self {
             group,
-            names: Language::ALL.map(|language| Words::of(&language.group(group))).into(),
-            terms: split(terms),
+            names: searched(language).map(|it| Words::of(language, &it.group(group))).collect(),
+            terms: split(group.terms()),
             entries: group.stories().into_iter().map(entry).collect(),
         }
     }
@@ -156,17 +190,21 @@ impl Indexed {
 }
 
 impl Hits {
-    pub(super) fn of(text: &str) -> Self {
-        let query = Query::of(text);
-        let is_asked = |name: &&str| query.is(&Words::of(name));
-        let renamed = FORMER_HEADINGS.iter().find(|(former, _)| former.iter().any(is_asked));
-        let query = renamed.map_or(query, |(_, heading)| Query::of(heading));
+    pub(super) fn of(language: Language, text: &str) -> Self {
+        Self { language, ..Self::search(language, text) }
+    }
+
+    fn search(language: Language, text: &str) -> Self {
+        let query = Query::of(language, text);
+        let is_asked = |name: Text| versions(language, name).any(|name| query.is_name(name));
+        let renamed = FORMER_HEADINGS.iter().find(|(former, _)| is_asked(*former));
+        let query = renamed.map_or(query, |(_, heading)| Query::of(language, heading));
         // Its words may be in some story, but none is about it.
-        if let Some(absent) = Absent::named(text) {
+        if let Some(absent) = Absent::named(language, text) {
             return Self { absent: Some(absent), ..Self::default() };
         }
         let is_called = |name: &dyn Fn(Language) -> &'static str| {
-            Language::ALL.into_iter().any(|language| query.is(&Words::of(name(language))))
+            searched(language).any(|language| query.is_name(name(language)))
         };
         if let Some(shelf) = SHELVES.iter().find(|it| is_called(&|language| language.lab(it.lab))) {
             let mut hits = Self::of_lab(shelf.lab);
@@ -180,11 +218,11 @@ impl Hits {
         if is_called(&|language| language.find(FindWord::All)) {
             return Self::all();
         }
-        let others = OTHERS.with(|others| {
-            others.iter().filter(|(_, words)| query.is_in(words)).map(|(entry, _)| *entry).collect()
-        });
+        let index = Index::of(language);
+        let others = index.others.iter().filter(|(_, words)| query.is_in(words));
+        let others = others.map(|(entry, _)| *entry).collect();
         let hits = Self { others, ..Self::matching(query) };
-        Self { absent: Absent::mentioned(text).filter(|_| hits.count() == 0), ..hits }
+        Self { absent: Absent::mentioned(language, text).filter(|_| hits.count() == 0), ..hits }
     }
 
     /// Lists every story.
@@ -204,9 +242,9 @@ impl Hits {
     }
 
     fn matching(query: Query) -> Self {
-        let found: Vec<_> = INDEX.with(|index| {
-            index.iter().map(|indexed| (indexed.group, indexed.search(&query))).collect()
-        });
+        let index = Index::of(query.language);
+        let found: Vec<_> =
+            index.groups.iter().map(|indexed| (indexed.group, indexed.search(&query))).collect();
         let listed = |is_wanted: &dyn Fn(Group, Fit) -> bool| {
             let mut ranked = Vec::new();
             for (group, hits) in &found {
@@ -264,33 +302,32 @@ pub(super) fn count(listed: &Listed) -> usize {
 
 /// The questions that have the most of a search's words, where none has all. A word counts the more
 /// the fewer stories have it, and three times as much in a question as in its sentences.
-pub(super) fn nearest(text: &str) -> Vec<(Group, Story)> {
-    INDEX.with(|index| {
-        let mut scored = Vec::new();
-        for indexed in index.iter().filter(|indexed| indexed.group.topic().is_some()) {
-            scored.extend(indexed.entries.iter().map(|entry| (0, indexed.group, entry)));
+pub(super) fn nearest(language: Language, text: &str) -> Vec<(Group, Story)> {
+    let index = Index::of(language);
+    let mut scored = Vec::new();
+    for indexed in index.groups.iter().filter(|indexed| indexed.group.topic().is_some()) {
+        scored.extend(indexed.entries.iter().map(|entry| (0, indexed.group, entry)));
+    }
+    let all = scored.len();
+    for word in Query::of(language, text).words() {
+        let having = scored.iter().filter(|(.., entry)| word.is_in(&entry.sentences)).count();
+        let weight = (2 * all / having.max(1)).ilog2();
+        for (score, _, entry) in &mut scored {
+            *score += 2 * weight * u32::from(word.is_in(&entry.question));
+            *score += weight * u32::from(word.is_in(&entry.sentences));
         }
-        let all = scored.len();
-        for word in Query::of(text).words() {
-            let having = scored.iter().filter(|(.., entry)| word.is_in(&entry.sentences)).count();
-            let weight = (2 * all / having.max(1)).ilog2();
-            for (score, _, entry) in &mut scored {
-                *score += 2 * weight * u32::from(word.is_in(&entry.question));
-                *score += weight * u32::from(word.is_in(&entry.sentences));
-            }
-        }
-        scored.retain(|(score, ..)| *score > 0);
-        scored.sort_by_key(|(score, ..)| Reverse(*score));
-        let best = scored.into_iter().take(MAX_NEAREST);
-        best.map(|(_, group, entry)| (group, entry.story)).collect()
-    })
+    }
+    scored.retain(|(score, ..)| *score > 0);
+    scored.sort_by_key(|(score, ..)| Reverse(*score));
+    let best = scored.into_iter().take(MAX_NEAREST);
+    best.map(|(_, group, entry)| (group, entry.story)).collect()
 }
 
 /// Lists every word of a question or a term.
-pub(super) fn vocabulary() -> Vec<String> {
-    INDEX.with(|index| {
-        let entries = index.iter().flat_map(|indexed| &indexed.entries);
-        let absent = ABSENT.iter().flat_map(|subject| Words::of(subject.terms).0);
-        entries.flat_map(|entry| entry.question.0.clone()).chain(absent).collect()
-    })
+pub(super) fn vocabulary(language: Language) -> Vec<String> {
+    let index = Index::of(language);
+    let entries = index.groups.iter().flat_map(|indexed| &indexed.entries);
+    let absent = ABSENT.iter().flat_map(|subject| versions(language, subject.terms));
+    let absent = absent.flat_map(|terms| Words::of(language, terms).0);
+    entries.flat_map(|entry| entry.question.0.clone()).chain(absent).collect()
 }

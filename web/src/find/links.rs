@@ -1,22 +1,35 @@
 //! The search results that are not in the catalogue: the editor for own code, and the view of logs.
 
 use crate::find::Shown;
-use crate::find::query::{Query, Words};
+use crate::find::query::{Query, Words, versions};
+use crate::words::{Text, text};
 use crate::write::list;
 
 /// The words by which a search finds the view of logs.
-const LOG_TERMS: &str = "own logs, log sendiri, trace, recording, rekaman, history, riwayat, etcd, \
-                     Jepsen, Maelstrom, Porcupine, import, upload, journalctl, kubectl";
+const LOG_TERMS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "own logs, trace, recording, history, etcd, Jepsen, Maelstrom, Porcupine, import, upload, \
+         journalctl, kubectl",
+        "log sendiri, rekaman, riwayat",
+        context = "search terms"
+    );
+
+/// Returns the words of some lists of terms, in the languages that a search covers.
+fn words(query: &Query, lists: &[Text]) -> Words {
+    let lists: Vec<_> = lists.iter().flat_map(|list| versions(query.language, *list)).collect();
+    Words::of(query.language, &lists.join(" "))
+}
 
 /// Tells whether a search finds the view of logs.
 pub(super) fn finds_logs(query: &Query) -> bool {
-    query.is_in(&Words::of(LOG_TERMS))
+    query.is_in(&words(query, &[LOG_TERMS]))
 }
 
 /// Tells whether a search finds the editor. A protocol's name alone asks for its stories.
 pub(super) fn finds_own_code(query: &Query) -> bool {
-    let terms = Words::of(list::TERMS);
-    query.is_in(&Words::of(&[list::TERMS, list::SUBJECTS].join(" ")))
+    let terms = words(query, &[list::TERMS]);
+    query.is_in(&words(query, &[list::TERMS, list::SUBJECTS]))
         && query.words().any(|word| word.is_in(&terms))
 }
 
@@ -29,15 +42,17 @@ pub(super) fn found(query: &Query) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::words::Language;
 
     #[test]
     fn the_editor_finds_own_code_by_what_one_does_in_it() {
         let english = ["implement raft", "test my code", "javascript", "maelstrom"];
         for text in english.into_iter().chain(["implementasi raft", "uji kode saya"]) {
-            assert!(finds_own_code(&Query::of(text)), "{text}");
+            assert!(finds_own_code(&Query::of(Language::Indonesian, text)), "{text}");
         }
         assert!(
-            !finds_own_code(&Query::of("raft")) && !finds_own_code(&Query::of("leader election"))
+            !finds_own_code(&Query::of(Language::Indonesian, "raft"))
+                && !finds_own_code(&Query::of(Language::Indonesian, "leader election"))
         );
     }
 }

@@ -41,7 +41,7 @@ use lockstep_core::scenario::gallery::Story;
 use crate::find::hits::Hits;
 use crate::find::progress::Progress;
 pub(crate) use crate::find::register::PRACTISED;
-pub(crate) use crate::find::subjects::{Subject, subjects};
+pub(crate) use crate::find::subjects::{Subject, SubjectName, subjects};
 use crate::words::Language;
 
 /// The id of the search field.
@@ -53,7 +53,7 @@ const LONGEST_SEARCH: usize = 80;
 
 /// Returns the name of the real outages' topic. A search for it lists them.
 pub(crate) fn outages(language: Language) -> &'static str {
-    register::INCIDENTS.name[language as usize]
+    language.translate(register::INCIDENTS.name)
 }
 
 /// What a person is looking for.

@@ -1,5 +1,7 @@
 //! A story's question as practice asks it: without the steps before it.
 
+use crate::words::Text;
+
 /// A question that stands alone.
 #[derive(Clone, Copy, Debug)]
 pub struct Practised {
@@ -7,8 +9,8 @@ pub struct Practised {
     pub(crate) story: &'static str,
     /// Its step, counted from 1 as in a short link.
     pub(crate) number: usize,
-    /// The sentences before the question, in English and Indonesian. `None`: those of its step.
-    pub(crate) setting: Option<[&'static str; 2]>,
+    /// The sentences before the question. `None`: those of its step.
+    pub(crate) setting: Option<Text>,
     /// Whether the picture is shown before the answer.
     pub(crate) shows_picture: bool,
 }
@@ -19,13 +21,8 @@ pub(super) const fn as_told(story: &'static str, number: usize) -> Practised {
 }
 
 /// Takes a question, and gives it a setting in place of its step's sentences.
-pub(super) const fn asks(
-    story: &'static str,
-    number: usize,
-    english: &'static str,
-    indonesian: &'static str,
-) -> Practised {
-    Practised { setting: Some([english, indonesian]), ..as_told(story, number) }
+pub(super) const fn asks(story: &'static str, number: usize, setting: Text) -> Practised {
+    Practised { setting: Some(setting), ..as_told(story, number) }
 }
 
 impl Practised {

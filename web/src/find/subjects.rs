@@ -3,28 +3,52 @@
 use std::ptr;
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::Wording;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::find::catalogue::{Group, labs};
 use crate::find::register::{SHELVES, also_practised_under, is_practised_with_bugs};
-use crate::find::words::FindWord;
-use crate::words::Language;
 use crate::words::stories::shows_bug;
+use crate::words::{Language, Text, text};
+
+/// The name of a subject, in no particular language.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum SubjectName {
+    /// A whole lab.
+    Lab(Lab),
+    /// A topic of a lab.
+    Topic(Lab, Text),
+    /// A subject that spans the labs.
+    Other(Text),
+}
+
+impl SubjectName {
+    /// Returns the name in a language.
+    pub(crate) fn text(self, language: Language) -> String {
+        match self {
+            Self::Lab(lab) => language.lab(lab).to_owned(),
+            Self::Topic(lab, topic) => language.topic_heading(lab, topic),
+            Self::Other(name) => language.translate(name).to_owned(),
+        }
+    }
+
+    /// Returns the English name, which identifies the subject in a stored round.
+    pub(crate) fn english(self) -> String {
+        self.text(Language::English)
+    }
+}
 
 /// Stories that are revised together.
 #[derive(Debug)]
 pub(crate) struct Subject {
-    pub(crate) name: Wording,
+    pub(crate) name: SubjectName,
     pub(crate) stories: Vec<Story>,
 }
 
 impl Subject {
     /// Collects the stories that `belongs` accepts.
-    pub(crate) fn new(name: impl Fn(Language) -> String, belongs: impl Fn(Story) -> bool) -> Self {
-        let [english, indonesian] = Language::ALL.map(name);
+    pub(crate) fn new(name: SubjectName, belongs: impl Fn(Story) -> bool) -> Self {
         let stories = Story::ALL.into_iter().filter(|story| belongs(*story)).collect();
-        Self { name: Wording { english, indonesian }, stories }
+        Self { name, stories }
     }
 }
 
@@ -39,16 +63,17 @@ fn lab_of(story: Story) -> Lab {
 pub(crate) fn subjects() -> Vec<Subject> {
     let mut subjects = Vec::new();
     for lab in labs() {
-        let name = |language: Language| language.lab(lab).to_owned();
+        let name = SubjectName::Lab(lab);
         let is_included = |story: Story| !shows_bug(story) || is_practised_with_bugs(lab);
         subjects.push(Subject::new(name, |story| lab_of(story) == lab && is_included(story)));
         for group in Group::of_lab(lab) {
             let Group::Topic(_, topic) = group else { continue };
-            let name = |language: Language| language.heading(group);
+            let name = SubjectName::Topic(lab, topic.name);
             let is_added = |story| also_practised_under(story).is_some_and(|it| ptr::eq(it, topic));
             subjects.push(Subject::new(name, |story| topic.has(story) || is_added(story)));
         }
     }
-    subjects.push(Subject::new(|language| language.find(FindWord::Bugs).to_owned(), shows_bug));
+    let bugs = SubjectName::Other(text!("Planted bugs", "Bug yang ditanam"));
+    subjects.push(Subject::new(bugs, shows_bug));
     subjects
 }

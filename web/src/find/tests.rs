@@ -13,12 +13,20 @@ use crate::find::entry::Entry;
 use crate::find::hints::hints;
 use crate::find::hits::{FORMER_HEADINGS, Hits};
 use crate::find::progress::{Progress, Score};
+use crate::find::query::{items, versions};
 use crate::find::register::{ABSENT, SHELVES, WEEKS};
 use crate::find::{self, Shown};
 use crate::run::Origin;
 use crate::story;
 use crate::words::Language;
 use crate::words::stories::shows_bug;
+
+/// The language of a page whose search covers both English and Indonesian.
+const BILINGUAL: Language = Language::Indonesian;
+
+fn hits_of(text: &str) -> Hits {
+    Hits::of(BILINGUAL, text)
+}
 
 fn visited(fragment: &str) -> Model {
     let mut model = page();
@@ -43,7 +51,7 @@ fn a_list_address_without_a_list_shows_the_catalogue() {
 #[test]
 fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
     for language in Language::ALL {
-        let pressed = |group| Hits::of(&language.group(group)).best.swap_remove(0).1;
+        let pressed = |group| Hits::of(language, &language.group(group)).best.swap_remove(0).1;
         let listed = Group::all().flat_map(pressed);
         assert_eq!(sorted(listed), sorted(Story::ALL), "see find/register/topics.rs");
     }
@@ -54,7 +62,7 @@ fn every_story_is_found_by_its_question_and_by_its_name() {
     for story in Story::ALL {
         let questions = Language::ALL.map(|language| language.story_question(story));
         for text in questions.iter().map(String::as_str).chain([story.name()]) {
-            let Hits { best, mentions, bugs, .. } = Hits::of(text);
+            let Hits { best, mentions, bugs, .. } = hits_of(text);
             let mut found = [best, mentions, bugs].into_iter().flatten().flat_map(|(_, all)| all);
             assert!(found.any(|found| found == story), "{text}");
         }
@@ -134,8 +142,7 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
     ];
     let mut missed = Vec::new();
     for (searches, name) in expected {
-        let first =
-            searches.split("; ").map(|text| (text, Hits::of(text).first().map(Story::name)));
+        let first = searches.split("; ").map(|text| (text, hits_of(text).first().map(Story::name)));
         missed.extend(first.filter(|(_, first)| *first != Some(name)));
     }
     assert_eq!(missed, []);
@@ -156,42 +163,44 @@ fn the_words_of_testing_and_exams_find_their_story_first() {
         ("nextIndex", "q4-wrong-next-index"),
         ("serializability", "exam-not-two-phase"),
     ] {
-        assert_eq!(Hits::of(text).first().map(Story::name), Some(name), "{text}");
+        assert_eq!(hits_of(text).first().map(Story::name), Some(name), "{text}");
     }
 }
 
 #[test]
 fn the_letters_of_a_formula_match_only_whole_words() {
     for text in ["R + W > N", "r+w>n"] {
-        let hits = Hits::of(text);
+        let hits = hits_of(text);
         let topics: Vec<_> = hits.best.iter().map(|(it, _)| Language::English.group(*it)).collect();
         assert_eq!(topics, ["N, R and W"], "{text}");
         assert_eq!(hits.first().map(Story::name), Some("quorums-meet"), "{text}");
         assert!(hits.query.marks("W") && !hits.query.marks("write"), "{text}");
     }
-    assert_eq!(Hits::of("split b").first(), Some(Story::MinorityLeader));
+    assert_eq!(hits_of("split b").first(), Some(Story::MinorityLeader));
 }
 
 #[test]
 fn a_heading_of_an_earlier_release_finds_the_stories_under_todays() {
     let stories = |text| -> Vec<Story> {
-        Hits::of(text).best.into_iter().flat_map(|(_, stories)| stories).collect()
+        hits_of(text).best.into_iter().flat_map(|(_, stories)| stories).collect()
     };
     assert_eq!(stories("all questions"), stories("all stories"));
     assert!(stories("all questions").len() > 50);
     for (former, heading) in FORMER_HEADINGS {
         assert!(!stories(heading).is_empty(), "{heading}");
-        assert_eq!(former.map(stories), [heading; 2].map(stories), "{heading}");
+        for language in Language::ALL {
+            assert_eq!(stories(language.translate(former)), stories(heading), "{heading}");
+        }
     }
 }
 
 #[test]
 fn broken_rules_are_folded_away_unless_nothing_else_is_found() {
     let is_rules = |(group, _): &(Group, _)| matches!(group, Group::Bugs(_));
-    let twice = Hits::of("twice");
+    let twice = hits_of("twice");
     assert!(!twice.best.iter().any(is_rules) && !twice.bugs.is_empty());
     for text in ["planted bugs", "broken rules"] {
-        let rules = Hits::of(text);
+        let rules = hits_of(text);
         assert_eq!(rules.best.iter().filter(|listed| is_rules(listed)).count(), labs().count());
     }
 }
@@ -207,8 +216,8 @@ fn where_nothing_is_found_other_searches_are_offered() {
         ("xyzzy", vec![]),
         ("?!", vec![]),
     ] {
-        assert_eq!(Hits::of(text).first(), None, "{text}");
-        assert_eq!(hints(text), offered);
+        assert_eq!(hits_of(text).first(), None, "{text}");
+        assert_eq!(hints(BILINGUAL, text), offered);
     }
 }
 
@@ -221,12 +230,25 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
         ("lock holder dies", "lock-paused-client"),
         ("pemegang lock mati", "lock-paused-client"),
     ] {
-        let found = Hits::of(text).best.into_iter().flat_map(|(_, stories)| stories);
-        let near = super::hits::nearest(text).into_iter().map(|(_, story)| story);
+        let found = hits_of(text).best.into_iter().flat_map(|(_, stories)| stories);
+        let near = super::hits::nearest(BILINGUAL, text).into_iter().map(|(_, story)| story);
         let offered: Vec<_> = found.chain(near).map(Story::name).take(4).collect();
         assert!(offered.contains(&name), "{text}: {offered:?}");
     }
-    assert!(super::hits::nearest("xyzzy").is_empty());
+    assert!(super::hits::nearest(BILINGUAL, "xyzzy").is_empty());
+}
+
+#[test]
+fn a_search_covers_english_and_the_language_of_the_page() {
+    let first = |language, text| Hits::of(language, text).first();
+    let deadlock = first(Language::English, "deadlock");
+    assert!(deadlock.is_some());
+    assert_eq!(["deadlock", "kebuntuan"].map(|it| first(Language::Indonesian, it)), [deadlock; 2]);
+    let mut model = visited("find=kebuntuan");
+    assert_eq!(model.find.chosen, None);
+    model.preferences.language = Language::Indonesian;
+    act(&mut model, [Action::Page(Page::OtherTheme)]);
+    assert_eq!(model.find.chosen, deadlock, "the search is repeated in the new language");
 }
 
 #[test]
@@ -316,7 +338,7 @@ fn progress_tells_stories_with_similar_names_apart_and_keeps_unknown_records() {
 
 /// Lists the addresses of the comparisons, exercises and challenges that a search finds.
 fn others(text: &str) -> Vec<String> {
-    Hits::of(text).others.into_iter().map(Entry::fragment).collect()
+    hits_of(text).others.into_iter().map(Entry::fragment).collect()
 }
 
 #[test]
@@ -361,12 +383,13 @@ fn a_subject_that_no_story_covers_is_named_instead_of_another_meaning_of_its_wor
         ("raft vs zab", "Zab or Viewstamped Replication"),
     ] {
         for text in searches.split("; ") {
-            let hits = Hits::of(text);
-            assert_eq!((hits.absent.map(|it| it.name[0]), hits.count()), (Some(name), 0), "{text}");
+            let hits = hits_of(text);
+            let absent = hits.absent.map(|it| Language::English.translate(it.name));
+            assert_eq!((absent, hits.count()), (Some(name), 0), "{text}");
         }
     }
     for text in ["ring", "hash ring algorithm", "lamport", "snapshot", "clock", "primary", "raft"] {
-        let hits = Hits::of(text);
+        let hits = hits_of(text);
         assert!(hits.absent.is_none() && hits.first().is_some(), "{text}");
     }
 }
@@ -375,17 +398,24 @@ fn a_subject_that_no_story_covers_is_named_instead_of_another_meaning_of_its_wor
 fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
     for subject in ABSENT {
         assert!(!subject.nearest.is_empty(), "{:?}", subject.name);
-        for sentence in subject.difference {
+        for sentence in versions(BILINGUAL, subject.difference) {
             assert!(sentence.ends_with('.') && !sentence.contains(". "), "{sentence}");
         }
-        for term in subject.terms.split(',') {
-            assert_eq!(Absent::named(term).map(|it| it.name), Some(subject.name), "{term}");
+        for term in items(BILINGUAL, subject.terms) {
+            assert_eq!(
+                Absent::named(BILINGUAL, term).map(|it| it.name),
+                Some(subject.name),
+                "{term}"
+            );
         }
     }
     for group in Group::all() {
         let own = group.stories().into_iter().map(|story| group.terms_of(story));
-        for term in own.chain([group.terms()]).flatten().flat_map(|terms| terms.split(',')) {
-            assert!(Absent::named(term).is_none(), "remove “{term}” from register/absent.rs");
+        for term in own.chain([group.terms()]).flat_map(|terms| items(BILINGUAL, terms)) {
+            assert!(
+                Absent::named(BILINGUAL, term).is_none(),
+                "remove “{term}” from register/absent.rs"
+            );
         }
     }
 }
@@ -429,7 +459,7 @@ fn enter_opens_the_first_exercise_or_challenge_if_no_story_is_found() {
 fn the_links_to_logs_and_to_own_code_count_as_results() {
     for (text, links) in [("journalctl", 1), ("implement raft", 1), ("maelstrom", 2), ("xyzzy", 0)]
     {
-        let hits = Hits::of(text);
+        let hits = hits_of(text);
         assert_eq!(hits.count_with_links(), hits.count() + links, "{text}");
     }
     let mut model = visited("find=journalctl");
@@ -442,7 +472,7 @@ fn quorum_finds_its_lab_and_then_the_quorums_of_other_labs() {
     let own: Vec<_> =
         Group::of_lab(Lab::Quorums).into_iter().flat_map(Group::stories).map(Story::name).collect();
     for text in ["quorum", "Quorums", "kuorum"] {
-        let stories = Hits::of(text).best.into_iter().flat_map(|(_, stories)| stories);
+        let stories = hits_of(text).best.into_iter().flat_map(|(_, stories)| stories);
         let found: Vec<_> = stories.map(Story::name).collect();
         let (first, rest) = found.split_at(own.len());
         assert_eq!(first, own, "{text}");

@@ -14,7 +14,7 @@ use crate::words::Language;
 pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec<Request> {
     match action {
         Action::Show(shown) => {
-            show(find, shown);
+            show(find, language, shown);
             // What was pressed is gone, so the focus needs a new place.
             let mut requests = vec![Request::Focus(BODY)];
             find.returned_from = find.played.take();
@@ -24,7 +24,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             requests
         }
         Action::Type(text) => {
-            show(find, Shown::search(&text));
+            show(find, language, Shown::search(&text));
             Vec::new()
         }
         Action::Leave if find.shown == Some(Shown::Overview) => {
@@ -46,7 +46,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
         Action::PlayChosen => match (find.chosen, find.hits.others.first()) {
             (Some(story), _) => update(find, language, Action::Play(story)),
             (None, Some(entry @ Entry::Comparison(_))) => {
-                show(find, Shown::Comparison(entry.fragment()));
+                show(find, language, Shown::Comparison(entry.fragment()));
                 Vec::new()
             }
             (None, Some(entry)) => vec![Request::GoTo(entry.fragment())],
@@ -68,7 +68,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
         Action::CopyCourse => {
             let mut lines = Vec::new();
             for (number, week) in (1..).zip(&WEEKS) {
-                lines.push((format!("{number}. {}", language.both(week.name)), None));
+                lines.push((format!("{number}. {}", language.translate(week.name)), None));
                 for entry in Entry::of_week(week) {
                     let title = entry.title(language);
                     let line = match entry {
@@ -95,9 +95,17 @@ fn fragment(story: Story) -> Option<String> {
     Some(Entry::Story(story).fragment())
 }
 
-fn show(find: &mut Find, shown: Shown) {
+/// Repeats the search that is shown if it did not cover `language`. Every search covers English.
+pub(crate) fn cover(find: &mut Find, language: Language) {
+    let is_covered = [Language::English, find.hits.language].contains(&language);
+    if !is_covered && let Some(shown @ Shown::Search(_)) = find.shown.clone() {
+        show(find, language, shown);
+    }
+}
+
+fn show(find: &mut Find, language: Language, shown: Shown) {
     find.hits = match &shown {
-        Shown::Search(text) => Hits::of(text),
+        Shown::Search(text) => Hits::of(language, text),
         _ => Hits::default(),
     };
     find.chosen = find.hits.first();

@@ -1,11 +1,13 @@
 //! The texts of the story finder. Topics and their terms are in the registry.
 
-use crate::find::catalogue::{Both, Group};
+use lockstep_core::lab::Lab;
+
+use crate::find::catalogue::Group;
 use crate::find::progress::Score;
 use crate::find::register::INCIDENTS;
 use crate::paper::words::PaperWord;
 use crate::saved::link::is_local;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, choose, plural, say, sentences};
 
 /// A fixed text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,6 +77,7 @@ impl Language {
         match word {
             FindWord::Ask => choose!(self, "What do you want to see?", "Mau melihat apa?"),
             FindWord::Examples => {
+                // Translators: Each example must find a story in your language.
                 choose!(
                     self,
                     "Search: deadlock, twice, split brain …",
@@ -83,7 +86,9 @@ impl Language {
             }
             FindWord::Clear => choose!(self, "Clear the search", "Hapus pencarian"),
             FindWord::All => choose!(self, "All stories", "Semua cerita"),
-            FindWord::Contents => choose!(self, "Contents", "Daftar isi"),
+            FindWord::Contents => {
+                choose!(self, "Contents", "Daftar isi", context = "table of contents")
+            }
             FindWord::Bugs => choose!(self, "Planted bugs", "Bug yang ditanam"),
             FindWord::Challenges => choose!(self, "Challenges", "Tantangan"),
             FindWord::Compared => choose!(
@@ -99,7 +104,7 @@ impl Language {
                 "Simulated from public reports, with what would have helped",
                 "Disimulasikan dari laporan publik, beserta cara mencegahnya",
             ),
-            FindWord::Play => choose!(self, "Play", "Putar"),
+            FindWord::Play => choose!(self, "Play", "Putar", context = "start a story"),
             FindWord::CopyLink => choose!(self, "Copy link", "Salin tautan"),
             FindWord::CopyLinks => choose!(self, "Copy all links", "Salin semua tautan"),
             FindWord::Print => self.paper(PaperWord::Print),
@@ -121,7 +126,7 @@ impl Language {
                 "Tiap minggu bisa menjadi awal daftar Anda. Ubah sesukanya, lalu bagikan satu \
                  tautan.",
             ),
-            FindWord::Week => choose!(self, "Week", "Minggu"),
+            FindWord::Week => choose!(self, "Week", "Minggu", context = "of a course"),
             FindWord::Topic => choose!(self, "Topic", "Topik"),
             FindWord::Questions => choose!(self, "Stories", "Cerita"),
             FindWord::Books => choose!(
@@ -132,15 +137,11 @@ impl Language {
         }
     }
 
-    pub(super) fn both(self, [english, indonesian]: Both) -> &'static str {
-        self.pick(english, indonesian)
-    }
-
     /// The name of a group: the search that lists it.
     pub(super) fn group(self, group: Group) -> String {
         match group {
-            Group::Topic(_, topic) => self.both(topic.name).to_owned(),
-            Group::Incidents => self.both(INCIDENTS.name).to_owned(),
+            Group::Topic(_, topic) => self.translate(topic.name).to_owned(),
+            Group::Incidents => self.translate(INCIDENTS.name).to_owned(),
             Group::Lab(lab) => self.lab_subject(lab).to_owned(),
             Group::Bugs(lab) => {
                 let lab = self.lab(lab);
@@ -152,17 +153,22 @@ impl Language {
     /// What stands above the stories of a group.
     pub(super) fn heading(self, group: Group) -> String {
         match group {
-            Group::Topic(lab, _) => format!("{}: {}", self.lab(lab), self.group(group)),
+            Group::Topic(lab, topic) => self.topic_heading(lab, topic.name),
             Group::Incidents | Group::Bugs(_) | Group::Lab(_) => self.group(group),
         }
+    }
+
+    /// Names a topic together with its lab.
+    pub(super) fn topic_heading(self, lab: Lab, topic: Text) -> String {
+        let (lab, topic) = (self.lab(lab), self.translate(topic));
+        say!(self, "{lab}: {topic}", "{lab}: {topic}")
     }
 
     /// Says how many results a search shows at once.
     pub(super) fn found(self, results: usize) -> String {
         match results {
             0 => choose!(self, "No results", "Tidak ada hasil").to_owned(),
-            1 => choose!(self, "1 result", "1 hasil").to_owned(),
-            _ => say!(self, "{results} results", "{results} hasil"),
+            _ => plural!(self, results, "{results} result", "{results} results", "{results} hasil"),
         }
     }
 
@@ -176,21 +182,17 @@ impl Language {
     }
 
     pub(super) fn more_mentions(self, stories: usize) -> String {
-        match stories {
-            1 => choose!(self, "1 other story mentions it", "1 cerita lain menyebutnya").to_owned(),
-            _ => say!(
-                self,
-                "{stories} other stories mention it",
-                "{stories} cerita lain menyebutnya"
-            ),
-        }
+        plural!(
+            self,
+            stories,
+            "{stories} other story mentions it",
+            "{stories} other stories mention it",
+            "{stories} cerita lain menyebutnya"
+        )
     }
 
     pub(super) fn planted_bugs(self, bugs: usize) -> String {
-        match bugs {
-            1 => choose!(self, "1 planted bug", "1 bug yang ditanam").to_owned(),
-            _ => say!(self, "{bugs} planted bugs", "{bugs} bug yang ditanam"),
-        }
+        plural!(self, bugs, "{bugs} planted bug", "{bugs} planted bugs", "{bugs} bug yang ditanam")
     }
 
     /// On paper: how the short links below the questions are used.
@@ -223,12 +225,13 @@ impl Language {
     /// Says briefly whether a story was seen, and how the guesses in it went.
     pub(super) fn seen_mark(self, Score { seen, guesses, right }: Score) -> String {
         let state = if seen > 0 {
-            choose!(self, "✓ seen", "✓ sudah dilihat")
+            choose!(self, "✓ seen", "✓ sudah dilihat", context = "mark of a story in the catalogue")
         } else {
-            choose!(self, "started", "sudah dimulai")
+            choose!(self, "started", "sudah dimulai", context = "a story was begun")
         };
         match guesses {
             0 => state.to_owned(),
+            // Translators: {state} is "✓ seen" or "started". The numbers count guesses.
             _ => say!(
                 self,
                 "{state}, {right} of {guesses} right",
@@ -240,11 +243,12 @@ impl Language {
     /// Says how many of `all` stories were seen, and how the guesses went.
     pub(super) fn seen_stories(self, score: Score, all: usize) -> String {
         let seen = score.seen;
-        say!(
+        let result = say!(
             self,
             "You have seen {seen} of {all} stories.",
             "Anda sudah melihat {seen} dari {all} cerita."
-        ) + &self.right_guesses(score)
+        );
+        sentences([result, self.right_guesses(score)])
     }
 
     /// Says how many of the tour's `parts` were seen, and how the guesses went.
@@ -259,31 +263,34 @@ impl Language {
                 "Tur berakhir di sini. Anda sudah melihat {seen} dari {parts} bagiannya.",
             )
         };
-        result + &self.right_guesses(score)
+        sentences([result, self.right_guesses(score)])
     }
 
-    /// Returns a sentence to append, with its leading space; nothing if there was no guess.
+    /// Says how the guesses went. Returns an empty text if there was no guess.
     fn right_guesses(self, Score { guesses, right, .. }: Score) -> String {
         match guesses {
             0 => String::new(),
             _ => say!(
                 self,
-                " Right guesses: {right} of {guesses}.",
-                " Tebakan benar: {right} dari {guesses}."
+                "Right guesses: {right} of {guesses}.",
+                "Tebakan benar: {right} dari {guesses}."
             ),
         }
     }
 
     /// How long a story is, and how often its reader is asked to guess.
     pub(super) fn extent(self, steps: usize, guesses: usize) -> String {
-        let steps = match steps {
-            1 => choose!(self, "1 step", "1 langkah").to_owned(),
-            _ => say!(self, "{steps} steps", "{steps} langkah"),
-        };
-        match guesses {
-            0 => steps,
-            1 => say!(self, "{steps}, 1 guess", "{steps}, 1 tebakan"),
-            _ => say!(self, "{steps}, {guesses} guesses", "{steps}, {guesses} tebakan"),
+        let steps = plural!(self, steps, "{steps} step", "{steps} steps", "{steps} langkah");
+        if guesses == 0 {
+            return steps;
         }
+        // Translators: {steps} is a phrase such as "5 steps".
+        plural!(
+            self,
+            guesses,
+            "{steps}, {guesses} guess",
+            "{steps}, {guesses} guesses",
+            "{steps}, {guesses} tebakan"
+        )
     }
 }

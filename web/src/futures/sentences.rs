@@ -15,7 +15,7 @@ use crate::futures::{Asked, Progress};
 use crate::run::Run;
 use crate::stage::drawn::shortened;
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say, sentences};
 use crate::worker::futures::{Course, Finding, Question, Shape};
 
 /// A guess is right if it is off by less than such a part of the run.
@@ -28,6 +28,7 @@ impl Language {
     pub(crate) fn goal(self, session: &Session, outcome: &Outcome) -> String {
         let goal = self.condition(session.config().lab(), session.names(), &outcome.condition());
         match outcome.is_fact_at_any_time() {
+            // Translators: {goal} is a clause such as "n3 leads".
             true => say!(self, "{goal}, at any time", "{goal}, kapan pun"),
             false => goal,
         }
@@ -84,10 +85,12 @@ impl Language {
     }
 
     fn feared(self, tried: u64, found: Option<&Found>) -> String {
-        let tried = grouped(tried);
+        let (count, tried) = (tried, grouped(tried));
         match found.map(|found| (self.brief(found.future.end.time_us), found.needed.is_empty())) {
-            None => say!(
+            None => plural!(
                 self,
+                count,
+                "Not found in {tried} future with these faults.",
                 "Not found in {tried} futures with these faults.",
                 "Tidak ditemukan dalam {tried} masa depan dengan gangguan ini.",
             ),
@@ -124,6 +127,7 @@ impl Language {
                 "Gangguan acak tak berpengaruh: dari tiap momen, semua {all} masa depan berakhir \
                  sama.",
             ),
+            // Translators: {first} is a phrase such as "81 of 100".
             (Shape::Gradual, _) => say!(
                 self,
                 "No single moment decided it. From the start, {first} futures end like this run.",
@@ -149,6 +153,7 @@ impl Language {
         let [before, after] = [jump.before, jump.after].map(|it| it.ending(course.in_the_run));
         let (before, after) = (self.share(before), after.hits);
         if jump.is_certain {
+            // Translators: {what} is a sentence. {before} is such as "81 of 100".
             return say!(
                 self,
                 "Settled at {time} s: {what} From then on, all {after} futures end like this run; \
@@ -157,6 +162,7 @@ impl Language {
                  ini; sebelumnya {before}.",
             );
         }
+        // Translators: {what} is a sentence. {before} is a phrase such as "81 of 100".
         say!(
             self,
             "At {time} s: {what} Before that, {before} futures end like this run; after it, \
@@ -176,18 +182,24 @@ impl Language {
         events: &[Event],
     ) -> String {
         let (what, time) = (self.chance(names, decider.chance, events), self.seconds(jump.time_us));
-        let ending = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
-            (_, None) => {
-                say!(self, "was sent at {time} s and lost", "dikirim pada {time} s dan hilang")
-            }
+        let drawn = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
+            // Translators: {what} is a phrase such as "n1's message to n2".
+            (_, None) => say!(
+                self,
+                "{what} was sent at {time} s and lost.",
+                "{what} dikirim pada {time} s dan hilang."
+            ),
             (Chance::Message(_), Some(length)) => say!(
                 self,
-                "was sent at {time} s and took {length}",
-                "dikirim pada {time} s dan butuh {length}",
+                "{what} was sent at {time} s and took {length}.",
+                "{what} dikirim pada {time} s dan butuh {length}."
             ),
-            (Chance::Timer(..), Some(length)) => {
-                say!(self, "was set to {length} at {time} s", "disetel {length} pada {time} s")
-            }
+            // Translators: {what} is a phrase such as "n1's election timer".
+            (Chance::Timer(..), Some(length)) => say!(
+                self,
+                "{what} was set to {length} at {time} s.",
+                "{what} disetel {length} pada {time} s."
+            ),
         };
         let other = decider.other_side().ending(!course.in_the_run);
         let is_clear =
@@ -195,18 +207,16 @@ impl Language {
         let besides = if is_clear {
             ""
         } else {
-            choose!(
-                self,
-                " Other random events mattered too.",
-                " Kejadian acak lain juga berperan."
-            )
+            choose!(self, "Other random events mattered too.", "Kejadian acak lain juga berperan.")
         };
         let (had, other) = (self.other_side(decider), self.share(other));
-        say!(
+        // Translators: {had} is a clause such as "If it is lost". {other} is such as "81 of 100".
+        let otherwise = say!(
             self,
-            "{what} {ending}. {had}, the run ends differently in {other} futures.{besides}",
-            "{what} {ending}. {had}, hasilnya berbeda dalam {other} masa depan.{besides}",
-        )
+            "{had}, the run ends differently in {other} futures.",
+            "{had}, hasilnya berbeda dalam {other} masa depan."
+        );
+        sentences([&drawn, &otherwise, besides])
     }
 
     /// A message or a timer, at the beginning of a sentence.
@@ -232,6 +242,7 @@ impl Language {
             _ => None,
         });
         let says = says.map(|says| format!(" ({says})")).unwrap_or_default();
+        // Translators: {says} is empty, or a space and the content in brackets.
         say!(self, "{from}'s message to {to}{says}", "Pesan {from} ke {to}{says}")
     }
 
@@ -261,13 +272,18 @@ impl Language {
 
     /// What stands where it was decided.
     pub(crate) fn decided_by(self, names: Names, asked: &Asked) -> String {
-        let decided = choose!(self, "decided", "penentu");
         match asked.decision().and_then(|jump| jump.decider).map(|it| it.chance) {
             Some(Chance::Message(id)) => {
-                format!("{decided}: {} → {}", names.name(id.from), names.name(id.to))
+                let [from, to] = [id.from, id.to].map(|node| names.name(node));
+                say!(self, "decided: {from} → {to}", "penentu: {from} → {to}")
             }
-            Some(Chance::Timer(node, _)) => format!("{decided}: timer {}", names.name(node)),
-            None => decided.to_owned(),
+            Some(Chance::Timer(node, _)) => {
+                let node = names.name(node);
+                say!(self, "decided: timer {node}", "penentu: timer {node}")
+            }
+            None => {
+                say!(self, "decided", "penentu", context = "the moment that decided the outcome")
+            }
         }
     }
 
@@ -295,6 +311,7 @@ impl Language {
         Some(if off_us * NEAR <= asked.at.time_us {
             say!(self, "✓ Right.", "✓ Tepat.")
         } else if tapped_us > decided_us {
+            // Translators: {by} is a duration.
             say!(self, "{by} earlier than you thought.", "{by} lebih awal dari dugaan Anda.")
         } else {
             say!(self, "{by} later than you thought.", "{by} lebih lambat dari dugaan Anda.")
@@ -310,8 +327,13 @@ impl Language {
         };
         let answers = tally.answers.iter().map(|one| &one.answer);
         let (all, count) = (list(answers.collect())?, tally.futures());
-        let mut said =
-            vec![say!(self, "In {count} futures: {all}.", "Dalam {count} masa depan: {all}.")];
+        let mut said = vec![plural!(
+            self,
+            count,
+            "In {count} future: {all}.",
+            "In {count} futures: {all}.",
+            "Dalam {count} masa depan: {all}."
+        )];
         let votes = |(node, name)| Some((name, support(asked, run, node)?));
         let unelected: Vec<_> = candidates(asked, run).into_iter().filter_map(votes).collect();
         if !asked.marked.is_empty() {
@@ -330,7 +352,7 @@ impl Language {
             said.extend(wrong.map(|it| say!(self, "Not {it}.", "Bukan {it}.")));
         }
         said.extend(unelected.iter().map(|(name, votes)| self.support(name, *votes)));
-        Some(said.join(" "))
+        Some(sentences(said))
     }
 
     /// What its log says of a server that leads in no future.
@@ -360,18 +382,26 @@ impl Language {
         let differs = match asked.decision().and_then(|jump| jump.decider) {
             Some(decider) => {
                 let what = self.chance(names, decider.chance, &asked.events);
-                let ending = match (
-                    decider.limit_us.map(|time_us| precise(self, time_us)),
-                    decider.was_shorter(),
-                ) {
-                    (Some(limit), true) => say!(self, "takes over {limit}", "lebih dari {limit}"),
-                    (Some(limit), false) => {
-                        say!(self, "takes under {limit}", "kurang dari {limit}")
+                let limit = decider.limit_us.map(|time_us| precise(self, time_us));
+                match (limit, decider.was_shorter()) {
+                    // Translators: {what} is a phrase such as "n1's message to n2".
+                    (Some(limit), true) => say!(
+                        self,
+                        "This time {what} takes over {limit}.",
+                        "{what} kali ini lebih dari {limit}."
+                    ),
+                    (Some(limit), false) => say!(
+                        self,
+                        "This time {what} takes under {limit}.",
+                        "{what} kali ini kurang dari {limit}."
+                    ),
+                    (None, true) => {
+                        say!(self, "This time {what} is lost.", "{what} kali ini hilang.")
                     }
-                    (None, true) => say!(self, "is lost", "hilang"),
-                    (None, false) => say!(self, "arrives", "sampai"),
-                };
-                say!(self, "This time {what} {ending}.", "{what} kali ini {ending}.")
+                    (None, false) => {
+                        say!(self, "This time {what} arrives.", "{what} kali ini sampai.")
+                    }
+                }
             }
             None if let Some(choice) = left_out(session, asked) => {
                 let what = self.choice(names, choice);
@@ -408,17 +438,19 @@ impl Language {
                     Occasion::Fact(_) => {
                         say!(self, "it was never true that {goal}", "tak pernah {goal}")
                     }
+                    // Translators: {goal} is the name of an event, such as "commit".
                     Occasion::Happening(_) => say!(self, "no {goal}", "tidak ada {goal}"),
                 }
             }
             Some(outcome) => self.goal(session, outcome),
         };
-        say!(self, "{differs} In the end: {end}.", "{differs} Akhirnya: {end}.")
+        // Translators: {end} is a clause such as "n3 leads".
+        sentences([differs, say!(self, "In the end: {end}.", "Akhirnya: {end}.")])
     }
 
     /// "81 of 100".
     pub(crate) fn share(self, Share { hits, of }: Share) -> String {
-        say!(self, "{hits} of {of}", "{hits} dari {of}")
+        say!(self, "{hits} of {of}", "{hits} dari {of}", context = "share of futures")
     }
 }
 

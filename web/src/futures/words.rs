@@ -143,7 +143,9 @@ impl Language {
             ),
             FutureWord::AskAgain => choose!(self, "Ask again", "Tanya lagi"),
             FutureWord::AskOther => choose!(self, "Change the question", "Ubah pertanyaan"),
-            FutureWord::GoThere => choose!(self, "Go there", "Ke saat itu"),
+            FutureWord::GoThere => {
+                choose!(self, "Go there", "Ke saat itu", context = "to a moment")
+            }
             FutureWord::ShowOther => {
                 choose!(self, "Show the other outcome", "Tampilkan hasil lain")
             }
@@ -185,8 +187,8 @@ impl Language {
     /// A family of faults.
     pub(crate) const fn family(self, family: Family) -> &'static str {
         match family {
-            Family::Crashes => choose!(self, "crashes", "node mati"),
-            Family::Pauses => choose!(self, "pauses", "node dijeda"),
+            Family::Crashes => choose!(self, "crashes", "node mati", context = "kind of fault"),
+            Family::Pauses => choose!(self, "pauses", "node dijeda", context = "kind of fault"),
             Family::Cuts => choose!(self, "cut links", "jalur putus"),
             Family::Messages => choose!(self, "loss and delay", "hilang dan telat"),
             Family::Clocks => choose!(self, "clock skew", "jam melenceng"),

@@ -11,7 +11,7 @@ use crate::interventions::placement;
 use crate::run::{self, Run};
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, say};
+use crate::words::{Language, Word, columns, say};
 
 /// The width and the height of a cell with its gap, as in `menus.css`.
 const CELL: (f64, f64) = (96.0, 30.0);
@@ -32,7 +32,7 @@ pub struct Entry {
 impl Entry {
     /// Creates the entry for a button that has this label.
     pub(crate) fn of_button(label: &str, content: Html) -> Self {
-        Self { class: (label.chars().count() > MAX_CELL_CHARS).then_some("long"), content }
+        Self { class: (columns(label) > MAX_CELL_CHARS).then_some("long"), content }
     }
 
     /// Creates a plain entry.
@@ -48,6 +48,7 @@ impl Entry {
         change: Option<(String, Callback<MouseEvent>)>,
     ) -> Self {
         let change = change.map(|(arguments, onclick)| {
+            // Translators: {arguments} are those of a request, such as "x = 1".
             let name = say!(language, "Change {arguments}", "Ubah {arguments}");
             html! {
                 <button class="button change" title={name.clone()} aria-label={name} {onclick}>

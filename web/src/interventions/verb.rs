@@ -83,10 +83,14 @@ pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb>
     let Some(client) = client else { return Vec::new() };
     let server = Some(node).filter(|_| is_server && run.session.can_connect(client));
     let [write, read] = match server {
-        Some(_) => {
-            choose!(language, ["Write here", "Read here"], ["Tulis di sini", "Baca di sini"])
-        }
-        None => choose!(language, ["Write", "Read"], ["Tulis", "Baca"]),
+        Some(_) => [
+            choose!(language, "Write here", "Tulis di sini"),
+            choose!(language, "Read here", "Baca di sini"),
+        ],
+        None => [
+            choose!(language, "Write", "Tulis", context = "verb: a key"),
+            choose!(language, "Read", "Baca", context = "verb: a key"),
+        ],
     };
     let value = next_value(run).to_string();
     let verb = |label: &str, operation: Operation, kind, arguments| {

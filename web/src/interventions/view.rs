@@ -217,16 +217,21 @@ fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clo
         }
     };
     let arrow = if both_ways { "↔" } else { "→" };
-    let verb = page.word(if clogs { Word::Clog } else { Word::CutIt });
+    let ask = match clogs {
+        true => say!(
+            page.language,
+            "Slow down {name} {arrow} … Choose the other end.",
+            "Perlambat {name} {arrow} … Pilih ujung lainnya."
+        ),
+        false => say!(
+            page.language,
+            "Cut {name} {arrow} … Choose the other end.",
+            "Putus {name} {arrow} … Pilih ujung lainnya."
+        ),
+    };
     html! {
         <div class="tools asking" role="group" aria-label={page.word(Word::CutLink)}>
-            <p class="ask" role="status">
-                { say!(
-                    page.language,
-                    "{verb} {name} {arrow} … Choose the other end.",
-                    "{verb} {name} {arrow} … Pilih ujung lainnya.",
-                ) }
-            </p>
+            <p class="ask" role="status">{ ask }</p>
             <span class="pair">
                 { choice(Word::CutIt, [both_ways, false]) }
                 { choice(Word::Clog, [both_ways, true]) }

@@ -26,13 +26,13 @@ impl Language {
             Command::Lose => Word::Lose,
             Command::Duplicate => Word::Duplicate,
             Command::Operate => Word::Operate,
-            Command::Delay => return choose!(self, "Delay", "Tunda"),
-            Command::Hold => return choose!(self, "Hold", "Tahan"),
+            Command::Delay => return choose!(self, "Delay", "Tunda", context = "verb: a message"),
+            Command::Hold => return choose!(self, "Hold", "Tahan", context = "verb: a message"),
             Command::Deliver => return choose!(self, "Deliver", "Antarkan"),
             Command::Network => return choose!(self, "Delay and loss", "Tunda dan hilang"),
             Command::Luck => return choose!(self, "Reseed", "Ganti seed"),
             Command::Clock => return choose!(self, "Clock", "Jam"),
-            Command::Disk => return "Disk",
+            Command::Disk => return choose!(self, "Disk", "Disk"),
             Command::Settings => return choose!(self, "Settings", "Setelan"),
             Command::Transfer => return choose!(self, "Transfer leadership", "Alihkan leader"),
             Command::Members => return choose!(self, "Members", "Anggota"),
@@ -122,7 +122,7 @@ impl Language {
     /// Lets a held message go.
     #[must_use]
     pub const fn release(self) -> &'static str {
-        choose!(self, "Release", "Lepaskan")
+        choose!(self, "Release", "Lepaskan", context = "a held message")
     }
 
     /// Makes a timer run out now.
@@ -153,6 +153,7 @@ impl Language {
             }
             Aim::Part(one, other) => {
                 let (one, other) = (side(one), side(other));
+                // Translators: {one} and {other} are lists of nodes.
                 say!(
                     self,
                     "Release to partition {one} from {other}.",
@@ -199,12 +200,16 @@ impl Language {
             Timer::Election => choose!(self, "election timer", "timer pemilihan"),
             Timer::Heartbeat => choose!(self, "next heartbeat", "heartbeat berikutnya"),
             Timer::RequestTimeout => choose!(self, "request timeout", "timeout permintaan"),
-            Timer::Retry => choose!(self, "retry", "coba lagi"),
+            Timer::Retry => choose!(self, "retry", "coba lagi", context = "name of a timer"),
             Timer::Load => choose!(self, "next operation", "operasi berikutnya"),
             Timer::Duty => choose!(self, "lease check", "cek lease"),
             Timer::Work => choose!(self, "next step", "langkah berikutnya"),
-            Timer::Renewal => choose!(self, "lease renewal", "perpanjangan lease"),
-            Timer::Retransmission => choose!(self, "resend", "kirim ulang"),
+            Timer::Renewal => {
+                choose!(self, "lease renewal", "perpanjangan lease", context = "name of a timer")
+            }
+            Timer::Retransmission => {
+                choose!(self, "resend", "kirim ulang", context = "name of a timer")
+            }
             Timer::Silence => choose!(self, "detector timeout", "timeout detektor"),
             Timer::Probe => choose!(self, "SWIM timer", "timer SWIM"),
             Timer::OtherProbe => choose!(self, "Lifeguard timer", "timer Lifeguard"),
@@ -223,7 +228,9 @@ impl Language {
             Blank::Own(_) => "",
             Blank::DelayBy => choose!(self, "delay by", "tunda selama"),
             Blank::DiskSync => choose!(self, "or each sync takes", "atau tiap sync butuh"),
-            Blank::ClockRate => choose!(self, "runs at", "berjalan pada"),
+            Blank::ClockRate => {
+                choose!(self, "runs at", "berjalan pada", context = "rate of a clock")
+            }
             Blank::ClockJump => choose!(self, "jumps by", "melompat"),
         }
     }
@@ -240,9 +247,11 @@ impl Language {
             Field::MostEntries => choose!(self, "entries per message", "entri per pesan"),
             Field::DelayMin => choose!(self, "min delay", "latensi min"),
             Field::DelayMax => choose!(self, "max delay", "latensi maks"),
-            Field::Loss => choose!(self, "lost", "hilang"),
-            Field::Duplicate => choose!(self, "duplicated", "terduplikasi"),
-            Field::Reorder => choose!(self, "reordered", "tertukar"),
+            Field::Loss => choose!(self, "lost", "hilang", context = "share of messages"),
+            Field::Duplicate => {
+                choose!(self, "duplicated", "terduplikasi", context = "share of messages")
+            }
+            Field::Reorder => choose!(self, "reordered", "tertukar", context = "share of messages"),
             Field::SyncMin => choose!(self, "min disk sync", "sinkronisasi disk min"),
             Field::SyncMax => choose!(self, "max disk sync", "sinkronisasi disk maks"),
             Field::RequestTimeout => choose!(self, "client timeout", "timeout klien"),
@@ -258,6 +267,7 @@ impl Language {
             Fault::NotANumber => choose!(self, "Not a number.", "Bukan angka.").to_owned(),
             Fault::OutOfBounds(low, high) => {
                 let bounds = self.bounds(measure, low, high);
+                // Translators: {bounds} is a range such as "1–9".
                 say!(self, "Must be {bounds}.", "Harus {bounds}.")
             }
             Fault::BelowItsLower => {

@@ -58,6 +58,8 @@ const SIZES: [Sizes; 4] = [
 ];
 /// The width of a server's role.
 const ROLE_WIDTH: f64 = 66.0;
+/// The room for the title of nodes without a place, which translations make longer.
+const NO_PLACE_WIDTH: f64 = 82.8;
 
 /// The inputs of a map's layout, besides its room.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -265,10 +267,11 @@ fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
     moved(nearest.map_or(dot, |other| moved(dot, *other, -40.0)), centre, -0.6 * reach)
 }
 
-/// Returns the width of a place's name and its menu's icon, in the language that needs most.
+/// Returns the width of a place's name and its menu's icon. The layout is the same in every
+/// language: a translated name is about as wide as the English one.
 fn title_width(place: Option<Place>) -> f64 {
-    let widths = Language::ALL.map(|language| width(&language.place_title(place)));
-    1.16 * widths.into_iter().fold(0.0, f64::max) + 30.0
+    let name = place.map_or(NO_PLACE_WIDTH, |place| width(&Language::English.place(place)));
+    1.16 * name + 30.0
 }
 
 /// Returns a layout with each node in its cell. The lab still decides which nodes talk.

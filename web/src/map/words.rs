@@ -14,13 +14,15 @@ impl Language {
 
     /// Returns the label of the switch between the map and the lab's own picture.
     pub(super) const fn map(self) -> &'static str {
-        choose!(self, "Map", "Peta")
+        choose!(self, "Map", "Peta", context = "of the world")
     }
 
     /// Returns the label of an item in a place's menu.
     pub(super) const fn place_item(self, action: PlaceAction) -> &'static str {
         match action {
-            PlaceAction::CutOff => choose!(self, "Cut off", "Putuskan jaringan"),
+            PlaceAction::CutOff => {
+                choose!(self, "Cut off", "Putuskan jaringan", context = "a place")
+            }
             PlaceAction::Reconnect => choose!(self, "Reconnect", "Sambungkan lagi"),
             PlaceAction::PowerOff => choose!(self, "Cut the power", "Matikan listrik"),
             PlaceAction::PowerOn => choose!(self, "Restore the power", "Hidupkan listrik"),
@@ -42,10 +44,12 @@ impl Language {
     /// without Raft names its own messages.
     pub(super) fn leg(self, lab: Lab, leg: &Leg) -> Option<&'static str> {
         let name = match leg.kind {
-            LegKind::Request => choose!(self, "request", "permintaan"),
-            LegKind::Replicate => choose!(self, "copy", "salin"),
-            LegKind::Acknowledge => choose!(self, "stored", "tersimpan"),
-            LegKind::Answer => choose!(self, "answer", "jawaban"),
+            LegKind::Request => choose!(self, "request", "permintaan", context = "step of a write"),
+            LegKind::Replicate => choose!(self, "copy", "salin", context = "step of a write"),
+            LegKind::Acknowledge => {
+                choose!(self, "stored", "tersimpan", context = "step of a write")
+            }
+            LegKind::Answer => choose!(self, "answer", "jawaban", context = "step of a write"),
             LegKind::Detour | LegKind::Sync | LegKind::Wait => return None,
         };
         Some(leg.message.and_then(|kind| words(lab).message_kind(self, kind)).unwrap_or(name))
@@ -56,17 +60,18 @@ impl Language {
     fn parts(self, lab: Lab) -> [[&'static str; 2]; 3] {
         let own = |name| words(lab).own_term(self, name);
         [
-            own("write by the client").unwrap_or(choose!(
-                self,
-                ["to the leader and back", "to leader"],
-                ["ke leader dan kembali", "ke leader"],
-            )),
-            own("write among servers").unwrap_or(choose!(
-                self,
-                ["to a majority and back", "to majority"],
-                ["ke mayoritas dan kembali", "ke mayoritas"],
-            )),
-            choose!(self, ["other delays", "other"], ["jeda lain", "lain"]),
+            own("write by the client").unwrap_or([
+                choose!(self, "to the leader and back", "ke leader dan kembali"),
+                choose!(self, "to leader", "ke leader"),
+            ]),
+            own("write among servers").unwrap_or([
+                choose!(self, "to a majority and back", "ke mayoritas dan kembali"),
+                choose!(self, "to majority", "ke mayoritas"),
+            ]),
+            [
+                choose!(self, "other delays", "jeda lain"),
+                choose!(self, "other", "lain", context = "other delays"),
+            ],
         ]
     }
 
@@ -82,8 +87,10 @@ impl Language {
 
     /// Returns the title of the bars of leader costs, in fewer words unless the panel is broad.
     pub(super) fn costs_title(self, lab: Lab, origin: Option<Place>, is_broad: bool) -> String {
-        let leader = words(lab).own_term(self, "leader of writes").map_or("leader", |[it, _]| it);
+        let own = words(lab).own_term(self, "leader of writes");
+        let leader = own.map_or(choose!(self, "leader", "leader"), |[it, _]| it);
         if origin.is_none() {
+            // Translators: {leader} is a role such as "leader". A list of places follows.
             return say!(self, "One write, with the {leader} in …", "Satu write, {leader} di …");
         }
         let origin = self.place_title(origin);

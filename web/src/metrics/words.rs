@@ -37,8 +37,8 @@ impl Language {
                 "Tampilkan grafik simulasi ini sebagai ganti panggung",
             ),
             MetricWord::Measuring => choose!(self, "Measuring the run …", "Mengukur simulasi …"),
-            MetricWord::All => choose!(self, "all", "semua"),
-            MetricWord::Each => choose!(self, "each", "masing-masing"),
+            MetricWord::All => choose!(self, "all", "semua", context = "sum over nodes"),
+            MetricWord::Each => choose!(self, "each", "masing-masing", context = "per node"),
             MetricWord::DiffersSoFar => choose!(self, "Differences so far", "Beda sejauh ini"),
             MetricWord::FailedChecks => choose!(self, "Failed checks", "Uji yang dilanggar"),
         }
@@ -68,21 +68,23 @@ impl Language {
             "messages_sent" => choose!(self, "Messages sent", "Pesan terkirim"),
             "messages_lost" => choose!(self, "Messages lost", "Pesan hilang"),
             "disk_writes" => choose!(self, "Disk writes", "Penulisan ke disk"),
-            "crashes" => choose!(self, "Crashes", "Crash"),
+            "crashes" => choose!(self, "Crashes", "Crash", context = "metric"),
             "commit_latency" => choose!(self, "Commit latency", "Latensi commit"),
             "commit_index" => choose!(self, "Commit index", "Indeks commit"),
             "leaderless_time" => choose!(self, "Time without a leader", "Waktu tanpa leader"),
             "elections" => choose!(self, "Elections won", "Pemilihan dimenangi"),
             "election_duration" => choose!(self, "Election time", "Lama pemilihan"),
-            "term" => choose!(self, "Term", "Term"),
+            "term" => choose!(self, "Term", "Term", context = "Raft term"),
             "request_latency" => choose!(self, "Request latency", "Latensi klien"),
             "requests" => choose!(self, "Requests", "Permintaan"),
             "answered" => choose!(self, "answered", "dijawab"),
-            "unknown" => choose!(self, "unknown", "tak diketahui"),
+            "unknown" => {
+                choose!(self, "unknown", "tak diketahui", context = "outcome of a request")
+            }
             // Why messages were lost.
             "chance" => choose!(self, "at random", "acak"),
             "cut" => choose!(self, "link cut", "jalur putus"),
-            "choice" => choose!(self, "by hand", "oleh Anda"),
+            "choice" => choose!(self, "by hand", "oleh Anda", context = "why a message was lost"),
             "down" => choose!(self, "node down", "node mati"),
             "disconnected" => choose!(self, "disconnected", "koneksi tertutup"),
             _ => words(lab).metric(self, name),

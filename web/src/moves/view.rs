@@ -180,7 +180,7 @@ impl Marks<'_> {
                 class={classes!("move", kind(&made[index]), is_open.then_some("open"))}
                 transform={format!("translate({} 0)", tenths(left))}
             >
-                <title>{ format!("{name}. {hint}") }</title>
+                <title>{ say!(page.language, "{name}. {hint}", "{name}. {hint}") }</title>
                 <g
                     role="button"
                     tabindex="0"

@@ -5,7 +5,7 @@ use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::sim::network::Transport;
 
 use crate::ui::form::Measure;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 impl Language {
     /// Returns the name of the preset, and what it sets.
@@ -82,14 +82,18 @@ impl Language {
     #[must_use]
     pub fn keep_interventions(self, all: usize, kept: usize) -> String {
         if kept == all {
-            return say!(
+            return plural!(
                 self,
+                all,
+                "Keep this run's seed and its {all} intervention",
                 "Keep this run's seed and its {all} interventions",
                 "Pertahankan seed dan {all} intervensi simulasi ini",
             );
         }
-        say!(
+        plural!(
             self,
+            kept,
+            "Keep this run's seed and the {kept} of its {all} interventions that still applies",
             "Keep this run's seed and the {kept} of its {all} interventions that still apply",
             "Pertahankan seed dan {kept} dari {all} intervensi yang masih berlaku",
         )
@@ -120,6 +124,7 @@ impl Language {
     /// How much is unwise.
     #[must_use]
     pub fn unwise(self, count: usize) -> String {
+        // Translators: {count} is the number of warnings.
         say!(
             self,
             "⚠ {count}: the cluster may run poorly. You can still start it.",
@@ -148,6 +153,7 @@ impl Language {
     /// What a file gave servers to begin with.
     #[must_use]
     pub fn presets_come_along(self, servers: &str) -> String {
+        // Translators: {servers} is a list of names.
         say!(
             self,
             "{servers} start with the logs from this run's file.",
@@ -281,8 +287,10 @@ impl Language {
                      sudah cukup.",
                 )
             }
-            Warning::LossyLinks { a_minute } => say!(
+            Warning::LossyLinks { a_minute } => plural!(
                 self,
+                a_minute,
+                "Several heartbeats in a row are lost about once a minute: leaders will not last.",
                 "Several heartbeats in a row are lost about {a_minute} times a minute: leaders \
                  will not last.",
                 "Heartbeat hilang beruntun sekitar {a_minute} kali semenit: leader tak bertahan.",

@@ -7,8 +7,7 @@ use crate::paper::code;
 use crate::paper::handout::{Asked, Step};
 use crate::paper::words::PaperWord;
 use crate::saved::link::is_local;
-use crate::story::words::TellWord;
-use crate::words::Language;
+use crate::words::{Language, say};
 
 /// What stands above the steps.
 pub(crate) struct Head<'a> {
@@ -51,7 +50,7 @@ pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) 
             <div>{ for numbered().map(|(nth, one)| step(language, nth, one)) }</div>
             if !answers.is_empty() {
                 <section class="key">
-                    <h2>{ format!("{}: {title}", language.paper(PaperWord::Answers)) }</h2>
+                    <h2>{ say!(language, "Answers: {title}", "Jawaban: {title}") }</h2>
                     <ol>{ for answers }</ol>
                 </section>
             }
@@ -60,7 +59,7 @@ pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) 
 }
 
 fn step(language: Language, nth: usize, step: &Step<Html>) -> Html {
-    let branch = |name| format!("{} {name}", language.telling(TellWord::Branch));
+    let branch = |name| say!(language, "Branch {name}", "Cabang {name}");
     html! {
         <section key={nth} class="step">
             if let Some(name) = &step.branch {

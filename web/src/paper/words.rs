@@ -16,8 +16,6 @@ pub(crate) enum PaperWord {
     NoCodeForLocal,
     /// Below a question.
     Cover,
-    /// The last page.
-    Answers,
     /// In place of an answer that takes many runs, where the browser has not waited for it.
     FuturesAnswer,
     /// While such an answer is counted.
@@ -47,7 +45,6 @@ impl Language {
                 "Answer before you turn the page.",
                 "Jawab dulu sebelum membalik halaman.",
             ),
-            PaperWord::Answers => choose!(self, "Answers", "Jawaban"),
             PaperWord::Counting => choose!(
                 self,
                 "Playing futures for the handout's answers…",

@@ -1,17 +1,15 @@
 //! The questions of practice by topic, and the drawing of a round from them.
 
-use lockstep_core::scenario::Wording;
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::random::Luck;
 
 use crate::find::practised::Practised;
 use crate::find::progress::Progress;
-use crate::find::{Subject, subjects};
+use crate::find::{Subject, SubjectName, subjects};
 use crate::practice::ROUND_LENGTH;
 use crate::practice::question::Question;
-use crate::practice::words::PracticeWord;
-use crate::words::Language;
+use crate::words::text;
 
 /// All questions, and their topics.
 #[derive(Debug)]
@@ -24,7 +22,7 @@ pub(super) struct Pool {
 /// A subject with enough questions for a round.
 #[derive(Debug)]
 pub(super) struct Topic {
-    pub(super) name: Wording,
+    pub(super) name: SubjectName,
     pub(super) questions: Vec<ShortLink>,
 }
 
@@ -48,7 +46,7 @@ impl Pool {
             let links = questions.iter().map(|(link, _)| *link);
             Topic { name, questions: links.filter(|link| stories.contains(&link.story)).collect() }
         };
-        let name = |language: Language| language.practice(PracticeWord::Everything).to_owned();
+        let name = SubjectName::Other(text!("Everything", "Semua topik", context = "all topics"));
         let topics = subjects().into_iter().chain([Subject::new(name, |_| true)]).map(topic);
         let topics = topics.filter(|topic| topic.questions.len() >= ROUND_LENGTH).collect();
         Self { questions, topics }

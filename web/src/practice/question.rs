@@ -31,7 +31,7 @@ impl Question {
     /// Returns the sentences before the question.
     pub(super) fn setting(&self, language: Language) -> &str {
         match self.practised.setting {
-            Some([english, indonesian]) => language.pick(english, indonesian),
+            Some(setting) => language.translate(setting),
             None => split(&self.steps[self.link.step], language).0,
         }
     }
@@ -63,10 +63,33 @@ impl Question {
 
 /// Splits a step's text into what it states and what it asks.
 fn split(step: &Caption, language: Language) -> (&str, &str) {
-    let text = language.pick(&step.english, &step.indonesian);
+    let text = language.caption(&step.english, &step.indonesian);
     if step.ask.as_ref().is_none_or(|question| question.words != Words::Sentence) {
         return (text, "");
     }
-    let before_question = text.split('?').next().unwrap_or(text);
-    before_question.rfind(". ").map_or(("", text), |end| (&text[..=end], &text[end + 2..]))
+    split_before_question(text)
+}
+
+/// Splits a text before the sentence that has its first question mark.
+fn split_before_question(text: &str) -> (&str, &str) {
+    let before_mark = text.split(['?', '？']).next().unwrap_or(text);
+    let starts = [". ", "。"].map(|stop| Some(before_mark.rfind(stop)? + stop.len()));
+    let (stated, asked) = text.split_at(starts.into_iter().flatten().max().unwrap_or(0));
+    (stated.trim_end(), asked)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_question_begins_after_the_last_full_stop_of_either_script() {
+        for (text, parts) in [
+            ("It is 0.5 s. Who leads? Guess.", ("It is 0.5 s.", "Who leads? Guess.")),
+            ("n1 崩溃了。谁会当选？猜一猜。", ("n1 崩溃了。", "谁会当选？猜一猜。")),
+            ("谁会当选？", ("", "谁会当选？")),
+        ] {
+            assert_eq!(split_before_question(text), parts);
+        }
+    }
 }

@@ -14,7 +14,7 @@ const OF_RUN: &str = "run";
 
 impl Round {
     pub(super) fn text(&self, topics: &[Topic]) -> String {
-        let mut text = format!("{}\t{}", self.position, topics[self.topic].name.english);
+        let mut text = format!("{}\t{}", self.position, topics[self.topic].name.english());
         for (index, question) in self.questions.iter().enumerate() {
             text.extend(["\n", &question.link.to_string()]);
             if let Some(Verdict { is_of_run, said, found }) = self.verdicts.get(index) {
@@ -34,7 +34,7 @@ impl Round {
         let mut lines = text.split('\n');
         let (position, name) = lines.next()?.split_once('\t')?;
         let position: usize = position.parse().ok()?;
-        let topic = topics.iter().position(|topic| topic.name.english == name)?;
+        let topic = topics.iter().position(|topic| topic.name.english() == name)?;
         let (mut questions, mut verdicts) = (Vec::new(), Vec::new());
         for line in lines {
             let fields: Vec<&str> = line.split('\t').collect();

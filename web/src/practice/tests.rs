@@ -150,7 +150,7 @@ fn every_question_has_at_most_fifty_words_and_opens_with_no_earlier_answer() {
 fn planted_bugs_are_asked_about_only_in_their_own_topic_in_quorums_and_in_everything() {
     for topic in Pool::new(PRACTISED).topics {
         let has_bugs = topic.questions.iter().any(|link| shows_bug(link.story));
-        let name = topic.name.english;
+        let name = topic.name.english();
         assert_eq!(has_bugs, ["Quorums", "Planted bugs", "Everything"].contains(&&*name), "{name}");
     }
 }
@@ -158,7 +158,7 @@ fn planted_bugs_are_asked_about_only_in_their_own_topic_in_quorums_and_in_everyt
 #[test]
 fn the_quorums_topic_asks_only_about_its_own_lab() {
     let topics = Pool::new(PRACTISED).topics;
-    let topic = topics.iter().find(|it| it.name.english == "Quorums").expect("it fills a round");
+    let topic = topics.iter().find(|it| it.name.english() == "Quorums").expect("it fills a round");
     assert!(topic.questions.iter().all(|link| link.story.name().starts_with("quorums-")));
 }
 
@@ -200,7 +200,7 @@ fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
     let labs =
         ["Raft", "Paxos", "Commit", "PBFT", "Quorums", "Locks", "Cache", "Queue", "Detectors"];
     for name in labs.into_iter().chain(parts_of_raft).chain(["Planted bugs", "Everything"]) {
-        assert!(topics.iter().any(|topic| topic.name.english == name), "{name}");
+        assert!(topics.iter().any(|topic| topic.name.english() == name), "{name}");
     }
     for (topic, seed) in topics.iter().flat_map(|topic| (0..20).map(move |seed| (topic, seed))) {
         let count_stories = |links: &[ShortLink]| {
@@ -335,7 +335,7 @@ fn a_round_outlasts_a_reload_at_every_question_answer_and_its_score() {
 #[test]
 fn a_stored_round_that_does_not_fit_is_dropped() {
     let pool = Pool::new(PRACTISED);
-    let (name, link) = (&pool.topics[0].name.english, pool.topics[0].questions[0]);
+    let (name, link) = (&pool.topics[0].name.english(), pool.topics[0].questions[0]);
     assert!(Round::read(&format!("0\t{name}\n{link}"), &pool).is_some());
     for text in [
         format!("0\t{name}"),

@@ -8,8 +8,6 @@ pub(super) enum PracticeWord {
     Title,
     Introduction,
     Privacy,
-    /// The topic that has all questions.
-    Everything,
     Start,
     Topics,
     /// The name of the region with a question's texts.
@@ -30,7 +28,9 @@ pub(super) enum PracticeWord {
 impl Language {
     pub(super) const fn practice(self, word: PracticeWord) -> &'static str {
         match word {
-            PracticeWord::Title => choose!(self, "Practice", "Latihan soal"),
+            PracticeWord::Title => {
+                choose!(self, "Practice", "Latihan soal", context = "noun: practice questions")
+            }
             PracticeWord::Introduction => choose!(
                 self,
                 "Choose a topic and answer ten questions. Each can be reasoned out, and a run \
@@ -45,8 +45,7 @@ impl Language {
                 "Yang dihitung adalah jawaban terakhir Anda untuk tiap soal, di sini atau di \
                  ceritanya. Hasil hanya disimpan di browser ini.",
             ),
-            PracticeWord::Everything => choose!(self, "Everything", "Semua topik"),
-            PracticeWord::Start => choose!(self, "Start", "Mulai"),
+            PracticeWord::Start => choose!(self, "Start", "Mulai", context = "verb"),
             PracticeWord::Topics => choose!(self, "Topics", "Topik"),
             PracticeWord::Context => choose!(self, "Situation and question", "Situasi dan soal"),
             PracticeWord::PlantedBug => choose!(

@@ -3,7 +3,7 @@
 use lockstep_core::lab::numbered::AnyBug;
 
 use crate::quiz::{End, Quiz};
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, append_sentence, choose, say, words};
 
 /// A fixed text about the bug that is to be found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ impl Language {
             QuizWord::Title => choose!(self, "Find the planted bug", "Temukan bug yang ditanam"),
             QuizWord::Which => choose!(self, "Which bug is it?", "Bug yang mana?"),
             QuizWord::Choose => choose!(self, "choose…", "pilih…"),
-            QuizWord::Answer => choose!(self, "Submit", "Jawab"),
+            QuizWord::Answer => choose!(self, "Submit", "Jawab", context = "give an answer"),
             QuizWord::Hint => choose!(self, "Hint", "Petunjuk"),
             QuizWord::GiveUp => choose!(self, "Give up", "Menyerah"),
             QuizWord::Again => choose!(self, "Another bug", "Bug lain"),
@@ -68,10 +68,14 @@ impl Language {
                 let mut text =
                     say!(self, "{check} fails at {time} s.", "{check} dilanggar di {time} s.");
                 if quiz.wrong.is_some() {
-                    text += choose!(self, " No, it is a different bug.", " Bukan bug itu.");
+                    let no = choose!(self, "No, it is a different bug.", "Bukan bug itu.");
+                    append_sentence(&mut text, no);
                 }
                 if tries > 0 {
-                    text += &say!(self, " Tries: {tries}.", " Percobaan: {tries}.");
+                    append_sentence(
+                        &mut text,
+                        &say!(self, "Tries: {tries}.", "Percobaan: {tries}."),
+                    );
                 }
                 text
             }
@@ -84,6 +88,7 @@ impl Language {
         let areas = words(bug.lab()).areas(self);
         let area =
             areas.into_iter().find(|(_, bugs)| bugs.contains(&bug)).map_or("", |(area, _)| area);
+        // Translators: {area} is a part of the protocol.
         say!(self, "Look at: {area}.", "Perhatikan: {area}.")
     }
 }

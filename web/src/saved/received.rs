@@ -4,7 +4,7 @@ use lockstep_core::lab::{Choice, Names, Session, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
-use crate::words::{Language, say};
+use crate::words::{Language, append_sentence, say};
 
 /// The number of changes that are spelled out. The timeline shows all of them.
 const MAX_LISTED: usize = 3;
@@ -30,12 +30,17 @@ impl Language {
             say!(self, "The sender changed this run.", "Pengirim mengubah simulasi ini.");
         for (at, choice) in changes.iter().take(MAX_LISTED) {
             let (time, change) = (self.brief(at.time_us), self.choice(names, choice));
-            text += &say!(self, " At {time} s: {change}", " Di {time} s: {change}");
+            append_sentence(
+                &mut text,
+                &say!(self, "At {time} s: {change}", "Di {time} s: {change}"),
+            );
         }
         let more = changes.len().saturating_sub(MAX_LISTED);
         if more > 0 {
-            text +=
-                &say!(self, " The timeline shows {more} more.", " Ada {more} lagi di lini masa.");
+            append_sentence(
+                &mut text,
+                &say!(self, "The timeline shows {more} more.", "Ada {more} lagi di lini masa."),
+            );
         }
         text
     }

@@ -114,7 +114,7 @@ impl Language {
             SavedWord::Golden => choose!(self, "Copy as golden script", "Salin sebagai skrip uji"),
             SavedWord::Stop => choose!(self, "Stop", "Hentikan"),
             SavedWord::Details => choose!(self, "Link and embed code", "Tautan dan kode sematan"),
-            SavedWord::Copy => choose!(self, "Copy", "Salin"),
+            SavedWord::Copy => choose!(self, "Copy", "Salin", context = "verb: to the clipboard"),
             SavedWord::IsCopied => choose!(
                 self,
                 "The link is in your clipboard.",

@@ -41,6 +41,6 @@ impl Language {
             }
             other => self.wrong(other),
         };
-        why + &self.instead(instead)
+        self.suggesting(&why, instead)
     }
 }

@@ -10,29 +10,50 @@ impl Language {
     /// A condition as a sentence without a full stop, or as the name of what happens.
     #[must_use]
     pub fn condition(self, lab: Lab, names: Names, condition: &Condition) -> String {
-        let mut text = match &condition.occasion {
+        let Condition { occasion, for_us, times, .. } = condition;
+        let mut condition = match occasion {
             Occasion::Happening(landmark) => self.landmark(names, *landmark),
             Occasion::Fact(fact) => self.fact(lab, fact),
         };
-        if condition.for_us > 0 {
-            let time = self.duration(condition.for_us);
-            text.push_str(&say!(self, " for {time}", " selama {time}"));
+        if *for_us > 0 {
+            let time = self.duration(*for_us);
+            // Translators: {condition} is a clause such as "nobody leads". {time} is a duration.
+            condition = say!(self, "{condition} for {time}", "{condition} selama {time}");
         }
-        if condition.times > 0 {
-            let (count, ending) = (condition.times, ordinal(condition.times));
-            text.push_str(&say!(
+        if *times > 0 { self.repeated(&condition, *times) } else { condition }
+    }
+
+    /// Says which occurrence of a condition is meant. Each English ordinal ending has a text.
+    fn repeated(self, condition: &str, count: u32) -> String {
+        match (count % 10, count % 100 / 10 == 1) {
+            (1, false) => say!(
                 self,
-                ", for the {count}{ending} time",
-                ", untuk ke-{count} kalinya",
-            ));
+                "{condition}, for the {count}st time",
+                "{condition}, untuk ke-{count} kalinya"
+            ),
+            (2, false) => say!(
+                self,
+                "{condition}, for the {count}nd time",
+                "{condition}, untuk ke-{count} kalinya"
+            ),
+            (3, false) => say!(
+                self,
+                "{condition}, for the {count}rd time",
+                "{condition}, untuk ke-{count} kalinya"
+            ),
+            _ => say!(
+                self,
+                "{condition}, for the {count}th time",
+                "{condition}, untuk ke-{count} kalinya"
+            ),
         }
-        text
     }
 
     fn fact(self, lab: Lab, Fact { query, relation, answer }: &Fact) -> String {
         match relation {
             Relation::Is => self.statement(lab, query, answer),
             Relation::IsNot if answer == NOBODY => {
+                // Translators: This stands in a clause in place of a node's name.
                 self.statement(lab, query, choose!(self, "some node", "suatu node"))
             }
             Relation::IsNot => {
@@ -40,6 +61,7 @@ impl Language {
                 say!(self, "it is not true that {statement}", "tidak benar bahwa {statement}")
             }
             Relation::AtLeast => {
+                // Translators: This and "at most" stand in a clause in place of a number.
                 self.statement(lab, query, &say!(self, "at least {answer}", "minimal {answer}"))
             }
             Relation::AtMost => {
@@ -52,22 +74,13 @@ impl Language {
     #[must_use]
     pub const fn relation(self, relation: Relation) -> &'static str {
         match relation {
-            Relation::Is => choose!(self, "is", "adalah"),
-            Relation::IsNot => choose!(self, "is not", "bukan"),
+            Relation::Is => choose!(self, "is", "adalah", context = "relation in a condition"),
+            Relation::IsNot => {
+                choose!(self, "is not", "bukan", context = "relation in a condition")
+            }
             Relation::AtLeast => choose!(self, "at least", "minimal"),
             Relation::AtMost => choose!(self, "at most", "maksimal"),
         }
-    }
-}
-
-/// What an English number of a place ends with: 1st, 2nd, 3rd, 4th.
-const fn ordinal(count: u32) -> &'static str {
-    match (count % 10, count % 100) {
-        (_, 11..=13) => "th",
-        (1, _) => "st",
-        (2, _) => "nd",
-        (3, _) => "rd",
-        _ => "th",
     }
 }
 

@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::search::{Finding, Kind, Target};
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, append_sentence, choose, plural, say, words};
 
 /// A fixed text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,8 +103,10 @@ impl Language {
     pub const fn search(self, word: SearchWord) -> &'static str {
         match word {
             SearchWord::StepTo => choose!(self, "Step to", "Langkah ke"),
-            SearchWord::Previous => choose!(self, "Previous", "Sebelumnya"),
-            SearchWord::Next => choose!(self, "Next", "Berikutnya"),
+            SearchWord::Previous => {
+                choose!(self, "Previous", "Sebelumnya", context = "search result")
+            }
+            SearchWord::Next => choose!(self, "Next", "Berikutnya", context = "search result"),
             SearchWord::Breakpoints => choose!(self, "Breakpoints", "Titik henti"),
             SearchWord::BreakpointsIntro => {
                 choose!(
@@ -116,12 +118,14 @@ impl Language {
             SearchWord::AddBreakpoint => choose!(self, "Stop at…", "Berhenti di…"),
             SearchWord::OtherCondition => choose!(self, "Other condition…", "Kondisi lain…"),
             SearchWord::Condition => choose!(self, "Condition", "Kondisi"),
-            SearchWord::What => choose!(self, "What", "Apa"),
-            SearchWord::IsSo => choose!(self, "States", "Keadaan"),
+            SearchWord::What => choose!(self, "What", "Apa", context = "subject of a condition"),
+            SearchWord::IsSo => choose!(self, "States", "Keadaan", context = "kinds of conditions"),
             SearchWord::Happens => choose!(self, "Events", "Peristiwa"),
-            SearchWord::About => choose!(self, "About", "Tentang"),
+            SearchWord::About => {
+                choose!(self, "About", "Tentang", context = "whom a condition concerns")
+            }
             SearchWord::Relation => choose!(self, "Relation", "Hubungan"),
-            SearchWord::Answer => choose!(self, "Answer", "Jawaban"),
+            SearchWord::Answer => choose!(self, "Answer", "Jawaban", context = "value of a query"),
             SearchWord::ForLong => choose!(self, "lasting (ms)", "selama (ms)"),
             SearchWord::Times => choose!(self, "occurrence no.", "kejadian ke-"),
             SearchWord::StopThere => choose!(self, "Stop there", "Berhenti di sana"),
@@ -134,11 +138,16 @@ impl Language {
             SearchWord::Node => choose!(self, "Node", "Node"),
             SearchWord::Kind => choose!(self, "Kind", "Jenis"),
             SearchWord::Find => choose!(self, "Find text", "Cari teks"),
+            // Translators: An example of a regular expression. Keep the "|".
             SearchWord::FindLike => choose!(self, "this|that", "ini|itu"),
-            SearchWord::Details => choose!(self, "details", "rinci"),
-            SearchWord::Follow => choose!(self, "follow", "ikuti"),
-            SearchWord::Earlier => choose!(self, "Earlier", "Lebih awal"),
-            SearchWord::Later => choose!(self, "Later", "Lebih akhir"),
+            SearchWord::Details => {
+                choose!(self, "details", "rinci", context = "checkbox of the event list")
+            }
+            SearchWord::Follow => {
+                choose!(self, "follow", "ikuti", context = "keep the list at the cursor")
+            }
+            SearchWord::Earlier => choose!(self, "Earlier", "Lebih awal", context = "events"),
+            SearchWord::Later => choose!(self, "Later", "Lebih akhir", context = "events"),
             SearchWord::NoneListed => {
                 choose!(self, "No matching events so far.", "Belum ada peristiwa yang cocok.")
             }
@@ -152,12 +161,12 @@ impl Language {
                 )
             }
             SearchWord::Majority => choose!(self, "Servers counted", "Server yang dihitung"),
-            SearchWord::Also => choose!(self, "and", "dan"),
+            SearchWord::Also => choose!(self, "and", "dan", context = "further causes follow"),
             SearchWord::Cone => choose!(self, "Cause and effect", "Sebab dan akibat"),
-            SearchWord::Clocks => choose!(self, "Clocks", "Jam logis"),
-            SearchWord::GoThere => choose!(self, "Go there", "Ke sana"),
+            SearchWord::Clocks => choose!(self, "Clocks", "Jam logis", context = "logical clocks"),
+            SearchWord::GoThere => choose!(self, "Go there", "Ke sana", context = "to an event"),
             SearchWord::Looking => choose!(self, "Looking…", "Mencari…"),
-            SearchWord::Code => choose!(self, "code", "kode"),
+            SearchWord::Code => choose!(self, "code", "kode", context = "source code"),
             SearchWord::RulesIntro => choose!(
                 self,
                 "Raft's rules (figure 2 of the paper). Rules that just fired are highlighted. \
@@ -182,12 +191,12 @@ impl Language {
     #[must_use]
     pub fn target(self, target: Target) -> String {
         let text = match target {
-            Target::Commit => choose!(self, "commit", "commit"),
+            Target::Commit => choose!(self, "commit", "commit", context = "event to step to"),
             Target::Leader => choose!(self, "leader elected", "leader terpilih"),
             Target::Role => choose!(self, "role change", "pergantian peran"),
             Target::RoleHere => choose!(self, "role change here", "pergantian peran di sini"),
             Target::Message => choose!(self, "message to this node", "pesan ke node ini"),
-            Target::Fault => choose!(self, "fault", "gangguan"),
+            Target::Fault => choose!(self, "fault", "gangguan", context = "event to step to"),
             Target::Failure => choose!(self, "check failure", "pelanggaran uji"),
             Target::Own(mark) => return words(mark.lab()).mark(self, mark),
         };
@@ -234,7 +243,7 @@ impl Language {
             Kind::Entries => choose!(self, "entries", "entri"),
             Kind::Clients => choose!(self, "clients", "klien"),
             Kind::Timers => choose!(self, "timers", "timer"),
-            Kind::Disk => choose!(self, "disk", "disk"),
+            Kind::Disk => choose!(self, "disk", "disk", context = "kind of event"),
             Kind::Choices => choose!(self, "interventions", "intervensi"),
         }
     }
@@ -249,6 +258,7 @@ impl Language {
         match &event.what {
             What::Sent { id, message, .. } => {
                 let (to, what) = (names.name(id.to), self.kind_of(message));
+                // Translators: {what} is the kind of a message.
                 say!(self, "{node} sends to {to}: {what}.", "{node} mengirim ke {to}: {what}.")
             }
             _ => say!(self, "{node} starts writing to disk.", "{node} mulai menulis ke disk."),
@@ -261,6 +271,7 @@ impl Language {
         let (node, since) = (names.name(node), self.seconds(silence.since.time_us));
         let is_ignored = |obstacle: &Obstacle| obstacle.kind == Hindrance::Ignored;
         match silence.awaited {
+            // Translators: Lines that begin with "because" follow this and the next texts.
             Awaited::Leader(_) if silence.obstacles.iter().any(is_ignored) => say!(
                 self,
                 "{node}'s timer has not been reset since {since} s,",
@@ -415,17 +426,19 @@ impl Language {
             )
             .to_owned(),
             Finding::Found(event) => {
-                format!("{} s: {}", self.seconds(event.time_us), self.sentence(names, event))
+                let (time, sentence) = (self.seconds(event.time_us), self.sentence(names, event));
+                say!(self, "{time} s: {sentence}", "{time} s: {sentence}")
             }
             Finding::Reached(condition) => {
                 let condition = self.condition(lab, names, condition);
+                // Translators: {condition} is a clause such as "n3 leads".
                 say!(self, "Here {condition}.", "Di sini {condition}.")
             }
             Finding::Stopped(condition, event) => {
                 let condition = self.condition(lab, names, condition);
                 let mut text = say!(self, "Stopped: {condition}.", "Berhenti: {condition}.");
                 if let Some(event) = event {
-                    text.push_str(&format!(" {}", self.sentence(names, event)));
+                    append_sentence(&mut text, &self.sentence(names, event));
                 }
                 text
             }
@@ -436,12 +449,32 @@ impl Language {
     #[must_use]
     pub fn counts(self, counts: Counts) -> String {
         let Counts { past, future, concurrent } = counts;
+        let past = plural!(
+            self,
+            past,
+            "{past} happened before this one",
+            "{past} happened before this one",
+            "{past} mungkin menjadi sebabnya"
+        );
+        let future = plural!(
+            self,
+            future,
+            "{future} causally follows it",
+            "{future} causally follow it",
+            "{future} mungkin menjadi akibatnya"
+        );
+        let concurrent = plural!(
+            self,
+            concurrent,
+            "{concurrent} is concurrent",
+            "{concurrent} are concurrent",
+            "{concurrent} konkuren"
+        );
+        // Translators: Each placeholder is a clause that counts events, such as "3 are concurrent".
         say!(
             self,
-            "Of the events shown, {past} happened before this one, {future} causally follow it, \
-             and {concurrent} are concurrent.",
-            "Dari peristiwa yang tampak, {past} mungkin menjadi sebabnya, {future} mungkin menjadi \
-             akibatnya, dan {concurrent} konkuren.",
+            "Of the events shown, {past}, {future}, and {concurrent}.",
+            "Dari peristiwa yang tampak, {past}, {future}, dan {concurrent}."
         )
     }
 }

@@ -16,6 +16,7 @@ impl Language {
     /// The way into the tour, for somebody who was at this part last.
     pub(super) fn tour_entry(self, last: Option<TourPart>) -> String {
         match last.map(|part| self.tour_part(part)) {
+            // Translators: {part} is a phrase such as "part 3".
             Some(part) => say!(self, "Continue the tour: {part}", "Lanjutkan tur: {part}"),
             None => choose!(self, "Take the tour", "Ikuti tur").to_owned(),
         }

@@ -5,7 +5,7 @@ use lockstep_core::labs::code::Challenge;
 use yew::prelude::*;
 
 use crate::exercise::list::tick;
-use crate::words::{Language, choose, words};
+use crate::words::{Language, Text, choose, text, words};
 
 /// The fragment of the editor's address. A challenge's own adds `=` and its name.
 pub(crate) const ADDRESS: &str = "write";
@@ -15,14 +15,25 @@ pub(crate) const ICON: &str = "M5.6 5 .6 10l5 5 1.2-1.2L3 10l3.8-3.8zM14.4 5l-1.
                                l-3.8 3.8 1.2 1.2 5-5zM10.9 3 7.5 16.6l1.6.4 3.4-13.6z";
 
 /// The words by which a search finds the editor.
-pub(crate) const TERMS: &str = "write your own, implement implementation, test my code, coding, \
-    program, programming, JavaScript JS editor, challenge, Maelstrom, Glomers, \
-    tulis menulis sendiri, implementasi mengimplementasikan, \
-    uji menguji tes kode saya, pemrograman, koding, tantangan";
+pub(crate) const TERMS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "write your own, implement implementation, test my code, coding, program, programming, \
+         JavaScript JS editor, challenge, Maelstrom, Glomers",
+        "tulis menulis sendiri, implementasi mengimplementasikan, uji menguji tes kode saya, \
+         pemrograman, koding, tantangan",
+        context = "search terms"
+    );
 
 /// The words that a search may have besides.
-pub(crate) const SUBJECTS: &str = "Raft, Paxos, consensus, konsensus, protocol, protokol, node, \
-    echo, broadcast, election, pemilihan, leader, register, store, buat membuat";
+pub(crate) const SUBJECTS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "Raft, Paxos, consensus, protocol, node, echo, broadcast, election, leader, register, \
+         store",
+        "konsensus, protokol, pemilihan, buat membuat",
+        context = "search terms"
+    );
 
 /// Lists the challenges in the page's order, which ends with the blank one.
 pub(crate) fn in_order() -> impl Iterator<Item = Challenge> {
@@ -48,58 +59,79 @@ pub(crate) fn record(challenge: Challenge) -> String {
 
 /// Returns the name of the feature, and a line about it.
 pub(crate) const fn door(language: Language) -> [&'static str; 2] {
-    choose!(
-        language,
-        ["Write your own", "Code it, then test it"],
-        ["Tulis sendiri", "Tulis kode, lalu uji"],
-    )
+    [
+        choose!(language, "Write your own", "Tulis sendiri"),
+        choose!(language, "Code it, then test it", "Tulis kode, lalu uji"),
+    ]
 }
 
 /// Returns the title of a challenge.
 pub(crate) fn title(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
-        Challenge::Blank => choose!(language, "Blank", "Bebas"),
+        Challenge::Blank => {
+            choose!(language, "Blank", "Bebas", context = "challenge without a task")
+        }
         _ => words(Lab::Code).term(language, challenge.name()),
     }
 }
 
 /// Returns the goal of a challenge in one line.
 pub(crate) const fn goal(challenge: Challenge, language: Language) -> &'static str {
-    let [english, indonesian] = match challenge {
+    match challenge {
         Challenge::Blank => {
-            ["Write any protocol, and assert its rules.", "Tulis protokol apa pun, dengan assert."]
+            choose!(
+                language,
+                "Write any protocol, and assert its rules.",
+                "Tulis protokol apa pun, dengan assert."
+            )
         }
-        Challenge::Echo => [
+        Challenge::Echo => choose!(
+            language,
             "Answer every request, though messages get lost.",
             "Jawab setiap permintaan, meski pesan hilang.",
-        ],
-        Challenge::ExactlyOnce => [
+        ),
+        Challenge::ExactlyOnce => choose!(
+            language,
             "Count each request once, however often it comes.",
             "Hitung tiap permintaan sekali, meski diulang.",
-        ],
-        Challenge::Broadcast => [
+        ),
+        Challenge::Broadcast => choose!(
+            language,
             "Deliver every value on every living node.",
             "Sampaikan tiap nilai di semua node yang hidup.",
-        ],
-        Challenge::CausalOrder => [
+        ),
+        Challenge::CausalOrder => choose!(
+            language,
             "Never deliver an answer before its question.",
             "Jangan sampaikan jawaban sebelum pertanyaannya.",
-        ],
+        ),
         Challenge::Register => {
-            ["Always read the latest write.", "Selalu baca hasil penulisan terakhir."]
+            choose!(
+                language,
+                "Always read the latest write.",
+                "Selalu baca hasil penulisan terakhir."
+            )
         }
-        Challenge::Election => [
+        Challenge::Election => choose!(
+            language,
             "Elect a leader, and never two in one term.",
             "Pilih leader, dan jangan dua dalam satu term.",
-        ],
+        ),
         Challenge::Decision => {
-            ["Agree on one value, for good.", "Sepakati satu nilai, untuk selamanya."]
+            choose!(
+                language,
+                "Agree on one value, for good.",
+                "Sepakati satu nilai, untuk selamanya."
+            )
         }
         Challenge::RaftStore => {
-            ["Replicate a key-value store with Raft.", "Replikasi key-value store dengan Raft."]
+            choose!(
+                language,
+                "Replicate a key-value store with Raft.",
+                "Replikasi key-value store dengan Raft."
+            )
         }
-    };
-    choose!(language, english, indonesian)
+    }
 }
 
 /// Draws a card for each challenge.

@@ -60,6 +60,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     if model.story.is_none() {
         model.find.shown = None;
     }
+    find::update::cover(&mut model.find, model.preferences.language);
     record_progress(model).into_iter().chain(open_preview(model)).collect()
 }
 

@@ -2,7 +2,7 @@
 //! and opening a future creates a branch.
 
 use lockstep_core::analysis::futures::Future;
-use lockstep_core::scenario::{Answer, Scenario, Wording};
+use lockstep_core::scenario::{Answer, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 
@@ -11,6 +11,7 @@ use crate::app::features::paper;
 use crate::app::model::Model;
 use crate::app::update::open::install;
 use crate::app::update::{page, share};
+use crate::author::notes::worded;
 use crate::futures;
 use crate::futures::shares::candidates;
 use crate::futures::update::actions_for;
@@ -20,7 +21,6 @@ use crate::playback::update as playback;
 use crate::run::{Origin, Selection};
 use crate::story;
 use crate::story::Detour;
-use crate::words::Language;
 use crate::worker::Errand;
 use crate::worker::futures::pack;
 
@@ -184,8 +184,8 @@ fn show(model: &mut Model, future: Future, name: &str) {
     } else {
         let left = (model.scenario(), model.run.origin);
         let mut other = left.0.with_future(future, name);
-        let [english, indonesian] = Language::ALL.map(|it| it.branch(name).to_owned());
-        (other.title, other.digest) = (Wording { english, indonesian }, None);
+        let title = worded(model.preferences.language, |it| it.branch(name).to_owned());
+        (other.title, other.digest) = (title, None);
         replace(model, &other, Origin::Own);
         model.futures.left = Some(left);
     }

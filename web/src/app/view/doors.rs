@@ -55,23 +55,13 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
-    let [about_tour, about_outages, about_exercises, stories, about_stories] = choose!(
-        language,
-        [
-            "The system, step by step",
-            "Replay GitHub, AWS and others",
-            "Homework and practice",
-            "All stories",
-            "Search, or follow the course",
-        ],
-        [
-            "Sistem, tahap demi tahap",
-            "GitHub, AWS, dan lainnya",
-            "Tugas dan latihan soal",
-            "Semua cerita",
-            "Cari, atau ikuti urutan kuliah",
-        ],
-    );
+    let about_tour = choose!(language, "The system, step by step", "Sistem, tahap demi tahap");
+    let about_outages =
+        choose!(language, "Replay GitHub, AWS and others", "GitHub, AWS, dan lainnya");
+    let about_exercises = choose!(language, "Homework and practice", "Tugas dan latihan soal");
+    let stories = choose!(language, "All stories", "Semua cerita");
+    let about_stories =
+        choose!(language, "Search, or follow the course", "Cari, atau ikuti urutan kuliah");
     let show = |shown| Action::Find(find::Action::Show(shown));
     let start_tour = Action::Open(Open::Story(tour.story));
     let (outages, exercises) = (find::outages(language), exercise::list::heading(language));

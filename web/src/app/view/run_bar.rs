@@ -163,8 +163,9 @@ fn view_menu(model: &Model, page: &Context) -> Html {
     if model.run.window.prints {
         return legend;
     }
+    let label = choose!(page.language, "View", "Tampilan", context = "noun: menu of pictures");
     html! {
-        <Dropdown class="pictures" label={choose!(page.language, "View", "Tampilan")}>
+        <Dropdown class="pictures" {label}>
             if model.run.window.embed.is_none() {
                 { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
                 { metrics::view::button(model.metrics.is_open, &page.of(Action::Metrics)) }

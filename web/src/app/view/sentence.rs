@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::lab_page;
+use crate::app::words::stated;
 use crate::interventions::lie;
 use crate::run::narration::Narrated;
 use crate::stage;
@@ -41,7 +42,7 @@ impl Sentence {
         let below = step.as_ref().map(|step| step.sentence.clone()).unwrap_or_default();
         // A failed check matters more than what is going on, and stays failed.
         if let Some(failure) = run.first_failure(language).or(harm) {
-            let remark = format!("{headline}. {}", lies.unwrap_or(remark));
+            let remark = stated(language, &headline, &lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
         }
         // By hand, the situation is the result of a round that has left nothing to deliver.
@@ -52,7 +53,7 @@ impl Sentence {
                 is_failure: false,
                 remark: lies.unwrap_or_default(),
                 rule,
-                below: format!("{headline}. {remark}"),
+                below: stated(language, &headline, &remark),
             },
             None => Self { headline, remark: lies.unwrap_or(remark), below, ..Self::default() },
         }

@@ -9,6 +9,7 @@ use crate::app::lazy_ui::Form;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::{Context, header, notice, stage_card};
+use crate::app::words::stated;
 use crate::find::Shown;
 use crate::labs;
 use crate::run::{Origin, Run};
@@ -143,7 +144,7 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Stri
         return sentence.to_owned();
     }
     let (headline, remark) = labs::page(run.scene.layout.lab).head(language, &run.scene.view);
-    let situation = format!("{headline}. {remark}");
+    let situation = stated(language, &headline, &remark);
     let lazy_ui = lazy_ui().filter(|_| telling.is_left(run));
     lazy_ui.and_then(|it| it.after_move(run, language, &situation)).unwrap_or(situation)
 }

@@ -15,6 +15,7 @@ use crate::futures::update::failure;
 use crate::search::compose::fact;
 use crate::story::course::{self, Extent};
 use crate::story::{Detour, Telling};
+use crate::words::sentences;
 use crate::worker::futures::Question;
 
 /// From one node's line to the next, in pixels: there is room for their names.
@@ -29,7 +30,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
     let found = || language.finding_of_futures(&run.session, asked);
     let sentence = match language.tapped(asked) {
         _ if is_away => language.in_future(&run.session, asked, !telling.is_on_its_way()),
-        Some(tapped) => format!("{tapped} {}", found()),
+        Some(tapped) => sentences([tapped, found()]),
         None => language.marked(asked, run).unwrap_or_else(found),
     };
     let (foot, course) = match asked.question {

@@ -8,6 +8,7 @@ use crate::app::parts::lazy_ui;
 use crate::app::view::{
     Context, exercise, header, notice, panel, spoken, stage_card, timeline_card,
 };
+use crate::app::words::stated;
 use crate::app::writing::shown;
 use crate::list;
 use crate::write::hand_in;
@@ -21,7 +22,7 @@ pub(crate) fn page(model: &Model, page: &Context) -> Option<Html> {
     let writing =
         model.writing.as_ref().filter(|_| shown(model).is_some() && !run.window.prints)?;
     let banner = Banner::of(writing, run, page.language);
-    let said = banner.as_ref().map(|it| format!("{}. {}", it.verdict, it.headline));
+    let said = banner.as_ref().map(|it| stated(page.language, &it.verdict, &it.headline));
     let banner = banner.map(|banner| banner.draw(writing, run, &own));
     let is_listed = model.lists.open_target().is_some_and(list::Target::is_task);
     let hand_in = match model.lists.following.as_ref().filter(|_| is_listed) {

@@ -20,20 +20,14 @@ pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
     if solving.tap_moment.is_some() {
         return taps(solving, page);
     }
-    let [title, remove, plays_on] = choose!(
+    let title = choose!(language, "Your moves", "Langkah Anda");
+    let remove = choose!(language, "Remove this move", "Hapus langkah ini");
+    let plays_on = choose!(
         language,
-        [
-            "Your moves",
-            "Remove this move",
-            "After a request, the run plays on until its messages have arrived. To act sooner, \
-             tap the move.",
-        ],
-        [
-            "Langkah Anda",
-            "Hapus langkah ini",
-            "Setelah sebuah permintaan, simulasi berlanjut sampai pesan-pesannya tiba. Untuk \
-             bertindak lebih awal, ketuk langkahnya.",
-        ],
+        "After a request, the run plays on until its messages have arrived. To act sooner, tap the \
+         move.",
+        "Setelah sebuah permintaan, simulasi berlanjut sampai pesan-pesannya tiba. Untuk bertindak \
+         lebih awal, ketuk langkahnya."
     );
     let item = |(index, timed): (usize, &Timed)| {
         let onclick = page.on::<MouseEvent>(Action::GoTo(Moment::after(timed.0.time_us)));
@@ -87,8 +81,8 @@ fn taps(solving: &Solving, page: &Page<Action>) -> Html {
 /// Lists the attempts that are set aside, folded unless one has just been displaced.
 pub(super) fn set_aside(solving: &Solving, page: &Page<Action>) -> Html {
     let (language, names) = (page.language, solving.assignment.config().names());
-    let [resume, discard] =
-        choose!(language, ["Continue this one", "Delete"], ["Lanjutkan yang ini", "Hapus"]);
+    let resume = choose!(language, "Continue this one", "Lanjutkan yang ini");
+    let discard = choose!(language, "Delete", "Hapus");
     let item = |(index, Work { attempt, reason }): (usize, &Work)| {
         let moves = attempt.moves.iter().map(|timed| words::a_move(language, names, timed));
         let setting = attempt.setting.map(|named| words::setting(language, named));

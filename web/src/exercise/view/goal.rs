@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{COPY, GOAL, LINK, REASON, attempts, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;
@@ -50,9 +50,9 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
         <li key={index} class={classes!(state)}>
             if let Some(finding) = finding {
                 if finding.is_met {
-                    <span class="unseen">{ choose!(language, "Done: ", "Selesai: ") }</span>
+                    <span class="unseen">{ choose!(language, "Done:", "Selesai:") }{ " " }</span>
                 } else {
-                    <em>{ choose!(language, "Still to do: ", "Belum: ") }</em>
+                    <em>{ choose!(language, "Still to do:", "Belum:") }{ " " }</em>
                 }
             }
             <b>{ words::goal_line(language, assignment, index) }</b>
@@ -95,6 +95,7 @@ fn result(solving: &Solving, language: Language) -> String {
     let result = match solving.checked {
         None => String::new(),
         Some(Checked::Judged(_)) if solving.is_reached() => {
+            // Translators: {used} is a phrase such as "2 moves".
             say!(language, "Goal reached with {used}.", "Tujuan tercapai dengan {used}.")
         }
         Some(Checked::Judged(_)) => say!(language, "Not reached yet.", "Belum tercapai."),
@@ -111,19 +112,15 @@ fn result(solving: &Solving, language: Language) -> String {
     };
     let Some(fewest) = solving.assignment.exercise().fewest_moves else { return result };
     let fewest = words::moves(language, fewest.into());
-    say!(
-        language,
-        "{result} Fewest known: {fewest}.",
-        "{result} Terpendek yang diketahui: {fewest}."
-    )
+    // Translators: {fewest} is a phrase such as "2 moves".
+    let fewest = say!(language, "Fewest known: {fewest}.", "Terpendek yang diketahui: {fewest}.");
+    sentences([result, fewest])
 }
 
 fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
-    let [check, hand_in, as_it_is] = choose!(
-        page.language,
-        ["Check my moves", "Hand in", "Hand in as it is"],
-        ["Periksa langkah", "Kumpulkan", "Kumpulkan apa adanya"],
-    );
+    let check = choose!(page.language, "Check my moves", "Periksa langkah");
+    let hand_in = choose!(page.language, "Hand in", "Kumpulkan");
+    let as_it_is = choose!(page.language, "Hand in as it is", "Kumpulkan apa adanya");
     let [hand_in, as_it_is] = if solving.goes_with_list() {
         [words::go_on(page.language), choose!(page.language, "Go on as it is", "Lanjut apa adanya")]
     } else {
@@ -151,42 +148,38 @@ fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
 }
 
 fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
-    let [why, copy, back, explains, needs_number, enter] = choose!(
+    let why = choose!(
         page.language,
-        [
-            "Explain your moves in your own words.",
-            "Copy my link",
-            "Back",
-            "The link holds your number, moves, explanation and number of checks. Give it to your \
-             lecturer: nothing is sent from here.",
-            "A hand-in needs your student number, which gives you your own variant to solve.",
-            "Enter my number",
-        ],
-        [
-            "Jelaskan langkah Anda dengan kata-kata sendiri.",
-            "Salin tautan saya",
-            "Kembali",
-            "Tautan berisi NIM, langkah, penjelasan, dan jumlah pemeriksaan Anda. Berikan kepada \
-             dosen: tidak ada yang dikirim dari sini.",
-            "Pengumpulan memerlukan NIM, yang memberi Anda varian soal sendiri.",
-            "Masukkan NIM",
-        ],
+        "Explain your moves in your own words.",
+        "Jelaskan langkah Anda dengan kata-kata sendiri."
     );
-    let [copied, not_copied] = choose!(
+    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
+    let back = choose!(page.language, "Back", "Kembali");
+    let explains = choose!(
         page.language,
-        ["Copied. Paste it where your lecturer collects it.", "Copy this link by hand:"],
-        [
-            "Tersalin. Tempelkan di tempat pengumpulan dari dosen.",
-            "Salin tautan ini secara manual:"
-        ],
+        "The link holds your number, moves, explanation and number of checks. Give it to your \
+         lecturer: nothing is sent from here.",
+        "Tautan berisi NIM, langkah, penjelasan, dan jumlah pemeriksaan Anda. Berikan kepada \
+         dosen: tidak ada yang dikirim dari sini."
     );
-    let [go_on, with_list] = choose!(
+    let needs_number = choose!(
         page.language,
-        ["Next in the list", "This browser keeps your work. Hand it all in from the list's page."],
-        [
-            "Lanjut di daftar",
-            "Browser ini menyimpan pekerjaan Anda. Kumpulkan semuanya dari halaman daftar.",
-        ],
+        "A hand-in needs your student number, which gives you your own variant to solve.",
+        "Pengumpulan memerlukan NIM, yang memberi Anda varian soal sendiri."
+    );
+    let enter = choose!(page.language, "Enter my number", "Masukkan NIM");
+    let copied = choose!(
+        page.language,
+        "Copied. Paste it where your lecturer collects it.",
+        "Tersalin. Tempelkan di tempat pengumpulan dari dosen."
+    );
+    let not_copied =
+        choose!(page.language, "Copy this link by hand:", "Salin tautan ini secara manual:");
+    let go_on = choose!(page.language, "Next in the list", "Lanjut di daftar");
+    let with_list = choose!(
+        page.language,
+        "This browser keeps your work. Hand it all in from the list's page.",
+        "Browser ini menyimpan pekerjaan Anda. Kumpulkan semuanya dari halaman daftar."
     );
     let to_list = choose!(page.language, "Back to the list", "Kembali ke daftar");
     let (action, copy, explains) = if solving.goes_with_list() {

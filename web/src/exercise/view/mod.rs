@@ -94,7 +94,9 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
         "" => say!(language, "No student number", "Tanpa NIM"),
         number => say!(language, "Student {number}", "NIM {number}"),
     };
-    let left = words::moves(language, solving.moves_left());
+    let moves = words::moves(language, solving.moves_left());
+    // Translators: {moves} is a phrase such as "2 moves".
+    let left = say!(language, "{moves} left", "Sisa {moves}");
     let dot = |index: u8| {
         let used = (usize::from(index) >= solving.moves_left()).then_some("used");
         html! { <i key={index} class={classes!(used)} /> }
@@ -119,7 +121,7 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
                 </div>
             </div>
             <div class="moves-left">
-                <b role="status">{ say!(language, "{left} left", "Sisa {left}") }</b>
+                <b role="status">{ left }</b>
                 if exercise.allow.max_moves <= MAX_MOVES {
                     <span aria-hidden="true">{ for (0..exercise.allow.max_moves).map(dot) }</span>
                 }

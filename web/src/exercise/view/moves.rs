@@ -16,7 +16,7 @@ use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
 use crate::ui::Page;
 use crate::words::liars::{COPIES, copy_name};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
@@ -67,11 +67,11 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
             </>
         },
     };
-    let [label, undo, again, check, hand_in] = choose!(
-        language,
-        ["Moves", "Undo", "Start again", "Check", "Explain and hand in"],
-        ["Langkah", "Urungkan", "Mulai lagi", "Periksa", "Jelaskan dan kumpulkan"],
-    );
+    let label = choose!(language, "Moves", "Langkah", context = "in an exercise");
+    let undo = choose!(language, "Undo", "Urungkan");
+    let again = choose!(language, "Start again", "Mulai lagi");
+    let check = choose!(language, "Check", "Periksa", context = "verb: check the moves");
+    let hand_in = choose!(language, "Explain and hand in", "Jelaskan dan kumpulkan");
     let hand_in = if solving.goes_with_list() { words::go_on(language) } else { hand_in };
     let has_moves = !solving.moves.is_empty();
     let (next, action) = match solving.is_reached() {
@@ -99,11 +99,9 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
     let chip = |node: &NodeId| node_chip(form, *node, config.names(), page);
     let arguments = arguments::controls(form, config, page);
     let is_of_messages = matches!(kind, MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay);
-    let [all_links, confirm, cancel] = choose!(
-        language,
-        ["All links", "Make the move", "Cancel"],
-        ["Semua jalur", "Lakukan", "Batal"],
-    );
+    let all_links = choose!(language, "All links", "Semua jalur");
+    let confirm = choose!(language, "Make the move", "Lakukan");
+    let cancel = choose!(language, "Cancel", "Batal");
     let refused = form.is_refused(config).then_some("refused");
     let liar = form.liar().map(|liar| format!(" ({})", config.names().name(liar)));
     html! {
@@ -188,9 +186,10 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
         _ => String::new(),
     };
     match form.is_refused(config) {
-        true => {
-            say!(language, "This input is not valid. {syntax}", "Isian ini tidak valid. {syntax}")
-        }
+        true => sentences([
+            say!(language, "This input is not valid.", "Isian ini tidak valid."),
+            syntax,
+        ]),
         false => syntax,
     }
 }
@@ -204,8 +203,12 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
     let group = form.groups.iter().find(|(other, _)| has_groups && *other == node).map(|it| it.1);
     let otherwise = match (form.liar(), group) {
         (None, _) => choose!(page.language, "all groups", "semua grup"),
-        (Some(_), Some(BOTH_SIDES)) => choose!(page.language, "both", "keduanya"),
-        (Some(_), _) => choose!(page.language, "neither", "tidak keduanya"),
+        (Some(_), Some(BOTH_SIDES)) => {
+            choose!(page.language, "both", "keduanya", context = "both twins")
+        }
+        (Some(_), _) => {
+            choose!(page.language, "neither", "tidak keduanya", context = "neither twin")
+        }
     };
     let group = group.filter(|group| form.liar().is_none() || *group < BOTH_SIDES);
     let copy = form.liar().zip(group).map(|(liar, copy)| (names.name(liar), usize::from(copy)));

@@ -10,26 +10,25 @@ use crate::ui::Page;
 use crate::words::choose;
 
 pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
-    let [question, why, keeps, start, without, changes] = choose!(
+    let question = choose!(page.language, "What is your student number?", "Berapa NIM Anda?");
+    let why = choose!(
         page.language,
-        [
-            "What is your student number?",
-            "It gives you your own variant of the task. The link that you hand in holds it, with \
-             your moves, your explanation and how often you checked. Nothing is sent anywhere.",
-            "This browser keeps your work: the same number continues your last attempt.",
-            "Start",
-            "Practise without a number",
-            "Another number gives another variant, so your moves will be removed.",
-        ],
-        [
-            "Berapa NIM Anda?",
-            "NIM menentukan varian soal Anda. Tautan yang Anda kumpulkan memuat NIM, langkah, \
-             penjelasan, dan jumlah pemeriksaan. Tidak ada data yang dikirim ke mana pun.",
-            "Browser ini menyimpan pekerjaan Anda: NIM yang sama melanjutkan percobaan terakhir.",
-            "Mulai",
-            "Berlatih tanpa NIM",
-            "NIM lain memberi varian lain, jadi langkah Anda akan dihapus.",
-        ],
+        "It gives you your own variant of the task. The link that you hand in holds it, with your \
+         moves, your explanation and how often you checked. Nothing is sent anywhere.",
+        "NIM menentukan varian soal Anda. Tautan yang Anda kumpulkan memuat NIM, langkah, \
+         penjelasan, dan jumlah pemeriksaan. Tidak ada data yang dikirim ke mana pun."
+    );
+    let keeps = choose!(
+        page.language,
+        "This browser keeps your work: the same number continues your last attempt.",
+        "Browser ini menyimpan pekerjaan Anda: NIM yang sama melanjutkan percobaan terakhir."
+    );
+    let start = choose!(page.language, "Start", "Mulai");
+    let without = choose!(page.language, "Practise without a number", "Berlatih tanpa NIM");
+    let changes = choose!(
+        page.language,
+        "Another number gives another variant, so your moves will be removed.",
+        "NIM lain memberi varian lain, jadi langkah Anda akan dihapus."
     );
     let oninput = page.dispatch.reform(|event: InputEvent| {
         Action::Number(event.target_unchecked_into::<HtmlInputElement>().value())

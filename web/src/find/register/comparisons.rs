@@ -2,16 +2,21 @@
 
 use lockstep_core::lab::Lab;
 
-use crate::find::catalogue::{Both, Topic};
+use crate::find::catalogue::Topic;
 use crate::find::register::agreement::MULTI_PAXOS;
+use crate::words::{Text, text};
 
-pub(in crate::find) const NAME: Both = ["Compare protocols", "Bandingkan protokol"];
+pub(in crate::find) const NAME: Text = text!("Compare protocols", "Bandingkan protokol");
 
 /// The terms that find every comparison.
-pub(in crate::find) const TERMS: Both = [
-    "comparison, versus, difference, Raft, Multi-Paxos, PBFT, Byzantine, BFT, consensus, faults",
-    "perbandingan, perbedaan, Bizantium, konsensus, gangguan",
-];
+pub(in crate::find) const TERMS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "comparison, versus, difference, Raft, Multi-Paxos, PBFT, Byzantine, BFT, consensus, \
+         faults",
+        "perbandingan, perbedaan, Bizantium, konsensus, gangguan",
+        context = "search terms"
+    );
 
 /// The labs whose protocols are compared.
 pub(in crate::find) const LABS: [Lab; 3] = [Lab::Raft, Lab::Paxos, Lab::Pbft];

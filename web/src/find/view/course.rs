@@ -49,7 +49,7 @@ pub(super) fn table(context: &Context<'_>) -> Html {
 fn row(context: &Context<'_>, number: usize, week: &Week) -> Html {
     let Context { find, page, picker } = context;
     let (progress, language, entries) = (&find.progress, page.language, Entry::of_week(week));
-    let name = language.week(number, language.both(week.name));
+    let name = language.week(number, language.translate(week.name));
     let start = picker.start(&name, entries.iter().map(|entry| entry.target()).collect());
     let (exercises, stories): (Vec<Entry>, Vec<Entry>) =
         entries.into_iter().partition(|entry| matches!(entry, Entry::Exercise(_)));
@@ -63,7 +63,7 @@ fn row(context: &Context<'_>, number: usize, week: &Week) -> Html {
     html! {
         <tr key={number}>
             <td class="week">{ number }</td>
-            <th scope="row"><span>{ language.both(week.name) }</span>{ start }</th>
+            <th scope="row"><span>{ language.translate(week.name) }</span>{ start }</th>
             <td class="week-stories">
                 <ul>{ line(first) }</ul>
                 <details>

@@ -11,11 +11,10 @@ use crate::words::choose;
 use crate::write;
 
 pub(super) fn head(page: &Page<Action>) -> Html {
-    let [practice, lecturers, make, mark] = choose!(
-        page.language,
-        ["Practice questions", "For lecturers:", "Make an exercise", "Mark a class"],
-        ["Latihan soal", "Untuk dosen:", "Buat latihan", "Nilai satu kelas"],
-    );
+    let practice = choose!(page.language, "Practice questions", "Latihan soal");
+    let lecturers = choose!(page.language, "For lecturers:", "Untuk dosen:");
+    let make = choose!(page.language, "Make an exercise", "Buat latihan");
+    let mark = choose!(page.language, "Mark a class", "Nilai satu kelas");
     let onclick = page.on::<MouseEvent>(Action::MakeExercise);
     html! {
         <header class="finder-head exercises-head">

@@ -53,7 +53,7 @@ fn others(context: &Context<'_>) -> Html {
     let Context { find, page, .. } = context;
     let language = page.language;
     let heading = |entry: &Entry| match entry {
-        Entry::Comparison(_) => language.both(comparisons::NAME),
+        Entry::Comparison(_) => language.translate(comparisons::NAME),
         Entry::Challenge(_) => language.find(FindWord::Challenges),
         Entry::Exercise(_) | Entry::Story(_) => exercise::list::heading(language),
     };
@@ -83,7 +83,7 @@ fn groups(context: &Context<'_>, listed: &Listed) -> Html {
     let (query, language) = (&context.find.hits.query, context.page.language);
     let section = |(group, stories): &(Group, Vec<Story>)| {
         let heading = language.heading(*group);
-        let terms = group.topic().map_or("", |topic| language.both(topic.terms));
+        let terms = group.topic().map_or("", |topic| language.translate(topic.terms));
         let hit = |story: &Story| hit(context, *group, *story);
         html! {
             <section key={heading.clone()}>
@@ -115,7 +115,7 @@ pub(super) fn hit(context: &Context<'_>, group: Group, story: Story) -> Html {
                 { marked(&language.story_question(story), query) }
                 { mark(&find.progress, story, language) }
             </b>
-            <small>{ marked(language.both(group.terms_of(story)), query) }</small>
+            <small>{ marked(language.translate(group.terms_of(story)), query) }</small>
         </a>
     };
     ticked(context, Entry::Story(story), link)
@@ -123,18 +123,11 @@ pub(super) fn hit(context: &Context<'_>, group: Group, story: Story) -> Html {
 
 /// A text in which the words that were searched for are marked.
 fn marked(text: &str, query: &Query) -> Html {
-    let is_gap = |letter: char| !letter.is_alphanumeric();
-    let (mut parts, mut plain) = (Vec::new(), String::new());
-    for piece in text.split_inclusive(is_gap) {
-        let word = piece.trim_end_matches(is_gap);
-        if query.marks(word) {
-            parts.extend([std::mem::take(&mut plain).into(), html! { <mark>{ word }</mark> }]);
-            plain.push_str(&piece[word.len()..]);
-        } else {
-            plain.push_str(piece);
-        }
-    }
-    parts.into_iter().chain([plain.into()]).collect()
+    let part = |(part, is_marked): (String, bool)| match is_marked {
+        true => html! { <mark>{ part }</mark> },
+        false => part.into(),
+    };
+    query.marked(text).into_iter().map(part).collect()
 }
 
 fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {

@@ -17,7 +17,7 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
     let Context { find, page, .. } = context;
     let (answer, stories) = match find.hits.absent {
         Some(subject) => (absent(subject, page), grouped(subject.nearest)),
-        None => (no_match(text, page), nearest(text)),
+        None => (no_match(text, page), nearest(page.language, text)),
     };
     let near = |(group, story)| hit(context, group, story);
     let browse = page.language.find(FindWord::Browse);
@@ -43,14 +43,14 @@ fn absent(subject: &Absent, page: &Page<Action>) -> Html {
     let language = page.language;
     html! {
         <>
-            <h3>{ language.lacks(language.both(subject.name)) }</h3>
-            <p class="difference">{ language.both(subject.difference) }</p>
+            <h3>{ language.lacks(language.translate(subject.name)) }</h3>
+            <p class="difference">{ language.translate(subject.difference) }</p>
         </>
     }
 }
 
 fn no_match(text: &str, page: &Page<Action>) -> Html {
-    let hints = hints(text);
+    let hints = hints(page.language, text);
     let hint = |hint: &String| item(hint, to_search(page, "button strong", hint));
     html! {
         <>

@@ -77,7 +77,7 @@ fn of_lab(context: &Context<'_>, lab: Lab) -> Html {
     let bugs: Vec<Entry> = Entry::stories(Group::Bugs(lab)).collect();
     let open = find.returned_from.is_some_and(|story| Group::Bugs(lab).stories().contains(&story));
     let compared = Entry::comparisons().find(|entry| entry.is_of(lab)).map(|first| {
-        let name = language.both(comparisons::NAME);
+        let name = language.translate(comparisons::NAME);
         to_view(page, "shelf-compare", Shown::Comparison(first.fragment()), name.into())
     });
     html! {
@@ -103,7 +103,7 @@ fn printed(language: Language) -> Html {
         |group| section(language.heading(group), entry::printed(Entry::stories(group), language));
     let topics = Group::all().filter(|group| group.topic().is_some());
     let compared = section(
-        language.both(comparisons::NAME).to_owned(),
+        language.translate(comparisons::NAME).to_owned(),
         entry::printed(Entry::comparisons(), language),
     );
     html! {

@@ -13,19 +13,17 @@ use crate::write::list;
 
 /// Draws them, if a search finds them.
 pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
-    let [here, elsewhere, logs] = choose!(
+    let here = choose!(
         page.language,
-        [
-            "Implement a node in JavaScript, from echo to Raft, and test it under faults.",
-            "In another language, have your program write the trace format.",
-            "Check a trace",
-        ],
-        [
-            "Implementasikan node dalam JavaScript, dari echo sampai Raft, lalu uji.",
-            "Dalam bahasa lain, buat program Anda menulis format trace.",
-            "Periksa trace",
-        ],
+        "Implement a node in JavaScript, from echo to Raft, and test it under faults.",
+        "Implementasikan node dalam JavaScript, dari echo sampai Raft, lalu uji."
     );
+    let elsewhere = choose!(
+        page.language,
+        "In another language, have your program write the trace format.",
+        "Dalam bahasa lain, buat program Anda menulis format trace."
+    );
+    let logs = choose!(page.language, "Check a trace", "Periksa trace");
     let (href, [title, _]) = (format!("#{}", list::ADDRESS), list::door(page.language));
     html! {
         if finds_own_code(query) {

@@ -57,9 +57,9 @@ impl Section {
     pub(super) fn name(self, language: Language) -> &'static str {
         match self {
             Self::Lab(lab) => language.lab(lab),
-            Self::Comparisons => language.both(comparisons::NAME),
+            Self::Comparisons => language.translate(comparisons::NAME),
             Self::Challenges => write::list::door(language)[0],
-            Self::Incidents => language.both(INCIDENTS.name),
+            Self::Incidents => language.translate(INCIDENTS.name),
         }
     }
 

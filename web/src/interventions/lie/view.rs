@@ -11,7 +11,7 @@ use crate::interventions::Action;
 use crate::run::Run;
 use crate::ui::Page;
 use crate::words::liars::{COPIES, copy_name};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 /// Draws the controls that change a lie, folded away.
 pub(crate) fn controls(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html {
@@ -148,29 +148,29 @@ pub(crate) fn remark(run: &Run, language: Language) -> Option<String> {
             let copy = copy_name(liar.name, copy);
             say!(
                 language,
-                " {copy} has no client: send it a write.",
-                " {copy} tidak punya klien: kirimi ia penulisan.",
+                "{copy} has no client: send it a write.",
+                "{copy} tidak punya klien: kirimi ia penulisan.",
             )
         }
         Some(copy) => {
             let (copy, liar) = (copy_name(liar.name, copy), liar.name);
             say!(
                 language,
-                " {copy} has no client: select {liar} to send it a write.",
-                " {copy} tidak punya klien: pilih {liar} untuk mengiriminya penulisan.",
+                "{copy} has no client: select {liar} to send it a write.",
+                "{copy} tidak punya klien: pilih {liar} untuk mengiriminya penulisan.",
             )
         }
         None if liar.sides.is_none() || !view.clients.is_empty() => String::new(),
         None if run.session.config().asks_store() => say!(
             language,
-            " Without clients, the copies get no commands to disagree on.",
-            " Tanpa klien, tidak ada perintah yang bisa membedakan kedua kembaran.",
+            "Without clients, the copies get no commands to disagree on.",
+            "Tanpa klien, tidak ada perintah yang bisa membedakan kedua kembaran.",
         ),
         None => say!(
             language,
-            " Send each side a different request.",
-            " Kirim permintaan yang berbeda ke tiap sisi.",
+            "Send each side a different request.",
+            "Kirim permintaan yang berbeda ke tiap sisi.",
         ),
     };
-    Some(language.lies(&view.liars) + &hint)
+    Some(sentences([language.lies(&view.liars), hint]))
 }

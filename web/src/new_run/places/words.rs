@@ -5,28 +5,29 @@ use crate::words::{Language, choose, say};
 impl Language {
     /// Returns the section's title and its hint.
     pub(super) const fn places_section(self) -> [&'static str; 2] {
-        choose!(
-            self,
-            [
-                "Places",
+        [
+            choose!(self, "Places", "Tempat"),
+            choose!(
+                self,
                 "Choose your regions. Servers are spread over them in turn, and clients go to the \
                  first. The delays above then apply only within a place.",
-            ],
-            [
-                "Tempat",
                 "Pilih region Anda. Server disebar bergiliran, dan klien ditempatkan di region \
-                 pertama. Jeda di atas lalu hanya berlaku di dalam satu tempat.",
-            ],
-        )
+                 pertama. Jeda di atas lalu hanya berlaku di dalam satu tempat."
+            ),
+        ]
     }
 
     /// Returns the label of the field for a new place, that of its button, and the rule for names.
     pub(super) const fn new_place(self) -> [&'static str; 3] {
-        choose!(
-            self,
-            ["Another place", "Add", "Use only the letters a to z, digits, - and _."],
-            ["Tempat lain", "Tambah", "Gunakan hanya huruf a sampai z, angka, - dan _."],
-        )
+        [
+            choose!(self, "Another place", "Tempat lain"),
+            choose!(self, "Add", "Tambah"),
+            choose!(
+                self,
+                "Use only the letters a to z, digits, - and _.",
+                "Gunakan hanya huruf a sampai z, angka, - dan _."
+            ),
+        ]
     }
 
     /// Describes the field of a round trip, with the published time if there is one.

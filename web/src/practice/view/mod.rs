@@ -59,7 +59,7 @@ fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
     };
     html! {
         <header class="finder-head practice-head">
-            <h2>{ language.text(&practice.pool.topics[round.topic].name) }</h2>
+            <h2>{ practice.pool.topics[round.topic].name.text(language) }</h2>
             <p>
                 if round.position < count {
                     { language.question_number(round.position + 1, count) }

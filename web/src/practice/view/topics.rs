@@ -29,19 +29,19 @@ pub(super) fn list(topics: &[Topic], progress: &Progress, page: &Page<Action>) -
 }
 
 fn card(index: usize, topic: &Topic, progress: &Progress, page: &Page<Action>) -> Html {
-    let (name, all) = (page.language.text(&topic.name), topic.questions.len());
+    let (name, all) = (topic.name.text(page.language), topic.questions.len());
     let [right, wrong] = [true, false].map(|is_right| topic.answered(progress, is_right).len());
     let share = |count: usize| format!("{}%", 100 * count / all);
     let start = |class, word, selection| button(page, class, word, Action::Start(selection));
     html! {
         <li key={index}>
-            <h3>{ name }</h3>
+            <h3>{ &name }</h3>
             <p>{ page.language.topic_standing(right, wrong, all) }</p>
             <svg class="practice-standing" aria-hidden="true">
                 <rect class="is-wrong" width={share(right + wrong)} height="100%" />
                 <rect class="is-right" width={share(right)} height="100%" />
             </svg>
-            <div class="practice-ways" role="group" aria-label={name.to_owned()}>
+            <div class="practice-ways" role="group" aria-label={name}>
                 { start("button strong", PracticeWord::Start, Selection::Topic(index)) }
                 if wrong > 0 {
                     { start("button", PracticeWord::RepeatMistakes, Selection::Mistakes(index)) }

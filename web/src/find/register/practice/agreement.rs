@@ -1,438 +1,547 @@
 //! The practice questions of the Paxos, commit, PBFT and generals labs.
 
 use crate::find::practised::{Practised, as_told, asks};
+use crate::words::text;
 
 pub(super) const QUESTIONS: &[Practised] = &[
     asks(
         "paxos-chosen",
         2,
-        "Three Paxos servers have promised n1's ballot. n1 votes for X, and asks the other two to \
-         vote for it too.",
-        "Tiga server Paxos sudah berjanji pada ballot n1. n1 memberi suara untuk X, dan meminta \
-         suara dua server lainnya.",
+        text!(
+            "Three Paxos servers have promised n1's ballot. n1 votes for X, and asks the other two \
+             to vote for it too.",
+            "Tiga server Paxos sudah berjanji pada ballot n1. n1 memberi suara untuk X, dan \
+             meminta suara dua server lainnya."
+        ),
     )
     .without_picture(),
     asks(
         "paxos-chosen",
         4,
-        "n1 and n2 voted for X in one ballot, and n1 crashed. n3 has never heard of X, and wants \
-         Y. It begins a higher ballot, and needs promises from a majority.",
-        "n1 dan n2 memberi suara untuk X dalam satu ballot, lalu n1 crash. n3 belum pernah \
-         mendengar X, dan ingin Y. Ia memulai ballot lebih tinggi, dan butuh janji dari \
-         mayoritas.",
+        text!(
+            "n1 and n2 voted for X in one ballot, and n1 crashed. n3 has never heard of X, and \
+             wants Y. It begins a higher ballot, and needs promises from a majority.",
+            "n1 dan n2 memberi suara untuk X dalam satu ballot, lalu n1 crash. n3 belum pernah \
+             mendengar X, dan ingin Y. Ia memulai ballot lebih tinggi, dan butuh janji dari \
+             mayoritas."
+        ),
     ),
     asks(
         "paxos-late-vote",
         2,
-        "Three of five servers have chosen X in ballot 2.1. n4 has promised only ballot 1.5, \
-         whose accept for Y is still on its way to n4.",
-        "Tiga dari lima server sudah memilih X di ballot 2.1. n4 baru berjanji pada ballot 1.5, \
-         yang accept-nya untuk Y masih dalam perjalanan ke n4.",
+        text!(
+            "Three of five servers have chosen X in ballot 2.1. n4 has promised only ballot 1.5, \
+             whose accept for Y is still on its way to n4.",
+            "Tiga dari lima server sudah memilih X di ballot 2.1. n4 baru berjanji pada ballot \
+             1.5, yang accept-nya untuk Y masih dalam perjalanan ke n4."
+        ),
     ),
     asks(
         "paxos-late-vote",
         4,
-        "Three of five servers voted for X in ballot 2.1. n4 and n5 voted for Y in ballot 1.5. n5 \
-         still wants Y, and begins a higher ballot.",
-        "Tiga dari lima server memberi suara untuk X di ballot 2.1. n4 dan n5 memberi suara untuk \
-         Y di ballot 1.5. n5 masih ingin Y, dan memulai ballot lebih tinggi.",
+        text!(
+            "Three of five servers voted for X in ballot 2.1. n4 and n5 voted for Y in ballot 1.5. \
+             n5 still wants Y, and begins a higher ballot.",
+            "Tiga dari lima server memberi suara untuk X di ballot 2.1. n4 dan n5 memberi suara \
+             untuk Y di ballot 1.5. n5 masih ingin Y, dan memulai ballot lebih tinggi."
+        ),
     ),
     asks(
         "paxos-different-ballots",
         3,
-        "Of three Paxos servers, n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X in a \
-         higher ballot. There are no other votes.",
-        "Dari tiga server Paxos, n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, dan \
-         n3 untuk X di ballot lebih tinggi. Tidak ada suara lain.",
+        text!(
+            "Of three Paxos servers, n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X \
+             in a higher ballot. There are no other votes.",
+            "Dari tiga server Paxos, n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, \
+             dan n3 untuk X di ballot lebih tinggi. Tidak ada suara lain."
+        ),
     )
     .without_picture(),
     asks(
         "paxos-different-ballots",
         4,
-        "n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X in a higher ballot. n3 has \
-         crashed. n1 begins a new ballot, which only n2 can answer.",
-        "n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, dan n3 untuk X di ballot \
-         lebih tinggi. n3 crash. n1 memulai ballot baru, yang hanya bisa dijawab n2.",
+        text!(
+            "n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X in a higher ballot. n3 \
+             has crashed. n1 begins a new ballot, which only n2 can answer.",
+            "n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, dan n3 untuk X di ballot \
+             lebih tinggi. n3 crash. n1 memulai ballot baru, yang hanya bisa dijawab n2."
+        ),
     ),
     asks(
         "paxos-duel",
         2,
-        "n1 wants X and n3 wants Y. n3's prepare has reached n2 just before n1's accept. An \
-         overtaken proposer begins a higher ballot at once, and all messages take equally long.",
-        "n1 ingin X dan n3 ingin Y. Prepare dari n3 tiba di n2 tepat sebelum accept dari n1. \
-         Proposer yang disalip langsung memulai ballot lebih tinggi, dan semua pesan sama \
-         lamanya.",
+        text!(
+            "n1 wants X and n3 wants Y. n3's prepare has reached n2 just before n1's accept. An \
+             overtaken proposer begins a higher ballot at once, and all messages take equally \
+             long.",
+            "n1 ingin X dan n3 ingin Y. Prepare dari n3 tiba di n2 tepat sebelum accept dari n1. \
+             Proposer yang disalip langsung memulai ballot lebih tinggi, dan semua pesan sama \
+             lamanya."
+        ),
     ),
     asks(
         "paxos-duel",
         4,
-        "Two Paxos proposers keep overtaking each other. From now on, an overtaken proposer waits \
-         for a random time, longer than a ballot takes.",
-        "Dua proposer Paxos terus saling menyalip. Mulai sekarang, proposer yang disalip menunggu \
-         selama waktu acak, lebih lama daripada satu ballot.",
+        text!(
+            "Two Paxos proposers keep overtaking each other. From now on, an overtaken proposer \
+             waits for a random time, longer than a ballot takes.",
+            "Dua proposer Paxos terus saling menyalip. Mulai sekarang, proposer yang disalip \
+             menunggu selama waktu acak, lebih lama daripada satu ballot."
+        ),
     ),
     asks(
         "paxos-flp",
         2,
-        "n1 wants X and n3 wants Y. No server crashes and no message is lost, but a proposer that \
-         has asked for promises is paused until the other overtakes it.",
-        "n1 ingin X dan n3 ingin Y. Tak ada server yang crash atau pesan yang hilang, tetapi \
-         proposer yang sudah meminta janji dijeda sampai disalip yang lain.",
+        text!(
+            "n1 wants X and n3 wants Y. No server crashes and no message is lost, but a proposer \
+             that has asked for promises is paused until the other overtakes it.",
+            "n1 ingin X dan n3 ingin Y. Tak ada server yang crash atau pesan yang hilang, tetapi \
+             proposer yang sudah meminta janji dijeda sampai disalip yang lain."
+        ),
     ),
     asks(
         "paxos-gap",
         2,
-        "In Multi-Paxos, the leader's requests for votes in slot 3 were lost. It goes on, and \
-         asks for votes for c1's command in slot 4.",
-        "Dalam Multi-Paxos, permintaan suara leader untuk slot 3 hilang. Ia lanjut, dan meminta \
-         suara untuk perintah c1 di slot 4.",
+        text!(
+            "In Multi-Paxos, the leader's requests for votes in slot 3 were lost. It goes on, and \
+             asks for votes for c1's command in slot 4.",
+            "Dalam Multi-Paxos, permintaan suara leader untuk slot 3 hilang. Ia lanjut, dan \
+             meminta suara untuk perintah c1 di slot 4."
+        ),
     ),
     asks(
         "paxos-gap",
         4,
-        "In Multi-Paxos, slots 1, 2 and 4 are chosen. The leader n1, which alone has voted in \
-         slot 3, crashes. n2 takes over with n3's promise.",
-        "Dalam Multi-Paxos, slot 1, 2, dan 4 sudah terpilih. Leader n1, satu-satunya yang memberi \
-         suara di slot 3, crash. n2 mengambil alih dengan janji n3.",
+        text!(
+            "In Multi-Paxos, slots 1, 2 and 4 are chosen. The leader n1, which alone has voted in \
+             slot 3, crashes. n2 takes over with n3's promise.",
+            "Dalam Multi-Paxos, slot 1, 2, dan 4 sudah terpilih. Leader n1, satu-satunya yang \
+             memberi suara di slot 3, crash. n2 mengambil alih dengan janji n3."
+        ),
     ),
     asks(
         "paxos-shortest-log",
         2,
-        "n1 and n2 have chosen three commands in ballot 1.1. n1 crashes. n3 restarts with an \
-         empty log, and asks n2 to promise ballot 1.3.",
-        "n1 dan n2 sudah memilih tiga perintah di ballot 1.1. n1 crash. n3 hidup lagi dengan log \
-         kosong, dan meminta janji n2 untuk ballot 1.3.",
+        text!(
+            "n1 and n2 have chosen three commands in ballot 1.1. n1 crashes. n3 restarts with an \
+             empty log, and asks n2 to promise ballot 1.3.",
+            "n1 dan n2 sudah memilih tiga perintah di ballot 1.1. n1 crash. n3 hidup lagi dengan \
+             log kosong, dan meminta janji n2 untuk ballot 1.3."
+        ),
     ),
     asks(
         "paxos-shortest-log",
         3,
-        "In Multi-Paxos, n1 and n2 have chosen commands for slots 1 to 3, and n1 has crashed. n3, \
-         whose log is empty, becomes the leader with n2's promise.",
-        "Dalam Multi-Paxos, n1 dan n2 sudah memilih perintah untuk slot 1 sampai 3, lalu n1 \
-         crash. n3, yang log-nya kosong, menjadi leader dengan janji n2.",
+        text!(
+            "In Multi-Paxos, n1 and n2 have chosen commands for slots 1 to 3, and n1 has crashed. \
+             n3, whose log is empty, becomes the leader with n2's promise.",
+            "Dalam Multi-Paxos, n1 dan n2 sudah memilih perintah untuk slot 1 sampai 3, lalu n1 \
+             crash. n3, yang log-nya kosong, menjadi leader dengan janji n2."
+        ),
     ),
     asks(
         "paxos-flexible-quorums",
         2,
-        "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. n1 \
-         leads. n3 and n4 crash, and c1 sends a command.",
-        "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. n1 \
-         memimpin. n3 dan n4 crash, lalu c1 mengirim perintah.",
+        text!(
+            "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. \
+             n1 leads. n3 and n4 crash, and c1 sends a command.",
+            "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. \
+             n1 memimpin. n3 dan n4 crash, lalu c1 mengirim perintah."
+        ),
     ),
     asks(
         "paxos-flexible-quorums",
         4,
-        "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. n3 \
-         and n4 are down, and the leader n1 has restarted. n2 begins a ballot.",
-        "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. n3 \
-         dan n4 mati, dan leader n1 baru di-restart. n2 memulai ballot.",
+        text!(
+            "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. \
+             n3 and n4 are down, and the leader n1 has restarted. n2 begins a ballot.",
+            "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. \
+             n3 dan n4 mati, dan leader n1 baru di-restart. n2 memulai ballot."
+        ),
     ),
     as_told("paxos-disjoint-quorums", 1),
     asks(
         "paxos-disjoint-quorums",
         3,
-        "Both phases of Paxos need only 2 of the 4 servers here. n1 and n2 have chosen X. Behind \
-         a partition, n4 wants Y, and can reach n3.",
-        "Kedua fase Paxos di sini hanya butuh 2 dari 4 server. n1 dan n2 sudah memilih X. Di \
-         balik partisi, n4 ingin Y, dan bisa menghubungi n3.",
+        text!(
+            "Both phases of Paxos need only 2 of the 4 servers here. n1 and n2 have chosen X. \
+             Behind a partition, n4 wants Y, and can reach n3.",
+            "Kedua fase Paxos di sini hanya butuh 2 dari 4 server. n1 dan n2 sudah memilih X. Di \
+             balik partisi, n4 ingin Y, dan bisa menghubungi n3."
+        ),
     ),
     asks(
         "commit-transfer",
         3,
-        "In two-phase commit, n1, n2 and n3 have locked their accounts and voted yes. The \
-         coordinator is about to write its decision to disk.",
-        "Dalam two-phase commit, n1, n2, dan n3 sudah mengunci rekeningnya dan menjawab ya. \
-         Koordinator akan menulis keputusannya ke disk.",
+        text!(
+            "In two-phase commit, n1, n2 and n3 have locked their accounts and voted yes. The \
+             coordinator is about to write its decision to disk.",
+            "Dalam two-phase commit, n1, n2, dan n3 sudah mengunci rekeningnya dan menjawab ya. \
+             Koordinator akan menulis keputusannya ke disk."
+        ),
     ),
     asks(
         "commit-transfer",
         5,
-        "In two-phase commit, the coordinator has a commit record for T1. All three participants \
-         have committed, and are sending their acknowledgements (acks).",
-        "Dalam two-phase commit, koordinator punya catatan commit untuk T1. Ketiga partisipan \
-         sudah commit, dan sedang mengirim konfirmasi (ack).",
+        text!(
+            "In two-phase commit, the coordinator has a commit record for T1. All three \
+             participants have committed, and are sending their acknowledgements (acks).",
+            "Dalam two-phase commit, koordinator punya catatan commit untuk T1. Ketiga partisipan \
+             sudah commit, dan sedang mengirim konfirmasi (ack)."
+        ),
     ),
     asks(
         "commit-no-majority",
         2,
-        "In two-phase commit, transfer T1 involves n1, n2 and n3. n1 and n2 have voted yes. n3 is \
-         down, and the coordinator's timeout is about to expire.",
-        "Dalam two-phase commit, transfer T1 melibatkan n1, n2, dan n3. n1 dan n2 menjawab ya. n3 \
-         mati, dan timeout koordinator hampir habis.",
+        text!(
+            "In two-phase commit, transfer T1 involves n1, n2 and n3. n1 and n2 have voted yes. n3 \
+             is down, and the coordinator's timeout is about to expire.",
+            "Dalam two-phase commit, transfer T1 melibatkan n1, n2, dan n3. n1 dan n2 menjawab ya. \
+             n3 mati, dan timeout koordinator hampir habis."
+        ),
     ),
     asks(
         "commit-no-majority",
         3,
-        "In two-phase commit, n1, n2 and n3 each hold one account. n3 is down, so the coordinator \
-         has aborted T1, which involved all three.",
-        "Dalam two-phase commit, n1, n2, dan n3 masing-masing memegang satu rekening. n3 mati, \
-         jadi koordinator membatalkan T1, yang melibatkan ketiganya.",
+        text!(
+            "In two-phase commit, n1, n2 and n3 each hold one account. n3 is down, so the \
+             coordinator has aborted T1, which involved all three.",
+            "Dalam two-phase commit, n1, n2, dan n3 masing-masing memegang satu rekening. n3 mati, \
+             jadi koordinator membatalkan T1, yang melibatkan ketiganya."
+        ),
     ),
     asks(
         "commit-blocks",
         1,
-        "In two-phase commit, all three participants have voted yes on transfer T1. The \
-         coordinator is about to crash, before it decides.",
-        "Dalam two-phase commit, ketiga partisipan menjawab ya untuk transfer T1. Koordinator \
-         akan crash sebelum memutuskan.",
+        text!(
+            "In two-phase commit, all three participants have voted yes on transfer T1. The \
+             coordinator is about to crash, before it decides.",
+            "Dalam two-phase commit, ketiga partisipan menjawab ya untuk transfer T1. Koordinator \
+             akan crash sebelum memutuskan."
+        ),
     ),
     asks(
         "commit-blocks",
         2,
-        "In two-phase commit, n1, n2 and n3 voted yes on T1, whose coordinator then crashed.",
-        "Dalam two-phase commit, n1, n2, dan n3 menjawab ya untuk T1, lalu koordinatornya crash.",
+        text!(
+            "In two-phase commit, n1, n2 and n3 voted yes on T1, whose coordinator then crashed.",
+            "Dalam two-phase commit, n1, n2, dan n3 menjawab ya untuk T1, lalu koordinatornya \
+             crash."
+        ),
     ),
     asks(
         "commit-blocks",
         3,
-        "In two-phase commit, all voted yes on T1, but the coordinator crashed before it wrote a \
-         decision. Its disk records only commits.",
-        "Dalam two-phase commit, semua menjawab ya untuk T1, tetapi koordinator crash sebelum \
-         menulis keputusan. Disknya hanya mencatat commit.",
+        text!(
+            "In two-phase commit, all voted yes on T1, but the coordinator crashed before it wrote \
+             a decision. Its disk records only commits.",
+            "Dalam two-phase commit, semua menjawab ya untuk T1, tetapi koordinator crash sebelum \
+             menulis keputusan. Disknya hanya mencatat commit."
+        ),
     ),
     asks(
         "commit-ask-peer",
         2,
-        "In two-phase commit, the coordinator decided to commit T1 and crashed. Only n1 got the \
-         decision. n2 and n3 are in doubt, and will ask every node for it.",
-        "Dalam two-phase commit, koordinator memutuskan commit untuk T1 lalu crash. Hanya n1 yang \
-         menerima keputusannya. n2 dan n3 ragu, dan akan bertanya ke semua node.",
+        text!(
+            "In two-phase commit, the coordinator decided to commit T1 and crashed. Only n1 got \
+             the decision. n2 and n3 are in doubt, and will ask every node for it.",
+            "Dalam two-phase commit, koordinator memutuskan commit untuk T1 lalu crash. Hanya n1 \
+             yang menerima keputusannya. n2 dan n3 ragu, dan akan bertanya ke semua node."
+        ),
     ),
     asks(
         "commit-lost-disk",
         3,
-        "n1 has committed transfer T1 and paid 30, and is cut off. n2 and n3 are in doubt. The \
-         coordinator has lost its disk, and presumes abort where it has no record.",
-        "n1 sudah meng-commit transfer T1 dan membayar 30, lalu terputus. n2 dan n3 ragu. \
-         Koordinator kehilangan disknya, dan menganggap transaksi tanpa catatan sebagai abort.",
+        text!(
+            "n1 has committed transfer T1 and paid 30, and is cut off. n2 and n3 are in doubt. The \
+             coordinator has lost its disk, and presumes abort where it has no record.",
+            "n1 sudah meng-commit transfer T1 dan membayar 30, lalu terputus. n2 dan n3 ragu. \
+             Koordinator kehilangan disknya, dan menganggap transaksi tanpa catatan sebagai abort."
+        ),
     ),
     asks(
         "commit-lost-disk",
         4,
-        "n1 has committed transfer T1 and paid 30. Behind a partition, n2 and n3, which should \
-         receive the money, have aborted T1.",
-        "n1 sudah meng-commit transfer T1 dan membayar 30. Di balik partisi, n2 dan n3, yang \
-         seharusnya menerima uang itu, membatalkan T1.",
+        text!(
+            "n1 has committed transfer T1 and paid 30. Behind a partition, n2 and n3, which should \
+             receive the money, have aborted T1.",
+            "n1 sudah meng-commit transfer T1 dan membayar 30. Di balik partisi, n2 dan n3, yang \
+             seharusnya menerima uang itu, membatalkan T1."
+        ),
     )
     .without_picture(),
     asks(
         "commit-three-phase",
         2,
-        "In three-phase commit, all have voted yes on T1. The coordinator has crashed before \
-         sending any pre-commit. The participants will time out and compare their states.",
-        "Dalam three-phase commit, semua menjawab ya untuk T1. Koordinator crash sebelum mengirim \
-         pre-commit. Partisipan akan timeout dan membandingkan statusnya.",
+        text!(
+            "In three-phase commit, all have voted yes on T1. The coordinator has crashed before \
+             sending any pre-commit. The participants will time out and compare their states.",
+            "Dalam three-phase commit, semua menjawab ya untuk T1. Koordinator crash sebelum \
+             mengirim pre-commit. Partisipan akan timeout dan membandingkan statusnya."
+        ),
     ),
     asks(
         "commit-three-phase-split",
         2,
-        "In three-phase commit, only n1 got pre-commit before the coordinator crashed. A \
-         partition cuts n1 off, and it takes the silence of n2 and n3 for crashes.",
-        "Dalam three-phase commit, hanya n1 yang menerima pre-commit sebelum koordinator crash. \
-         Partisi memutus n1, dan ia menganggap n2 dan n3 yang diam itu crash.",
+        text!(
+            "In three-phase commit, only n1 got pre-commit before the coordinator crashed. A \
+             partition cuts n1 off, and it takes the silence of n2 and n3 for crashes.",
+            "Dalam three-phase commit, hanya n1 yang menerima pre-commit sebelum koordinator \
+             crash. Partisi memutus n1, dan ia menganggap n2 dan n3 yang diam itu crash."
+        ),
     ),
     asks(
         "commit-three-phase-split",
         3,
-        "In three-phase commit, all voted yes, but only n1 got pre-commit before the coordinator \
-         crashed. A partition cuts n1 off, and n2 and n3 take its silence for a crash.",
-        "Dalam three-phase commit, semua menjawab ya, tetapi hanya n1 yang menerima pre-commit \
-         sebelum koordinator crash. Partisi memutus n1, dan n2 serta n3 menganggapnya crash.",
+        text!(
+            "In three-phase commit, all voted yes, but only n1 got pre-commit before the \
+             coordinator crashed. A partition cuts n1 off, and n2 and n3 take its silence for a \
+             crash.",
+            "Dalam three-phase commit, semua menjawab ya, tetapi hanya n1 yang menerima pre-commit \
+             sebelum koordinator crash. Partisi memutus n1, dan n2 serta n3 menganggapnya crash."
+        ),
     ),
     asks(
         "commit-replicated",
         1,
-        "All participants voted yes on T1. The coordinator proposes commit to three Paxos \
-         acceptors, a1 to a3.",
-        "Semua partisipan menjawab ya untuk T1. Koordinator mengusulkan commit kepada tiga \
-         acceptor Paxos, a1 sampai a3.",
+        text!(
+            "All participants voted yes on T1. The coordinator proposes commit to three Paxos \
+             acceptors, a1 to a3.",
+            "Semua partisipan menjawab ya untuk T1. Koordinator mengusulkan commit kepada tiga \
+             acceptor Paxos, a1 sampai a3."
+        ),
     ),
     asks(
         "commit-replicated",
         3,
-        "Two of three Paxos acceptors, a1 and a2, accepted commit for T1. The coordinator \
-         crashed. n1 takes over with a higher ballot, which a1 and a2 promise.",
-        "Dua dari tiga acceptor Paxos, a1 dan a2, menerima commit untuk T1. Koordinator crash. n1 \
-         mengambil alih dengan ballot lebih tinggi, dan mendapat janji a1 dan a2.",
+        text!(
+            "Two of three Paxos acceptors, a1 and a2, accepted commit for T1. The coordinator \
+             crashed. n1 takes over with a higher ballot, which a1 and a2 promise.",
+            "Dua dari tiga acceptor Paxos, a1 dan a2, menerima commit untuk T1. Koordinator crash. \
+             n1 mengambil alih dengan ballot lebih tinggi, dan mendapat janji a1 dan a2."
+        ),
     )
     .without_picture(),
     asks(
         "commit-replicated",
         4,
-        "Three Paxos acceptors hold the decision on T1, whose coordinator has crashed. \
-         Participant n3 is in doubt, and a partition leaves it only acceptor a3.",
-        "Tiga acceptor Paxos menyimpan keputusan T1, yang koordinatornya crash. Partisipan n3 \
-         ragu, dan karena partisi ia hanya bisa menghubungi acceptor a3.",
+        text!(
+            "Three Paxos acceptors hold the decision on T1, whose coordinator has crashed. \
+             Participant n3 is in doubt, and a partition leaves it only acceptor a3.",
+            "Tiga acceptor Paxos menyimpan keputusan T1, yang koordinatornya crash. Partisipan n3 \
+             ragu, dan karena partisi ia hanya bisa menghubungi acceptor a3."
+        ),
     ),
     asks(
         "commit-replicated",
         5,
-        "Paxos has chosen commit for T1. Participant n3 is in doubt, because a partition leaves \
-         it only one of the three acceptors. It keeps trying.",
-        "Paxos sudah memilih commit untuk T1. Partisipan n3 ragu, karena partisi hanya menyisakan \
-         satu dari tiga acceptor baginya. Ia terus mencoba.",
+        text!(
+            "Paxos has chosen commit for T1. Participant n3 is in doubt, because a partition \
+             leaves it only one of the three acceptors. It keeps trying.",
+            "Paxos sudah memilih commit untuk T1. Partisipan n3 ragu, karena partisi hanya \
+             menyisakan satu dari tiga acceptor baginya. Ia terus mencoba."
+        ),
     ),
     asks(
         "pbft-normal-case",
         2,
-        "In PBFT, any one of four replicas may lie. The primary n1 gives request A the sequence \
-         number 1, and tells the backups in a pre-prepare.",
-        "Dalam PBFT, salah satu dari empat replika bisa berbohong. Primary n1 memberi permintaan \
-         A nomor urut 1, dan mengabarkannya ke backup lewat pre-prepare.",
+        text!(
+            "In PBFT, any one of four replicas may lie. The primary n1 gives request A the \
+             sequence number 1, and tells the backups in a pre-prepare.",
+            "Dalam PBFT, salah satu dari empat replika bisa berbohong. Primary n1 memberi \
+             permintaan A nomor urut 1, dan mengabarkannya ke backup lewat pre-prepare."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-normal-case",
         5,
-        "Four replicas run PBFT. A client sends its request to the primary. Pre-prepare, prepare \
-         and commit follow, and every replica replies.",
-        "Empat replika menjalankan PBFT. Klien mengirim permintaannya ke primary. Menyusul \
-         pre-prepare, prepare, dan commit, lalu setiap replika membalas.",
+        text!(
+            "Four replicas run PBFT. A client sends its request to the primary. Pre-prepare, \
+             prepare and commit follow, and every replica replies.",
+            "Empat replika menjalankan PBFT. Klien mengirim permintaannya ke primary. Menyusul \
+             pre-prepare, prepare, dan commit, lalu setiap replika membalas."
+        ),
     ),
     asks(
         "pbft-lying-primary",
         2,
-        "Of four replicas, the primary n1 lies. It votes for A as number 1 towards n2 and n3, and \
-         for B towards n4. Each backup votes for what it heard.",
-        "Dari empat replika, primary n1 berbohong. Untuk nomor 1, ia memberi suara A kepada n2 \
-         dan n3, dan suara B kepada n4. Tiap backup memberi suara sesuai yang didengarnya.",
+        text!(
+            "Of four replicas, the primary n1 lies. It votes for A as number 1 towards n2 and n3, \
+             and for B towards n4. Each backup votes for what it heard.",
+            "Dari empat replika, primary n1 berbohong. Untuk nomor 1, ia memberi suara A kepada n2 \
+             dan n3, dan suara B kepada n4. Tiap backup memberi suara sesuai yang didengarnya."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-lying-primary",
         3,
-        "Of four replicas, only the primary lies. It has voted for both A and B as number 1, \
-         which gave A three votes and B two.",
-        "Dari empat replika, hanya primary yang berbohong. Ia memberi suara untuk A dan B sebagai \
-         nomor 1, sehingga A mendapat tiga suara dan B dua.",
+        text!(
+            "Of four replicas, only the primary lies. It has voted for both A and B as number 1, \
+             which gave A three votes and B two.",
+            "Dari empat replika, hanya primary yang berbohong. Ia memberi suara untuk A dan B \
+             sebagai nomor 1, sehingga A mendapat tiga suara dan B dua."
+        ),
     ),
     asks(
         "pbft-lying-primary",
         4,
-        "The lying primary told n4 that number 1 is B. But A got three of four votes, and n2 and \
-         n3 have executed it.",
-        "Primary yang berbohong memberi tahu n4 bahwa nomor 1 adalah B. Namun A mendapat tiga \
-         dari empat suara, dan n2 serta n3 sudah menjalankannya.",
+        text!(
+            "The lying primary told n4 that number 1 is B. But A got three of four votes, and n2 \
+             and n3 have executed it.",
+            "Primary yang berbohong memberi tahu n4 bahwa nomor 1 adalah B. Namun A mendapat tiga \
+             dari empat suara, dan n2 serta n3 sudah menjalankannya."
+        ),
     ),
     asks(
         "pbft-wrong-reply",
         2,
-        "In PBFT, one of four replicas may lie. c1 has asked for x. The first reply to arrive \
-         will be n4's, which claims that x is “lie”.",
-        "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x. Balasan pertama \
-         akan datang dari n4, yang mengaku bahwa x adalah “lie”.",
+        text!(
+            "In PBFT, one of four replicas may lie. c1 has asked for x. The first reply to arrive \
+             will be n4's, which claims that x is “lie”.",
+            "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x. Balasan pertama \
+             akan datang dari n4, yang mengaku bahwa x adalah “lie”."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-wrong-reply",
         3,
-        "In PBFT, one of four replicas may lie. c1 has asked for x, and has two replies: “lie” \
-         from n4, and 1 from n3.",
-        "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x, dan mendapat dua \
-         balasan: “lie” dari n4, dan 1 dari n3.",
+        text!(
+            "In PBFT, one of four replicas may lie. c1 has asked for x, and has two replies: “lie” \
+             from n4, and 1 from n3.",
+            "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x, dan mendapat dua \
+             balasan: “lie” dari n4, dan 1 dari n3."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-three-replicas",
         1,
-        "Three replicas use a quorum of two. The primary n1 lies: it tells n2 that number 1 is A, \
-         and n3 that it is B.",
-        "Tiga replika memakai kuorum dua. Primary n1 berbohong: ia memberi tahu n2 bahwa nomor 1 \
-         adalah A, dan n3 bahwa nomor itu B.",
+        text!(
+            "Three replicas use a quorum of two. The primary n1 lies: it tells n2 that number 1 is \
+             A, and n3 that it is B.",
+            "Tiga replika memakai kuorum dua. Primary n1 berbohong: ia memberi tahu n2 bahwa nomor \
+             1 adalah A, dan n3 bahwa nomor itu B."
+        ),
     ),
     asks(
         "pbft-three-replicas",
         2,
-        "Three replicas use a quorum of two. The primary n1 lies: it votes with n2 for A as \
-         number 1, and with n3 for B.",
-        "Tiga replika memakai kuorum dua. Primary n1 berbohong: untuk nomor 1, ia memberi suara A \
-         bersama n2, dan suara B bersama n3.",
+        text!(
+            "Three replicas use a quorum of two. The primary n1 lies: it votes with n2 for A as \
+             number 1, and with n3 for B.",
+            "Tiga replika memakai kuorum dua. Primary n1 berbohong: untuk nomor 1, ia memberi \
+             suara A bersama n2, dan suara B bersama n3."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-three-unanimous",
         1,
-        "Three replicas require all three votes for every step. The liar n3 talks to nobody. c1 \
-         sends a request.",
-        "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
-         bicara kepada siapa pun. c1 mengirim permintaan.",
+        text!(
+            "Three replicas require all three votes for every step. The liar n3 talks to nobody. \
+             c1 sends a request.",
+            "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
+             bicara kepada siapa pun. c1 mengirim permintaan."
+        ),
     ),
     asks(
         "pbft-three-unanimous",
         2,
-        "Three replicas require all three votes for every step. The liar n3 talks to nobody, so \
-         request A is stuck.",
-        "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
-         bicara kepada siapa pun, jadi permintaan A macet.",
+        text!(
+            "Three replicas require all three votes for every step. The liar n3 talks to nobody, \
+             so request A is stuck.",
+            "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
+             bicara kepada siapa pun, jadi permintaan A macet."
+        ),
     ),
     asks(
         "pbft-three-unanimous",
         3,
-        "Among three replicas, a quorum of two lets one liar split them, and a quorum of three \
-         lets it stop them.",
-        "Pada tiga replika, kuorum dua membuat satu pembohong bisa memecah mereka, dan kuorum \
-         tiga membuatnya bisa menghentikan mereka.",
+        text!(
+            "Among three replicas, a quorum of two lets one liar split them, and a quorum of three \
+             lets it stop them.",
+            "Pada tiga replika, kuorum dua membuat satu pembohong bisa memecah mereka, dan kuorum \
+             tiga membuatnya bisa menghentikan mereka."
+        ),
     ),
     as_told("pbft-two-liars", 1),
     asks(
         "pbft-two-liars",
         2,
-        "Four replicas use a quorum of three. n1 and n2 both lie: they vote with n3 for A as \
-         number 1, and with n4 for B.",
-        "Empat replika memakai kuorum tiga. n1 dan n2 sama-sama berbohong: untuk nomor 1, mereka \
-         memberi suara A bersama n3, dan suara B bersama n4.",
+        text!(
+            "Four replicas use a quorum of three. n1 and n2 both lie: they vote with n3 for A as \
+             number 1, and with n4 for B.",
+            "Empat replika memakai kuorum tiga. n1 dan n2 sama-sama berbohong: untuk nomor 1, \
+             mereka memberi suara A bersama n3, dan suara B bersama n4."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-view-change",
         2,
-        "Of four PBFT replicas, the primary n1 has crashed. n2 and n3 have timed out, and both \
-         ask for view 1.",
-        "Dari empat replika PBFT, primary n1 crash. n2 dan n3 sudah timeout, dan keduanya meminta \
-         view 1.",
+        text!(
+            "Of four PBFT replicas, the primary n1 has crashed. n2 and n3 have timed out, and both \
+             ask for view 1.",
+            "Dari empat replika PBFT, primary n1 crash. n2 dan n3 sudah timeout, dan keduanya \
+             meminta view 1."
+        ),
     ),
     asks(
         "pbft-view-change",
         3,
-        "All three backups prepared A as number 1, but only n4 executed it. The primary crashed. \
-         n2 begins view 1 with the backups' view changes. Both A and B are waiting.",
-        "Ketiga backup sudah prepared untuk A sebagai nomor 1, tetapi hanya n4 yang \
-         menjalankannya. Primary crash. n2 memulai view 1 dengan view change para backup. A dan B \
-         sama-sama menunggu.",
+        text!(
+            "All three backups prepared A as number 1, but only n4 executed it. The primary \
+             crashed. n2 begins view 1 with the backups' view changes. Both A and B are waiting.",
+            "Ketiga backup sudah prepared untuk A sebagai nomor 1, tetapi hanya n4 yang \
+             menjalankannya. Primary crash. n2 memulai view 1 dengan view change para backup. A \
+             dan B sama-sama menunggu."
+        ),
     ),
     as_told("pbft-checkpoint", 1),
     asks(
         "pbft-checkpoint",
         3,
-        "Three of four PBFT replicas have executed A and B, and have a stable checkpoint after \
-         them. n4 restarts, and has executed nothing.",
-        "Tiga dari empat replika PBFT sudah menjalankan A dan B, dan punya checkpoint stabil \
-         sesudahnya. n4 hidup lagi, dan belum menjalankan apa pun.",
+        text!(
+            "Three of four PBFT replicas have executed A and B, and have a stable checkpoint after \
+             them. n4 restarts, and has executed nothing.",
+            "Tiga dari empat replika PBFT sudah menjalankan A dan B, dan punya checkpoint stabil \
+             sesudahnya. n4 hidup lagi, dan belum menjalankan apa pun."
+        ),
     ),
     asks(
         "pbft-fast-read",
         1,
-        "Of four PBFT replicas, one may lie and an honest one may lag. With fast reads, c1 asks \
-         all of them for x, and they reply without the three phases.",
-        "Dari empat replika PBFT, satu bisa berbohong dan satu yang jujur bisa tertinggal. Dengan \
-         pembacaan cepat, c1 menanyakan x ke semuanya, dan mereka membalas tanpa tiga fase.",
+        text!(
+            "Of four PBFT replicas, one may lie and an honest one may lag. With fast reads, c1 \
+             asks all of them for x, and they reply without the three phases.",
+            "Dari empat replika PBFT, satu bisa berbohong dan satu yang jujur bisa tertinggal. \
+             Dengan pembacaan cepat, c1 menanyakan x ke semuanya, dan mereka membalas tanpa tiga \
+             fase."
+        ),
     )
     .without_picture(),
     asks(
         "pbft-fast-read",
         3,
-        "c1 needs matching replies from three of four replicas. The lying primary leaves n4 out \
-         of the write C, and withholds its own reply. n2 and n3 have replied.",
-        "c1 butuh balasan yang sama dari tiga di antara empat replika. Primary yang berbohong \
-         tidak menyertakan n4 dalam penulisan C, dan menahan balasannya sendiri. n2 dan n3 sudah \
-         membalas.",
+        text!(
+            "c1 needs matching replies from three of four replicas. The lying primary leaves n4 \
+             out of the write C, and withholds its own reply. n2 and n3 have replied.",
+            "c1 butuh balasan yang sama dari tiga di antara empat replika. Primary yang berbohong \
+             tidak menyertakan n4 dalam penulisan C, dan menahan balasannya sendiri. n2 dan n3 \
+             sudah membalas."
+        ),
     ),
     asks(
         "generals-last-lost",
         3,
-        "A general attacks if he has every message that he expects. n1 has them all. The last \
-         message, his own confirmation to n2, is lost.",
-        "Jenderal menyerang jika semua pesan yang dinantikannya sudah tiba. n1 sudah menerima \
-         semuanya. Pesan terakhir, konfirmasinya sendiri kepada n2, hilang.",
+        text!(
+            "A general attacks if he has every message that he expects. n1 has them all. The last \
+             message, his own confirmation to n2, is lost.",
+            "Jenderal menyerang jika semua pesan yang dinantikannya sudah tiba. n1 sudah menerima \
+             semuanya. Pesan terakhir, konfirmasinya sendiri kepada n2, hilang."
+        ),
     ),
 ];
