@@ -7,7 +7,7 @@ use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
 use super::{Action, Editor, Passed, Request, Step, Text, Work};
-use crate::author::notes::write;
+use crate::author::notes::{Slot, write};
 use crate::words::Language;
 use crate::worker::exercise::{Job, Tried};
 use crate::worker::futures::unpack;
@@ -77,7 +77,7 @@ fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Requ
                 Text::Task => &mut draft.exercise.task,
                 Text::Words(index) => &mut draft.exercise.goal.get_mut(index)?.words,
             };
-            write(wording, written, language, language);
+            write(wording, written, Slot::of(language), Slot::of(language));
         }
         Action::TypeNumber(number, text) => {
             if let Some(value) = draft.parse_number(number, &text) {
