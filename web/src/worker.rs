@@ -206,7 +206,7 @@ pub fn carry_out(
             exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)
         }
         ["test", job] => test::answer(job).ok_or_else(String::new),
-        ["marking", job @ ..] => marking::answer(job, file).ok_or_else(String::new),
+        ["marking", job @ ..] => marking::answer(language, job, file).ok_or_else(String::new),
         _ => Err(String::new()),
     }
 }

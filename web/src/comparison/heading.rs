@@ -1,11 +1,11 @@
-//! The heading of a phase, in English and Indonesian, derived from the state of its servers.
+//! The heading of a phase, derived from the state of its servers.
 
 use lockstep_core::comparison::{Comparison, Fault, Machine, Power, Run, Target};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
 use crate::comparison::{Kind, words};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, capitalised, choose, plural, say};
 
 /// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where
 /// there are none, or the runs differ, it names the events that begin the phase.
@@ -18,14 +18,13 @@ pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize)
         let first = states.next().filter(|first| !first.is_empty())?;
         states.all(|state| state == first).then_some(first)
     };
-    let mut heading = common(true).or_else(|| common(false)).unwrap_or_else(|| {
+    let heading = common(true).or_else(|| common(false)).unwrap_or_else(|| {
         match &events(language, comparison, phase)[..] {
             [] => say!(language, "no faults", "tanpa gangguan"),
             events => events.join(", "),
         }
     });
-    heading[..1].make_ascii_uppercase();
-    heading
+    capitalised(&heading)
 }
 
 /// Lists the kinds of the faults that begin a phase, in lower case.
@@ -53,35 +52,50 @@ fn faults(
     with_roles: bool,
     leader_crashes: bool,
 ) -> String {
-    let count = |test: fn(&Machine) -> bool, [one, many]: [&str; 2]| {
-        let numbers = choose!(
-            language,
-            ["two", "three", "four", "five", "six", "seven"],
-            ["dua", "tiga", "empat", "lima", "enam", "tujuh"],
-        );
-        match machines.iter().filter(|machine| test(machine)).count() {
-            0 => None,
-            1 => Some(one.to_owned()),
-            count => Some(format!("{} {many}", numbers[count - 2])),
+    let count = |test: fn(&Machine) -> bool| {
+        let count = machines.iter().filter(|machine| test(machine)).count();
+        (count > 0).then(|| (count, number_word(language, count)))
+    };
+    let leader_lies = machines.iter().any(|it| it.is_leader && it.sides.is_some());
+    let crashes = count(|it| it.power == Power::Down).map(|(count, number)| {
+        if count == 1 && with_roles && leader_crashes {
+            return say!(language, "the leader crashes", "leader crash");
         }
-    };
-    let crashes = match with_roles && leader_crashes {
-        true => choose!(language, ["the leader crashes", "crashes"], ["leader crash", "crash"]),
-        false => choose!(language, ["one crash", "crashes"], ["satu crash", "crash"]),
-    };
-    let paused = choose!(language, ["one paused", "paused"], ["satu dijeda", "dijeda"]);
-    let liars = match with_roles && machines.iter().any(|it| it.is_leader && it.sides.is_some()) {
-        true => choose!(language, ["the leader lies", "liars"], ["leader berbohong", "pembohong"]),
-        false => choose!(language, ["one liar", "liars"], ["satu pembohong", "pembohong"]),
-    };
+        // Translators: the number is a word, such as "two".
+        plural!(language, count, "{number} crash", "{number} crashes", "{number} crash")
+    });
+    let paused = count(|it| it.power == Power::Paused).map(|(_, number)| {
+        // Translators: the number is a word, such as "two". It counts servers.
+        say!(language, "{number} paused", "{number} dijeda")
+    });
+    let liars = count(|it| it.sides.is_some()).map(|(count, number)| {
+        if count == 1 && with_roles && leader_lies {
+            return say!(language, "the leader lies", "leader berbohong");
+        }
+        // Translators: the number is a word, such as "two".
+        plural!(language, count, "{number} liar", "{number} liars", "{number} pembohong")
+    });
     let parts = [
-        count(|it| it.power == Power::Down, crashes),
-        count(|it| it.power == Power::Paused, paused),
-        count(|it| it.sides.is_some(), liars),
+        crashes,
+        paused,
+        liars,
         cuts(language, machines),
         slowdowns(language, machines, with_roles).map(str::to_owned),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+}
+
+/// Writes a number of servers, from one to seven, as a word.
+const fn number_word(language: Language, count: usize) -> &'static str {
+    match count {
+        1 => choose!(language, "one", "satu", context = "number of servers"),
+        2 => choose!(language, "two", "dua", context = "number of servers"),
+        3 => choose!(language, "three", "tiga", context = "number of servers"),
+        4 => choose!(language, "four", "empat", context = "number of servers"),
+        5 => choose!(language, "five", "lima", context = "number of servers"),
+        6 => choose!(language, "six", "enam", context = "number of servers"),
+        _ => choose!(language, "seven", "tujuh", context = "number of servers"),
+    }
 }
 
 /// Returns the servers that pass a test.
@@ -103,6 +117,7 @@ fn cuts(language: Language, machines: &[Machine]) -> Option<String> {
         return Some(say!(language, "cut links", "jalur putus"));
     }
     let sizes = sizes.map(|size| size.to_string()).collect::<Vec<_>>().join("\u{a0}:\u{a0}");
+    // Translators: a network partition, with the sizes of its groups, such as "2 : 3".
     Some(say!(language, "split {sizes}", "partisi {sizes}"))
 }
 

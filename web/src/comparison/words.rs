@@ -1,4 +1,4 @@
-//! The texts of the comparison, in English and Indonesian.
+//! The texts of the comparison.
 
 use lockstep_core::comparison::{
     Applied, CONDITIONS, Comparison, Cost, DURATION_US, Machine, Power, Replay, Run, SLOWDOWN_US,
@@ -11,16 +11,22 @@ use lockstep_core::sim::time::{MILLISECOND_US, Window};
 
 use crate::comparison::Kind;
 use crate::comparison::draft::Mistake;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say, sentences};
 
 /// Names a verdict.
 pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static str {
     match kind {
         VerdictKind::KeepsGoing => choose!(language, "keeps going", "tetap jalan"),
-        VerdictKind::Resumes => choose!(language, "recovers", "pulih"),
+        VerdictKind::Resumes => {
+            choose!(language, "recovers", "pulih", context = "verdict on a protocol")
+        }
         VerdictKind::Intermittent => choose!(language, "stop and go", "tersendat"),
-        VerdictKind::OnlySome => choose!(language, "serves some", "sebagian"),
-        VerdictKind::Stops => choose!(language, "stops", "berhenti"),
+        VerdictKind::OnlySome => {
+            choose!(language, "serves some", "sebagian", context = "verdict on a protocol")
+        }
+        VerdictKind::Stops => {
+            choose!(language, "stops", "berhenti", context = "verdict on a protocol")
+        }
         VerdictKind::TimesOut => choose!(language, "too slow", "terlalu lambat"),
         VerdictKind::TooShort => choose!(language, "too short", "terlalu singkat"),
         VerdictKind::Disagrees => choose!(language, "logs disagree", "log berbeda"),
@@ -29,7 +35,7 @@ pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static s
 
 /// Sums up each protocol by its worst verdict.
 pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
-    let sentences = comparison.runs.iter().map(|run| {
+    let verdicts = comparison.runs.iter().map(|run| {
         let kinds = run.phases.iter().map(|phase| phase.verdict.kind());
         let worst = kinds.filter(|kind| *kind != VerdictKind::TooShort).max();
         let name = run.contender.title;
@@ -58,7 +64,7 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
             }
         }
     });
-    sentences.collect::<Vec<_>>().join(" ")
+    sentences(verdicts)
 }
 
 /// Returns the script's question, or a title if it has none.
@@ -94,16 +100,16 @@ pub(super) const fn replay(language: Language, replay: Replay) -> Option<&'stati
 /// Names a kind of fault.
 pub(super) const fn kind(language: Language, kind: Kind) -> &'static str {
     match kind {
-        Kind::Crash => "Crash",
-        Kind::Restart => choose!(language, "Restart", "Hidup lagi"),
-        Kind::Pause => choose!(language, "Pause", "Jeda"),
-        Kind::Resume => choose!(language, "Resume", "Aktif lagi"),
-        Kind::Cut => choose!(language, "Cut link", "Jalur putus"),
-        Kind::Partition => choose!(language, "Partition", "Partisi"),
+        Kind::Crash => choose!(language, "Crash", "Crash", context = "kind of fault"),
+        Kind::Restart => choose!(language, "Restart", "Hidup lagi", context = "kind of fault"),
+        Kind::Pause => choose!(language, "Pause", "Jeda", context = "kind of fault"),
+        Kind::Resume => choose!(language, "Resume", "Aktif lagi", context = "kind of fault"),
+        Kind::Cut => choose!(language, "Cut link", "Jalur putus", context = "kind of fault"),
+        Kind::Partition => choose!(language, "Partition", "Partisi", context = "kind of fault"),
         Kind::SlowServer => choose!(language, "Slow server", "Server lambat"),
         Kind::SlowLink => choose!(language, "Slow link", "Jalur lambat"),
         Kind::Heal => choose!(language, "Heal links", "Jalur pulih"),
-        Kind::Lie => choose!(language, "Lie", "Berbohong"),
+        Kind::Lie => choose!(language, "Lie", "Berbohong", context = "kind of fault"),
         Kind::StopLying => choose!(language, "Stop lying", "Jujur lagi"),
     }
 }
@@ -126,23 +132,26 @@ pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -
     let describe = |((_, name), machine): (_, &Machine)| {
         let [cut, slow] = [machine.cut_from, machine.slow_to].map(|peers| nodes(names, peers));
         let facts = [
-            (machine.is_leader, say!(language, "leads", "memimpin")),
-            (machine.power == Power::Down, say!(language, "is down", "mati")),
-            (machine.power == Power::Paused, say!(language, "is paused", "dijeda")),
-            (machine.sides.is_some(), say!(language, "lies", "berbohong")),
-            (!cut.is_empty(), say!(language, "is cut off from {cut}", "terputus dari {cut}")),
-            (!slow.is_empty(), say!(language, "is slow towards {slow}", "lambat ke {slow}")),
+            (machine.is_leader, say!(language, "{name} leads.", "{name} memimpin.")),
+            (machine.power == Power::Down, say!(language, "{name} is down.", "{name} mati.")),
+            (machine.power == Power::Paused, say!(language, "{name} is paused.", "{name} dijeda.")),
+            (machine.sides.is_some(), say!(language, "{name} lies.", "{name} berbohong.")),
+            (
+                !cut.is_empty(),
+                say!(language, "{name} is cut off from {cut}.", "{name} terputus dari {cut}."),
+            ),
+            (
+                !slow.is_empty(),
+                say!(language, "{name} is slow towards {slow}.", "{name} lambat ke {slow}."),
+            ),
         ];
-        facts
-            .into_iter()
-            .filter(|(holds, _)| *holds)
-            .map(move |(_, fact)| format!("{name} {fact}."))
+        facts.into_iter().filter_map(|(holds, fact)| holds.then_some(fact))
     };
     let facts: Vec<String> = names.nodes().zip(machines).flat_map(describe).collect();
     if facts.is_empty() {
         say!(language, "No server leads.", "Tidak ada leader.")
     } else {
-        facts.join(" ")
+        sentences(facts)
     }
 }
 
@@ -154,7 +163,10 @@ pub(super) fn machines_of_all(language: Language, comparison: &Comparison, phase
     if runs.iter().all(|run| describe(run) == first) {
         return first;
     }
-    let lines = runs.iter().map(|run| format!("{}: {}", run.contender.title, describe(run)));
+    let lines = runs.iter().map(|run| {
+        let (protocol, servers) = (run.contender.title, describe(run));
+        say!(language, "{protocol}: {servers}", "{protocol}: {servers}")
+    });
     lines.collect::<Vec<_>>().join("\n")
 }
 
@@ -173,7 +185,13 @@ pub(super) fn duration(language: Language, time_us: u64) -> String {
 /// Gives the messages and the latency of a write.
 pub(super) fn cost(language: Language, cost: Cost) -> String {
     let (messages, latency) = (cost.messages, duration(language, cost.latency_us));
-    say!(language, "{messages} messages, {latency}", "{messages} pesan, {latency}")
+    plural!(
+        language,
+        messages,
+        "{messages} message, {latency}",
+        "{messages} messages, {latency}",
+        "{messages} pesan, {latency}"
+    )
 }
 
 /// Names the command that a server has applied.

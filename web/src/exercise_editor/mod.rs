@@ -7,7 +7,7 @@
 //! - `draft`: the exercise with its solution.
 //! - `update`: the effect of each action.
 //! - `view`: the four steps.
-//! - `words`: the texts in both languages.
+//! - `words`: the texts.
 
 mod draft;
 #[cfg(test)]

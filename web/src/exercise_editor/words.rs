@@ -1,4 +1,4 @@
-//! The editor's texts in both languages.
+//! The editor's texts.
 
 use lockstep_core::analysis::futures::Share;
 use lockstep_core::exercise::trial::Report;
@@ -8,111 +8,100 @@ use lockstep_core::sim::process::NodeId;
 
 use super::{Number, Step};
 use crate::exercise::words::moves;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, choose, say, sentences, text};
 
-/// A fixed text, in English and in Indonesian.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Label(&'static str, &'static str);
-
-impl Label {
-    pub(crate) const fn of(self, language: Language) -> &'static str {
-        choose!(language, self.0, self.1)
-    }
-}
-
-pub(crate) const MAKE: Label = Label("Make an exercise", "Buat latihan");
-pub(crate) const CLOSE: Label = Label("Close", "Tutup");
-pub(super) const NEXT: Label = Label("Next", "Lanjut");
-pub(super) const FINISHED: Label = Label("done", "selesai");
-pub(super) const REMOVE: Label = Label("Remove", "Hapus");
-pub(super) const RETRY: Label = Label("Try again", "Coba lagi");
-pub(super) const WORKER_FAILED: Label = Label(
+pub(crate) const MAKE: Text = text!("Make an exercise", "Buat latihan");
+pub(crate) const CLOSE: Text = text!("Close", "Tutup");
+pub(super) const NEXT: Text = text!("Next", "Lanjut", context = "next step");
+pub(super) const FINISHED: Text = text!("done", "selesai", context = "state of a step");
+pub(super) const REMOVE: Text = text!("Remove", "Hapus");
+pub(super) const RETRY: Text = text!("Try again", "Coba lagi");
+pub(super) const WORKER_FAILED: Text = text!(
     "The calculation could not start. Check your connection.",
     "Perhitungan tidak dapat dimulai. Periksa koneksi Anda.",
 );
-pub(super) const TOO_LARGE: Label = Label(
+pub(super) const TOO_LARGE: Text = text!(
     "This run is too large to be marked. Let it end earlier in step 1.",
     "Simulasi ini terlalu besar untuk dinilai. Majukan waktu akhirnya di tahap 1.",
 );
 
-pub(super) const HOW_TO_PLAY: Label = Label(
+pub(super) const HOW_TO_PLAY: Text = text!(
     "Go to a moment on the timeline, then act in the picture: select a node and crash it, cut a \
      link or send a request. You can choose another lab at the top.",
     "Pilih waktu di linimasa, lalu bertindaklah di gambar: pilih node dan matikan, putus jalur, \
      atau kirim permintaan. Lab lain bisa dipilih di bagian atas.",
 );
-pub(super) const WHO_SEES: Label = Label(
+pub(super) const WHO_SEES: Text = text!(
     "Students get the set-up, and must find the solution.",
     "Mahasiswa mendapat persiapannya, dan harus menemukan solusinya.",
 );
-pub(super) const SET_UP: Label = Label("Set-up", "Persiapan");
-pub(super) const SOLUTION: Label = Label("Solution", "Solusi");
-pub(super) const NO_MOVE: Label = Label(
+pub(super) const SET_UP: Text = text!("Set-up", "Persiapan");
+pub(super) const SOLUTION: Text = text!("Solution", "Solusi");
+pub(super) const NO_MOVE: Text = text!(
     "Students cannot make this move, so it belongs to the set-up.",
     "Mahasiswa tidak bisa melakukan langkah ini, jadi langkah ini masuk persiapan.",
 );
 
-pub(super) const PROPOSED: Label = Label(
+pub(super) const PROPOSED: Text = text!(
     "Tap what students must achieve. The proposals follow from your solution.",
     "Ketuk hal yang harus dicapai mahasiswa. Usulan ini berasal dari solusi Anda.",
 );
-pub(super) const PROPOSING: Label = Label(
+pub(super) const PROPOSING: Text = text!(
     "Comparing your solution with doing nothing…",
     "Membandingkan solusi Anda dengan simulasi tanpa langkah…",
 );
-pub(super) const NO_DIFFERENCE: Label = Label(
+pub(super) const NO_DIFFERENCE: Text = text!(
     "No effect of your moves was found. Let the run end later in step 1, or type a condition.",
     "Langkah Anda tidak tampak berakibat. Mundurkan waktu akhir di tahap 1, atau ketik kondisi.",
 );
-pub(super) const OWN_WORDS: Label =
-    Label("In your own words (optional)", "Dengan kata-kata Anda sendiri (opsional)");
-pub(super) const OWN_LINE: Label = Label("Or type a condition", "Atau ketik kondisi");
-pub(super) const ADD: Label = Label("Add", "Tambah");
-pub(super) const SYNTAX: Label = Label("How to write a condition", "Cara menulis kondisi");
+pub(super) const OWN_WORDS: Text =
+    text!("In your own words (optional)", "Dengan kata-kata Anda sendiri (opsional)");
+pub(super) const OWN_LINE: Text = text!("Or type a condition", "Atau ketik kondisi");
+pub(super) const ADD: Text = text!("Add", "Tambah");
+pub(super) const SYNTAX: Text = text!("How to write a condition", "Cara menulis kondisi");
 /// The forms of a goal line, each with its meaning.
-pub(super) const FORMS: [(&str, Label); 6] = [
+pub(super) const FORMS: [(&str, Text); 6] = [
     (
         "QUERY is ANSWER",
-        Label("at the end; also at least, at most", "pada akhirnya; juga at least, at most"),
+        text!("at the end; also at least, at most", "pada akhirnya; juga at least, at most"),
     ),
-    ("… at any time", Label("at some moment", "pada suatu saat")),
-    ("… for 200ms", Label("for that long", "selama itu")),
-    ("never …", Label("at no moment", "tidak pernah")),
-    ("with SETTING: …", Label("replayed with that setting", "diulang dengan setelan itu")),
+    ("… at any time", text!("at some moment", "pada suatu saat")),
+    ("… for 200ms", text!("for that long", "selama itu")),
+    ("never …", text!("at no moment", "tidak pernah")),
+    ("with SETTING: …", text!("replayed with that setting", "diulang dengan setelan itu")),
     (
         "with your setting: …",
-        Label("the student names the setting", "mahasiswa memilih setelannya"),
+        text!("the student names the setting", "mahasiswa memilih setelannya"),
     ),
 ];
-pub(super) const QUERIES: Label = Label("Queries in this lab:", "Query di lab ini:");
+pub(super) const QUERIES: Text = text!("Queries in this lab:", "Query di lab ini:");
 
-pub(super) const TASK: Label = Label("Task for the students", "Tugas untuk mahasiswa");
-pub(super) const TASK_HINT: Label =
-    Label("Say what to achieve, not how.", "Sebutkan apa yang harus dicapai, bukan caranya.");
-pub(super) const TITLE: Label = Label("Title (optional)", "Judul (opsional)");
-pub(super) const ALLOWED: Label = Label("Allowed moves", "Langkah yang diizinkan");
-pub(super) const ALL_NODES: Label = Label("all nodes", "semua node");
-pub(super) const NEEDED: Label = Label("Your solution needs this.", "Solusi Anda memerlukan ini.");
-pub(super) const FORBID: Label = Label("Forbid this move", "Larang langkah ini");
-pub(super) const ALLOW_MORE: Label = Label("Allow another move", "Izinkan langkah lain");
+pub(super) const TASK: Text = text!("Task for the students", "Tugas untuk mahasiswa");
+pub(super) const TASK_HINT: Text =
+    text!("Say what to achieve, not how.", "Sebutkan apa yang harus dicapai, bukan caranya.");
+pub(super) const TITLE: Text = text!("Title (optional)", "Judul (opsional)");
+pub(super) const ALLOWED: Text = text!("Allowed moves", "Langkah yang diizinkan");
+pub(super) const ALL_NODES: Text = text!("all nodes", "semua node");
+pub(super) const NEEDED: Text = text!("Your solution needs this.", "Solusi Anda memerlukan ini.");
+pub(super) const FORBID: Text = text!("Forbid this move", "Larang langkah ini");
+pub(super) const ALLOW_MORE: Text = text!("Allow another move", "Izinkan langkah lain");
 
-pub(super) const TRYING: Label =
-    Label("Trying variants and random moves…", "Mencoba varian dan langkah acak…");
-pub(super) const NOT_ALLOWED: Label = Label(
+pub(super) const TRYING: Text =
+    text!("Trying variants and random moves…", "Mencoba varian dan langkah acak…");
+pub(super) const NOT_ALLOWED: Text = text!(
     "Your solution is not among the allowed moves. Check them in step 3.",
     "Solusi Anda tidak termasuk langkah yang diizinkan. Periksa di tahap 3.",
 );
-pub(super) const UNMET: Label =
-    Label("Your solution does not meet:", "Solusi Anda tidak memenuhi:");
-pub(super) const NEEDS_NO_MOVE: Label = Label(
+pub(super) const UNMET: Text = text!("Your solution does not meet:", "Solusi Anda tidak memenuhi:");
+pub(super) const NEEDS_NO_MOVE: Text = text!(
     "Doing nothing reaches the goal. Add a condition that needs your moves.",
     "Tujuan tercapai tanpa langkah apa pun. Tambahkan kondisi yang memerlukan langkah Anda.",
 );
-pub(super) const REACHES: Label = Label(
+pub(super) const REACHES: Text = text!(
     "Your solution reaches the goal; doing nothing does not.",
     "Solusi Anda mencapai tujuan; tanpa langkah, tujuan tidak tercapai.",
 );
-pub(super) const SAME_FOR_ALL: Label = Label(
+pub(super) const SAME_FOR_ALL: Text = text!(
     "All students get the same exercise, so a copied solution always passes. No variation was \
      found in which your solution works for everyone. A goal that names a node, such as the \
      winner of an election, often depends on the seed: try one without names.",
@@ -120,62 +109,62 @@ pub(super) const SAME_FOR_ALL: Label = Label(
      variasi yang membuat solusi Anda berhasil untuk semua. Tujuan yang menyebut node, misalnya \
      pemenang pemilihan, sering bergantung pada seed: coba tujuan tanpa nama.",
 );
-pub(super) const NAMES_NODE: Label = Label(
+pub(super) const NAMES_NODE: Text = text!(
     "Your task names a node. With another seed, another node may lead or get the work. Check that \
      the task is true for everyone, or fix that role in the set-up.",
     "Tugas Anda menyebut sebuah node. Dengan seed lain, node lain bisa menjadi leader atau \
      mendapat pekerjaan. Pastikan tugasnya benar untuk semua, atau tetapkan peran itu di \
      persiapan.",
 );
-pub(super) const EASY_TO_COPY: Label = Label(
+pub(super) const EASY_TO_COPY: Text = text!(
     "Other times do not stop a recipe. A goal about a particular node or value is harder to copy. \
      Mark the explanation too.",
     "Waktu yang berbeda tidak menghalangi resep. Tujuan tentang node atau nilai tertentu lebih \
      sulit disalin. Nilai juga penjelasannya.",
 );
-pub(super) const IDEA_IS_FREE: Label = Label(
+pub(super) const IDEA_IS_FREE: Text = text!(
     "A recipe that names roles, such as “crash the leader”, can still be passed on. Mark the \
      explanation too.",
     "Resep yang menyebut peran, misalnya “matikan leader”, tetap bisa diteruskan. Nilai juga \
      penjelasannya.",
 );
-pub(super) const EASY_TO_GUESS: Label = Label(
+pub(super) const EASY_TO_GUESS: Text = text!(
     "Guessing works: add a condition, or allow fewer moves.",
     "Menebak pun berhasil: tambah kondisi, atau kurangi jumlah langkah.",
 );
-pub(super) const CUT_SHORT: Label = Label(
+pub(super) const CUT_SHORT: Text = text!(
     "The run is long, so the trial tried fewer cases. An earlier end allows more.",
     "Simulasinya panjang, jadi uji coba memakai lebih sedikit kasus. Majukan waktu akhirnya agar \
      lebih banyak.",
 );
-pub(super) const LINK: Label = Label("Link for the students", "Tautan untuk mahasiswa");
-pub(super) const COPY: Label = Label("Copy the link", "Salin tautan");
-pub(super) const TRY: Label = Label("Try it as a student", "Coba sebagai mahasiswa");
-pub(super) const SAVE: Label = Label("Save as a file", "Simpan sebagai berkas");
-pub(super) const SAVE_DRAFT: Label = Label("Save with my solution", "Simpan dengan solusi saya");
-pub(super) const KEEP_LINK: Label = Label(
+pub(super) const LINK: Text = text!("Link for the students", "Tautan untuk mahasiswa");
+pub(super) const COPY: Text = text!("Copy the link", "Salin tautan");
+pub(super) const TRY: Text = text!("Try it as a student", "Coba sebagai mahasiswa");
+pub(super) const SAVE: Text = text!("Save as a file", "Simpan sebagai berkas");
+pub(super) const SAVE_DRAFT: Text = text!("Save with my solution", "Simpan dengan solusi saya");
+pub(super) const KEEP_LINK: Text = text!(
     "Hand out only this link or its file: they hold no solution. Keep one, since you need it for \
      marking.",
     "Bagikan hanya tautan ini atau berkasnya, yang tidak memuat solusi. Simpanlah, karena \
      diperlukan untuk penilaian.",
 );
-pub(super) const MARK: Label = Label("Mark a class", "Nilai satu kelas");
-pub(super) const HOMEWORK: Label = Label(
+pub(super) const MARK: Text = text!("Mark a class", "Nilai satu kelas");
+pub(super) const HOMEWORK: Text = text!(
     "Use it for homework, not for exams: anyone who runs the simulator can search for an answer.",
     "Pakailah untuk PR, bukan untuk ujian: siapa pun yang menjalankan simulator bisa mencari \
      jawabannya.",
 );
-pub(super) const LOCAL: Label = Label(
+pub(super) const LOCAL: Text = text!(
     "This address works only on your computer. Give your students the file instead.",
     "Alamat ini hanya bisa dibuka di komputer Anda. Berikan berkasnya kepada mahasiswa.",
 );
 
-pub(super) const fn step(step: Step) -> Label {
+pub(super) const fn step(step: Step) -> Text {
     match step {
-        Step::Solution => Label("Play your solution", "Mainkan solusi Anda"),
-        Step::Goal => Label("Choose the goal", "Pilih tujuan"),
-        Step::Task => Label("Write the task", "Tulis tugasnya"),
-        Step::Trial => Label("Test it and hand it out", "Uji dan bagikan"),
+        Step::Solution => text!("Play your solution", "Mainkan solusi Anda"),
+        Step::Goal => text!("Choose the goal", "Pilih tujuan"),
+        Step::Task => text!("Write the task", "Tulis tugasnya"),
+        Step::Trial => text!("Test it and hand it out", "Uji dan bagikan"),
     }
 }
 
@@ -192,11 +181,11 @@ pub(super) fn missing(language: Language, step: Step) -> String {
     }
 }
 
-pub(super) const fn number(number: Number) -> Label {
+pub(super) const fn number(number: Number) -> Text {
     match number {
-        Number::MaxMoves => Label("Move limit", "Langkah maksimal"),
-        Number::From => Label("Earliest move (ms)", "Langkah paling awal (ms)"),
-        Number::End => Label("The run ends at (ms)", "Simulasi berakhir pada (ms)"),
+        Number::MaxMoves => text!("Move limit", "Langkah maksimal"),
+        Number::From => text!("Earliest move (ms)", "Langkah paling awal (ms)"),
+        Number::End => text!("The run ends at (ms)", "Simulasi berakhir pada (ms)"),
     }
 }
 
@@ -213,17 +202,18 @@ pub(super) fn node_list(names: Names, nodes: &[NodeId]) -> String {
 }
 
 pub(super) fn works_for(language: Language, students: u64, adapted: u64) -> String {
-    let all = say!(
-        language,
-        "It works in all {students} student variants tried",
-        "Solusi itu berhasil di semua {students} varian mahasiswa yang dicoba"
-    );
     match adapted {
-        0 => format!("{all}."),
+        0 => say!(
+            language,
+            "It works in all {students} student variants tried.",
+            "Solusi itu berhasil di semua {students} varian mahasiswa yang dicoba."
+        ),
         _ => say!(
             language,
-            "{all}. In {adapted} of them, it takes other nodes or times.",
-            "{all}, {adapted} di antaranya dengan node atau waktu lain."
+            "It works in all {students} student variants tried. In {adapted} of them, it takes \
+             other nodes or times.",
+            "Solusi itu berhasil di semua {students} varian mahasiswa yang dicoba, {adapted} di \
+             antaranya dengan node atau waktu lain.",
         ),
     }
 }
@@ -242,7 +232,7 @@ pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> S
             _ => Ok(say!(language, "times (up to {delay} later)", "waktu (mundur hingga {delay})")),
         },
         match vary.value {
-            None => Err(choose!(language, "values", "nilai")),
+            None => Err(choose!(language, "values", "nilai", context = "values in requests")),
             Some(value) => Ok(say!(language, "the value {value}", "nilai {value}")),
         },
         match vary.has_common_seed {
@@ -258,14 +248,11 @@ pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> S
     let same = parts.iter().filter_map(|it| it.clone().err()).collect::<Vec<_>>().join("; ");
     let varied =
         say!(language, "Differs by student: {varied}.", "Berbeda tiap mahasiswa: {varied}.");
-    match same.is_empty() {
-        true => varied,
-        false => say!(
-            language,
-            "{varied} The same for all: {same}.",
-            "{varied} Sama untuk semua: {same}."
-        ),
+    if same.is_empty() {
+        return varied;
     }
+    let same = say!(language, "The same for all: {same}.", "Sama untuk semua: {same}.");
+    sentences([varied, same])
 }
 
 pub(super) fn sample(language: Language, task: &str) -> String {
@@ -294,12 +281,14 @@ pub(super) fn random(language: Language, Share { hits, of }: Share) -> String {
 pub(super) fn shortest(language: Language, found: usize, own: usize) -> String {
     let count = moves(language, found);
     match found < own {
+        // Translators: the count includes its noun, such as "2 moves".
         true => say!(
             language,
             "There is a shorter solution than yours, with {count}. Is the goal too weak?",
             "Ada solusi yang lebih pendek dari solusi Anda: {count}. Apakah tujuannya terlalu \
              lemah?"
         ),
+        // Translators: the count includes its noun, such as "2 moves".
         false => say!(
             language,
             "No solution shorter than yours ({count}) was found.",

@@ -6,7 +6,7 @@ use lockstep_core::scenario::{Problem, Wrong};
 
 use crate::exercise;
 use crate::saved::link::LONGEST_LINK;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 use crate::write;
 
 pub(super) const fn my_list(language: Language) -> &'static str {
@@ -24,8 +24,7 @@ pub(crate) fn name(language: Language, name: &str) -> &str {
 
 pub(super) fn count(language: Language, list: &List) -> String {
     let count = list.items.len();
-    let s = if count == 1 { "" } else { "s" };
-    say!(language, "{count} item{s}", "{count} butir")
+    plural!(language, count, "{count} item", "{count} items", "{count} butir")
 }
 
 /// Returns the lecturer's name for an item, or else its target's title.
@@ -58,11 +57,10 @@ pub(crate) fn title(language: Language, target: &Target) -> String {
 
 /// Names a target's lab and kind, or says why it does not open.
 pub(super) fn kind(language: Language, target: &Target) -> String {
-    let [exercise, story, run, hand_in] = choose!(
-        language,
-        ["exercise", "story", "run", "hand-in"],
-        ["latihan", "cerita", "simulasi", "tugas"],
-    );
+    let exercise = choose!(language, "exercise", "latihan");
+    let story = choose!(language, "story", "cerita");
+    let run = choose!(language, "run", "simulasi", context = "noun");
+    let hand_in = choose!(language, "hand-in", "tugas", context = "noun");
     let (lab, kind) = match target {
         Target::Story(story) => return language.lab(story.section().lab()).to_owned(),
         Target::Exercise(built_in) => (built_in.lab, exercise),

@@ -1,20 +1,23 @@
 //! Tests of marking through the whole page, with the web worker's jobs done in place.
 
-use lockstep_core::exercise::BuiltIn;
+use lockstep_core::exercise::{Breach, BuiltIn, Difference};
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
-use lockstep_core::marking::read::{Pick, Role};
-use lockstep_core::marking::{Group, code_hand_in};
+use lockstep_core::marking::read::{Pick, ReadError, Role, Unreadable};
+use lockstep_core::marking::{
+    Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in,
+};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
 
-use super::{Action, Marking, Proposal, Refusal, Rejection, Status, challenge_text};
+use super::{Action, Marking, Proposal, Refusal, Rejection, Status, challenge_text, words};
 use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
 use crate::find::Shown;
+use crate::words::Language;
 use crate::worker::{Errand, carry_out};
 
 fn exercise() -> BuiltIn {
@@ -127,7 +130,7 @@ fn every_input_is_accounted_for() {
         finish(&mut model, action);
     }
     let statuses = Vec::from_iter(state(&model).inputs.iter().map(|input| &input.status));
-    let empty = Status::Refused(super::ReadError::Empty);
+    let empty = Status::Refused(ReadError::Empty);
     let own = Status::Exercise(scenario.encode());
     assert_eq!(statuses, [&Status::Read(1), &Status::Repeated, &own, &Status::Failed, &empty]);
 }
@@ -237,4 +240,40 @@ fn a_list_is_marked_column_by_column_with_one_seed_for_its_code() {
     assert!(csv.contains(",1,,failed,not reached,0,") && csv.contains(",77,"), "{csv}");
     finish(&mut model, choose());
     assert!(state(&model).list.is_none() && unmarked(&model) == 0);
+}
+
+#[test]
+fn the_english_of_a_row_is_that_of_the_csv() {
+    let mut model = page();
+    finish(&mut model, choose());
+    finish(&mut model, list(1));
+    let (language, assignment) = (Language::English, exercise().assignment());
+    let mut row = state(&model).table.rows[0].clone();
+    let crash = Move { time_us: 1_250_000, kind: "crash".to_owned(), text: "crash n1".to_owned() };
+    row.judgement.as_mut().unwrap().moves = Some(vec![crash; 2]);
+    for outcome in [
+        Outcome::Reached,
+        Outcome::WrongNumber(None),
+        Outcome::WrongSeed(Some("Ani".into())),
+        Outcome::Differs(Difference::Engine),
+        Outcome::Breach(Breach::TooEarly(1)),
+        Outcome::Breach(Breach::TooMany),
+        Outcome::Missing(Missing::Damaged(Damage::Newer)),
+        Outcome::Missing(Missing::Unreadable(Unreadable::Pdf)),
+        Outcome::NoCode,
+    ] {
+        row.outcome = outcome;
+        assert_eq!(words::row::result(language, &row.outcome), row.outcome.name());
+        assert_eq!(words::row::cause(language, &row, &assignment), row.cause(&assignment));
+    }
+    (row.hand_in_count, row.entry.link_count) = (2, 3);
+    assert_eq!(words::row::notes(language, &row), row.notes());
+    for (likeness, unnamed_count) in [(Likeness::Link, 0), (Likeness::Moves, 2)] {
+        let flag = Flag { likeness, named: vec!["Budi S.".to_owned()], unnamed_count };
+        assert_eq!(words::row::flag(language, &flag), flag.to_string());
+    }
+    assert_eq!(words::row::doubt(language, Doubt::Order), Doubt::Order.to_string());
+    for error in [ReadError::UnpacksTooLarge, ReadError::FolderTooLarge, ReadError::Empty] {
+        assert_eq!(words::status(language, &Status::Refused(error)), format!("{error}."));
+    }
 }

@@ -15,8 +15,8 @@ use crate::timeline::picture::{Label, is_crowded};
 use crate::timeline::ruler::label_length;
 use crate::timeline::strokes::{self, Stroke};
 use crate::timeline::{Emphasis, Frame, Picture};
-use crate::words::Language;
 use crate::words::number::whole;
+use crate::words::{Language, say};
 
 /// The start of a process: a triangle that points along the lane.
 pub(super) const START: &str = "m-2-5l7 5-7 5z";
@@ -265,16 +265,17 @@ impl Drawing<'_> {
     }
 
     fn span_label(&mut self, span: &Span, ends: [f64; 2], y: f64) {
-        let term = span.term.map(|term| format!("term {term}"));
-        let plain = term
-            .as_ref()
-            .map_or_else(|| span.state.to_string(), |term| format!("{}, {term}", span.state));
-        let doubt = self.language.doubt(span);
-        let whole = doubt.map_or_else(|| plain.clone(), |doubt| format!("{plain} ({doubt})"));
+        let language = self.language;
+        let term = span.term.map(|term| say!(language, "term {term}", "term {term}"));
+        let (name, doubt) = (language.state_in_term(&span.state, span.term), language.doubt(span));
+        let whole = match doubt {
+            Some(doubt) => say!(language, "{name} ({doubt})", "{name} ({doubt})"),
+            None => name.clone(),
+        };
         // An inference is never shortened to what reads like a fact.
         let shorter = match doubt.filter(|_| span.is_inferred) {
             Some(doubt) => [doubt; 2],
-            None => [&*plain, term.as_deref().unwrap_or(&plain)],
+            None => [&*name, term.as_deref().unwrap_or(&name)],
         };
         self.label(ends, y, "span-text", &[&whole, shorter[0], shorter[1]]);
     }

@@ -1,6 +1,8 @@
 //! Recordings in the whole page, with the web worker's code called in place.
 
 use lockstep_core::recording::read::Input;
+use lockstep_core::recording::time::Lack;
+use lockstep_core::recording::{Cause, Change, Problem, Reason, Remark, Report, english};
 
 use super::picture::{UNKNOWN, ends, y};
 use super::{Action, Item, Shown, Trouble};
@@ -172,4 +174,33 @@ fn the_headline_of_one_hour_denies_no_leader_of_another() {
         2026-03-04T15:00:00Z a etcd[7]: a1 became leader at term 30";
     let headline = Language::English.leaders_headline(&shown(&opened(log)).excerpt, None);
     assert_eq!(headline.unwrap(), "a (term 7) led until 09:00:09.000.");
+}
+
+#[test]
+fn the_english_is_that_of_the_command_line() {
+    let (model, language) = (opened(""), Language::English);
+    let summary = &shown(&model).excerpt.summary;
+    for Report { check, verdict } in &summary.checks {
+        let expected = english::verdict(summary, *check, verdict);
+        assert_eq!(language.recorded_verdict(summary, *check, verdict), expected);
+    }
+    for it in &summary.leaders {
+        assert_eq!(language.recorded_begin(it), english::begin(it));
+        assert_eq!(language.recorded_ending(summary.scale, it), english::ending(summary.scale, it));
+    }
+    for reason in [Reason::HandedOver(0), Reason::Deposed(0), Reason::SlowDisk, Reason::Unknown] {
+        let it = Change { reason, ..summary.changes[0].clone() };
+        assert_eq!(language.change_reason(summary, &it), english::reason(summary, &it));
+        assert_eq!(language.change_settings(summary, &it), english::settings(summary, &it));
+        assert_eq!(language.change_cure(reason), english::cure(reason));
+    }
+    for it in
+        [Remark::Shifted(0), Remark::Rewound(0, 1), Remark::CutOff(0), Remark::Lacks(Lack::Year)]
+    {
+        assert_eq!(language.recorded_remark(summary, it), english::remark(summary, it));
+    }
+    for cause in [Cause::TooLarge, Cause::TooManyEvents, Cause::NoEvents] {
+        let problem = Problem { file: Some("a.log".to_owned()), line: Some(3), cause };
+        assert_eq!(language.recording_problem(&problem), problem.to_string());
+    }
 }

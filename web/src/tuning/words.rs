@@ -1,4 +1,4 @@
-//! The texts of the search for better settings, in English and Indonesian.
+//! The texts of the search for better settings.
 
 use lockstep_core::lab::Names;
 use lockstep_core::scenario::text::unscaled;
@@ -10,56 +10,45 @@ use lockstep_core::tuning::{
 
 use crate::tuning::{Opened, Status};
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, capitalised, plural, say, sentences, text};
 
-/// A fixed text, in English and in Indonesian.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Text(&'static str, &'static str);
-
-impl Text {
-    /// Returns the text in a language.
-    pub(super) const fn of(self, language: Language) -> &'static str {
-        choose!(language, self.0, self.1)
-    }
-}
-
-pub(super) const BACK: Text = Text("Back to the results", "Kembali ke hasil");
-pub(super) const STOP: Text = Text("Stop", "Hentikan");
-pub(super) const AGAIN: Text = Text("Search again", "Cari lagi");
-pub(super) const PROGRESS: Text = Text("Progress", "Kemajuan");
-pub(super) const TRAFFIC: Text = Text("Heartbeat traffic", "Lalu lintas heartbeat");
-pub(super) const OPEN_RUN: Text = Text("Open a run", "Buka simulasi");
-pub(super) const APPLY: Text = Text("Use in my scenario", "Pakai di skenario saya");
-pub(super) const COPY: Text = Text("Copy", "Salin");
-pub(super) const SELECTED: Text = Text("Selected setting", "Setelan terpilih");
-pub(super) const METHOD: Text = Text("How this is measured", "Cara mengukurnya");
-pub(super) const YOURS: Text = Text("yours", "milik Anda");
-pub(super) const RECOMMENDED: Text = Text("recommended", "disarankan");
-pub(super) const FRONT: Text = Text("Pareto front", "Pareto front");
-pub(super) const OTHERS: Text = Text("other settings", "setelan lain");
-pub(super) const THIN: Text = Text("thin margin", "margin tipis");
-pub(super) const TRADE_OFF: Text = Text("trade-off", "kompromi");
-pub(super) const WORSE: Text = Text("worse on your script", "lebih buruk di skrip Anda");
+pub(super) const BACK: Text = text!("Back to the results", "Kembali ke hasil");
+pub(super) const STOP: Text = text!("Stop", "Hentikan");
+pub(super) const AGAIN: Text = text!("Search again", "Cari lagi");
+pub(super) const PROGRESS: Text = text!("Progress", "Kemajuan");
+pub(super) const TRAFFIC: Text = text!("Heartbeat traffic", "Lalu lintas heartbeat");
+pub(super) const OPEN_RUN: Text = text!("Open a run", "Buka simulasi");
+pub(super) const APPLY: Text = text!("Use in my scenario", "Pakai di skenario saya");
+pub(super) const COPY: Text = text!("Copy", "Salin");
+pub(super) const SELECTED: Text = text!("Selected setting", "Setelan terpilih");
+pub(super) const METHOD: Text = text!("How this is measured", "Cara mengukurnya");
+pub(super) const YOURS: Text = text!("yours", "milik Anda", context = "your setting");
+pub(super) const RECOMMENDED: Text = text!("recommended", "disarankan");
+pub(super) const FRONT: Text = text!("Pareto front", "Pareto front");
+pub(super) const OTHERS: Text = text!("other settings", "setelan lain");
+pub(super) const THIN: Text = text!("thin margin", "margin tipis");
+pub(super) const TRADE_OFF: Text = text!("trade-off", "kompromi");
+pub(super) const WORSE: Text = text!("worse on your script", "lebih buruk di skrip Anda");
 pub(super) const NO_MAJORITY: Text =
-    Text("a majority may not elect", "mayoritas bisa gagal memilih");
-pub(super) const SCRIPT_COLUMN: Text = Text("Elections in your script", "Pemilihan di skrip Anda");
-pub(super) const NOT_FRESH: Text = Text("search seeds", "seed pencarian");
+    text!("a majority may not elect", "mayoritas bisa gagal memilih");
+pub(super) const SCRIPT_COLUMN: Text = text!("Elections in your script", "Pemilihan di skrip Anda");
+pub(super) const NOT_FRESH: Text = text!("search seeds", "seed pencarian");
 pub(super) const X_AXIS: Text =
-    Text("Outage after a leader crash", "Downtime setelah leader crash");
-pub(super) const Y_AXIS: Text = Text("Needless elections an hour", "Pemilihan tak perlu per jam");
+    text!("Outage after a leader crash", "Downtime setelah leader crash");
+pub(super) const Y_AXIS: Text = text!("Needless elections an hour", "Pemilihan tak perlu per jam");
 pub(super) const COLUMNS: [Text; 4] = [
-    Text("Election timeout, heartbeat", "Timeout pemilihan, heartbeat"),
-    Text("Outage", "Downtime"),
-    Text("Needless elections/h", "Pemilihan tak perlu/jam"),
-    Text("Heart\u{ad}beats/s", "Heart\u{ad}beat/s"),
+    text!("Election timeout, heartbeat", "Timeout pemilihan, heartbeat"),
+    text!("Outage", "Downtime"),
+    text!("Needless elections/h", "Pemilihan tak perlu/jam"),
+    text!("Heart\u{ad}beats/s", "Heart\u{ad}beat/s"),
 ];
-pub(super) const CAVEAT: Text = Text(
+pub(super) const CAVEAT: Text = text!(
     "The search knows only your scenario. If your real servers stall or lose messages, add that \
      first.",
     "Pencarian hanya mengenal skenario Anda. Jika server asli tersendat atau kehilangan pesan, \
      tambahkan itu dahulu.",
 );
-pub(super) const PLOT: Text = Text(
+pub(super) const PLOT: Text = text!(
     "Plot of outage against needless elections. The table lists the same settings.",
     "Grafik downtime terhadap pemilihan tak perlu. Tabel memuat setelan yang sama.",
 );
@@ -79,24 +68,25 @@ fn timeouts(language: Language, timeouts: Timeouts) -> [String; 2] {
     [format!("{min}–{max}\u{a0}ms"), format!("{heartbeat}\u{a0}ms")]
 }
 
-/// Lists a setting's switches, each after a comma.
-fn switches(language: Language, setting: Setting) -> String {
-    setting.switches.features().flat_map(|it| [", ", language.raft_setting(it)]).collect()
+/// Appends a setting's switches to the text of its timeouts.
+fn with_switches(language: Language, timeouts: String, setting: Setting) -> String {
+    let switches = setting.switches.features().map(|it| language.raft_setting(it));
+    switches.fold(timeouts, |text, switch| text + ", " + switch)
 }
 
 /// Writes a setting for a row of the table.
 pub(super) fn label(language: Language, setting: Setting) -> String {
-    timeouts(language, setting.timeouts).join(", ") + &switches(language, setting)
+    with_switches(language, timeouts(language, setting.timeouts).join(", "), setting)
 }
 
 fn setting(language: Language, setting: Setting) -> String {
     let [range, heartbeat] = timeouts(language, setting.timeouts);
-    let switches = switches(language, setting);
-    say!(
+    let timeouts = say!(
         language,
-        "election timeout {range}, heartbeat {heartbeat}{switches}",
-        "timeout pemilihan {range}, heartbeat {heartbeat}{switches}",
-    )
+        "election timeout {range}, heartbeat {heartbeat}",
+        "timeout pemilihan {range}, heartbeat {heartbeat}"
+    );
+    with_switches(language, timeouts, setting)
 }
 
 /// Names a limit on heartbeat traffic.
@@ -130,19 +120,19 @@ pub(super) fn failed(language: Language, count: usize) -> String {
 /// Explains why there is no search.
 pub(super) const fn unsearchable(why: Unsearchable) -> Text {
     match why {
-        Unsearchable::NoRaft => Text(
+        Unsearchable::NoRaft => text!(
             "The search tunes Raft's timeouts, and this lab does not run Raft.",
             "Pencarian ini menyetel timeout Raft, sedangkan lab ini tidak menjalankan Raft.",
         ),
-        Unsearchable::TooFewVoters => Text(
+        Unsearchable::TooFewVoters => text!(
             "A cluster needs at least three voting servers to survive its leader's crash.",
             "Klaster butuh sedikitnya tiga server pemilih agar bertahan saat leader crash.",
         ),
-        Unsearchable::TooSlow => Text(
+        Unsearchable::TooSlow => text!(
             "The search needs timeouts, heartbeats and round trips of at most a minute.",
             "Timeout, heartbeat, dan round trip tidak boleh lebih dari satu menit.",
         ),
-        Unsearchable::TooBusy => Text(
+        Unsearchable::TooBusy => text!(
             "One run takes too many steps. Lower the load or the heartbeat rate, or shorten the \
              script.",
             "Simulasinya butuh terlalu banyak langkah. Kurangi beban atau laju heartbeat, atau \
@@ -160,48 +150,48 @@ pub(super) fn status(
     let texts = match (status, report.map(|it| (it, it.stage))) {
         (_, Some((report, Stage::Done(result)))) => return verdict(language, report, result),
         (Status::Running, Some((_, Stage::Confirming))) => [
-            Text("Checking on fresh seeds…", "Memeriksa dengan seed baru…"),
-            Text(
+            text!("Checking on fresh seeds…", "Memeriksa dengan seed baru…"),
+            text!(
                 "The front and your setting run again, on seeds that the search has not seen.",
                 "Front dan setelan Anda dijalankan lagi dengan seed yang belum dipakai.",
             ),
         ],
         (Status::Running, _) => [
-            Text("Searching…", "Mencari…"),
-            Text(
+            text!("Searching…", "Mencari…"),
+            text!(
                 "Short timeouts replace a crashed leader sooner, but also depose healthy ones.",
                 "Timeout pendek lebih cepat mengganti leader yang crash, tetapi juga menurunkan \
                  leader yang sehat.",
             ),
         ],
         (Status::Stopped | Status::Done, _) => [
-            Text("Stopped", "Dihentikan"),
-            Text(
+            text!("Stopped", "Dihentikan", context = "state of a search"),
+            text!(
                 "These are the results so far. A recommendation needs the check on fresh seeds.",
                 "Ini hasil sejauh ini. Saran baru diberikan setelah pemeriksaan dengan seed baru.",
             ),
         ],
         (Status::Lost, _) => [
-            Text("The search failed", "Pencarian gagal"),
-            Text(
+            text!("The search failed", "Pencarian gagal"),
+            text!(
                 "Its program did not load or has stopped. Check the connection and search again.",
                 "Programnya tidak termuat atau berhenti. Periksa koneksi, lalu cari lagi.",
             ),
         ],
     };
-    let [headline, sentence] = texts.map(|text| text.of(language).to_owned());
+    let [headline, sentence] = texts.map(|text| language.translate(text).to_owned());
     (headline, vec![sentence])
 }
 
 fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Vec<String>) {
-    let own = summary(language, report.points[0].metrics());
-    let mut paragraphs = vec![say!(language, "Yours: {own}.", "Milik Anda: {own}.")];
+    let results = summary(language, report.points[0].metrics());
+    // Translators: the results are whole sentences, about the user's own setting.
+    let mut paragraphs = vec![say!(language, "Yours: {results}", "Milik Anda: {results}")];
     let headline = match verdict {
         Verdict::Recommended(index) => {
             let point = &report.points[index];
-            let (best, its) =
-                (setting(language, point.setting()), summary(language, point.metrics()));
-            paragraphs.insert(0, say!(language, "With it: {its}.", "Dengan ini: {its}."));
+            let best = setting(language, point.setting());
+            paragraphs.insert(0, with_it(language, point));
             say!(language, "Recommended: {best}", "Disarankan: {best}")
         }
         Verdict::KeepPresent => say!(
@@ -218,80 +208,97 @@ fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Ve
 /// Names a setting that is steadier than the recommended or the present one, with its cost.
 fn trade_off(language: Language, report: &Report, index: usize) -> String {
     let (point, other) = (&report.points[index], &report.points[report.recommended().unwrap_or(0)]);
-    let (named, its) = (setting(language, point.setting()), summary(language, point.metrics()));
+    let setting = setting(language, point.setting());
     let outages_us = point.metrics().outage_us.zip(other.metrics().outage_us);
-    let cost = match outages_us.and_then(|(own, other)| own.checked_sub(other)).map(milliseconds) {
-        Some(more) => say!(language, "for {more} more outage", "dengan tambahan downtime {more}"),
-        None => say!(language, "at a cost", "dengan kerugian lain"),
-    };
-    say!(
-        language,
-        "Steadier, {cost}: {named}. With it: {its}.",
-        "Lebih stabil, {cost}: {named}. Dengan ini: {its}.",
-    )
-}
-
-/// Sums up a setting's metrics: the watched runs, the whole script, and the slowest majority.
-fn summary(language: Language, metrics: &Metrics) -> String {
-    let (needless, seconds) = (metrics.needless, metrics.watched_us / SECOND_US);
-    let plural = if needless == 1 { "" } else { "s" };
-    let mut text = match metrics.outage_us.map(milliseconds) {
-        None => no_leader(language, metrics),
-        Some(outage) => say!(
+    let more_us = outages_us.and_then(|(own, other)| own.checked_sub(other));
+    let steadier = match more_us.map(milliseconds) {
+        Some(time) => say!(
             language,
-            "outage {outage}, {needless} needless election{plural} in {seconds}\u{a0}s without \
-             faults",
-            "downtime {outage}, {needless} pemilihan tak perlu dalam {seconds}\u{a0}s tanpa \
-             gangguan",
+            "Steadier, for {time} more outage: {setting}.",
+            "Lebih stabil, dengan tambahan downtime {time}: {setting}."
+        ),
+        None => say!(
+            language,
+            "Steadier, at a cost: {setting}.",
+            "Lebih stabil, dengan kerugian lain: {setting}."
         ),
     };
-    let Metrics { runs, majority_failed_runs: failed, .. } = *metrics;
+    sentences([steadier, with_it(language, point)])
+}
+
+/// Gives the results of a setting that has just been named.
+fn with_it(language: Language, point: &Point) -> String {
+    let results = summary(language, point.metrics());
+    // Translators: the results are whole sentences, about a setting that has just been named.
+    say!(language, "With it: {results}", "Dengan ini: {results}")
+}
+
+/// Sums up a setting's metrics: the watched runs, the whole script, and the slowest majority. The
+/// first sentence begins in lower case.
+fn summary(language: Language, metrics: &Metrics) -> String {
+    let Metrics { needless, runs, failed_runs, majority_failed_runs: failed, .. } = *metrics;
+    let seconds = metrics.watched_us / SECOND_US;
+    let mut all = vec![match metrics.outage_us.map(milliseconds) {
+        None => say!(
+            language,
+            "no leader in {failed_runs} of {runs} runs.",
+            "tanpa leader pada {failed_runs} dari {runs} simulasi."
+        ),
+        Some(outage) => plural!(
+            language,
+            needless,
+            "outage {outage}, {needless} needless election in {seconds}\u{a0}s without faults.",
+            "outage {outage}, {needless} needless elections in {seconds}\u{a0}s without faults.",
+            "downtime {outage}, {needless} pemilihan tak perlu dalam {seconds}\u{a0}s tanpa \
+             gangguan.",
+        ),
+    }];
     if let Some(script) = metrics.script {
         let [elections, timed_out] = [script.elections, script.timed_out]
             .map(|total| language.tenths(script.tenths_per_run(total)));
         let leaderless = milliseconds(script.leaderless_us / script.runs);
-        text += &say!(
+        all.push(say!(
             language,
-            ". A run of your script averages {elections} elections, {leaderless} without a leader \
-             and {timed_out} timed-out requests",
-            ". Rata-rata skrip Anda: {elections} pemilihan, {leaderless} tanpa leader, dan \
-             {timed_out} permintaan timeout",
-        );
+            "A run of your script averages {elections} elections, {leaderless} without a leader \
+             and {timed_out} timed-out requests.",
+            "Rata-rata skrip Anda: {elections} pemilihan, {leaderless} tanpa leader, dan \
+             {timed_out} permintaan timeout.",
+        ));
     }
     if failed > 0 {
-        text += &say!(
+        all.push(say!(
             language,
-            ". The slowest majority elects nobody in {failed} of {runs} runs",
-            ". Mayoritas paling lambat gagal memilih pada {failed} dari {runs} simulasi",
-        );
+            "The slowest majority elects nobody in {failed} of {runs} runs.",
+            "Mayoritas paling lambat gagal memilih pada {failed} dari {runs} simulasi."
+        ));
     }
-    text
+    sentences(all)
 }
 
 /// Describes the metrics of a setting, and why it cannot be recommended.
 pub(super) fn remarks(language: Language, report: &Report, index: usize) -> String {
     let (point, margin) = (&report.points[index], report.plan.margin);
-    let mut text = crate::words::capitalised(&summary(language, point.metrics())) + ".";
+    let mut all = vec![capitalised(&summary(language, point.metrics()))];
     if let Some(longest) = point.metrics().longest_outage_us.map(milliseconds) {
-        text += &say!(language, " Longest outage: {longest}.", " Downtime terlama: {longest}.");
+        all.push(say!(language, "Longest outage: {longest}.", "Downtime terlama: {longest}."));
     }
     if !report.plan.has_margin(point.timeouts) {
-        text += &say!(
+        all.push(say!(
             language,
-            " Thin margin: the timeout spans fewer than {margin} heartbeats, so it is never \
+            "Thin margin: the timeout spans fewer than {margin} heartbeats, so it is never \
              recommended.",
-            " Margin tipis: timeout kurang dari {margin} heartbeat, jadi tidak pernah disarankan.",
-        );
+            "Margin tipis: timeout kurang dari {margin} heartbeat, jadi tidak pernah disarankan.",
+        ));
     }
     if lacks_time(point, &report.plan) {
         let round_trip = milliseconds(report.plan.round_trip_us);
-        text += &say!(
+        all.push(say!(
             language,
-            " A vote can take {round_trip}, which is longer than the shortest timeout.",
-            " Pemungutan suara bisa butuh {round_trip}, lebih lama dari timeout terpendek.",
-        );
+            "A vote can take {round_trip}, which is longer than the shortest timeout.",
+            "Pemungutan suara bisa butuh {round_trip}, lebih lama dari timeout terpendek."
+        ));
     }
-    text
+    sentences(all)
 }
 
 /// Tells whether a majority may not elect because a timer can expire before its votes arrive.
@@ -303,7 +310,8 @@ fn lacks_time(point: &Point, plan: &Plan) -> bool {
 /// Says which seeds the plot shows.
 pub(super) fn plotted_seeds(language: Language, report: &Report) -> String {
     let [seeds, _] = report.plan.seed_counts();
-    say!(language, " on the search's {seeds} seeds", " pada {seeds} seed pencarian")
+    // Translators: this follows the name of an axis, "Needless elections an hour".
+    say!(language, "on the search's {seeds} seeds", "pada {seeds} seed pencarian")
 }
 
 /// Captions the table.
@@ -384,15 +392,16 @@ pub(crate) fn opened(language: Language, names: Names, opened: Opened) -> String
         );
     };
     let leader = names.name(node);
-    let result = match outage_us.map(milliseconds) {
-        Some(outage) => {
-            say!(language, "the outage lasts {outage}", "downtime berlangsung {outage}")
-        }
-        None => say!(language, "nobody succeeds it", "tidak ada penggantinya"),
-    };
-    say!(
-        language,
-        "Leader {leader} is about to crash. With {setting}, {result}.",
-        "Sebentar lagi leader {leader} crash. Dengan {setting}, {result}.",
-    )
+    match outage_us.map(milliseconds) {
+        Some(outage) => say!(
+            language,
+            "Leader {leader} is about to crash. With {setting}, the outage lasts {outage}.",
+            "Sebentar lagi leader {leader} crash. Dengan {setting}, downtime berlangsung {outage}."
+        ),
+        None => say!(
+            language,
+            "Leader {leader} is about to crash. With {setting}, nobody succeeds it.",
+            "Sebentar lagi leader {leader} crash. Dengan {setting}, tidak ada penggantinya."
+        ),
+    }
 }

@@ -7,6 +7,7 @@ pub(crate) mod icons;
 pub(crate) mod kinds;
 pub(crate) mod licenses;
 pub(crate) mod scale;
+pub(crate) mod slots;
 
 use yew::prelude::*;
 

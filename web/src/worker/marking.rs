@@ -129,7 +129,7 @@ impl Job {
 }
 
 /// Does a job, given by its parts after the first. Returns `None` if they name no job.
-pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
+pub(super) fn answer(language: Language, parts: &[&str], file: Vec<u8>) -> Option<String> {
     let exercise = |link| Assignment::new(&Scenario::decode(link).ok()?).ok();
     Some(match *parts {
         ["read", upload] => pack(&contents(&unpack(upload)?, file)?),
@@ -143,7 +143,7 @@ pub(super) fn answer(parts: &[&str], file: Vec<u8>) -> Option<String> {
             Table::new(&exercise, &unpack(class)?).to_csv(&exercise)
         }
         ["test", test, link, passed] => {
-            pack(&continue_test(&unpack_test(test)?, link, passed.parse().ok()?))
+            pack(&continue_test(language, &unpack_test(test)?, link, passed.parse().ok()?))
         }
         ["export-code", test, class] => {
             Table::of_code(&unpack(class)?).to_code_csv(&unpack_test(test)?)
@@ -170,8 +170,9 @@ fn unpack_test(packed: &str) -> Option<CodeTest> {
     Some(CodeTest { challenge: Challenge::named(&challenge)?, first_seed, runs })
 }
 
-/// Makes the next runs of a link's code, which has `passed` those before.
-fn continue_test(test: &CodeTest, link: &str, passed: u64) -> Progress {
+/// Makes the next runs of a link's code, which has `passed` those before. A failure is also
+/// worded in `language`.
+fn continue_test(language: Language, test: &CodeTest, link: &str, passed: u64) -> Progress {
     let (program, end) = (linked_program(link), test.runs.min(passed + RUNS_PER_JOB));
     let failure = program.as_ref().and_then(|program| test.first_failure(program, passed..end));
     if program.is_some() && failure.is_none() && end < test.runs {
@@ -181,7 +182,7 @@ fn continue_test(test: &CodeTest, link: &str, passed: u64) -> Progress {
     let failed_run = judgement.code.as_mut().and_then(|code| code.failure.as_mut());
     if let Some((run, failure)) = failed_run.zip(failure) {
         let names = failure.trial.config.names();
-        run.translation = Some(Language::Indonesian.finding(&failure.finding, names));
+        run.translation = Some(language.finding(&failure.finding, names));
     }
     Progress::Done(Box::new(judgement))
 }

@@ -58,29 +58,20 @@ fn link(writing: &Writing) -> Option<String> {
 
 /// Draws the button, and the form while it is open.
 pub(crate) fn view(writing: &Writing, page: &Page<write::Action>) -> Html {
-    let [hand_in, number, reason, copy, save, explains, mark] = choose!(
+    let hand_in = choose!(page.language, "Hand in", "Kumpulkan");
+    let number = choose!(page.language, "Student number (required)", "NIM (wajib)");
+    let reason = choose!(page.language, "Explanation (optional)", "Penjelasan (opsional)");
+    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
+    let save = choose!(page.language, "Save as a file", "Simpan sebagai berkas");
+    let explains = choose!(
         page.language,
-        [
-            "Hand in",
-            "Student number (required)",
-            "Explanation (optional)",
-            "Copy my link",
-            "Save as a file",
-            "Both hold your number and your code as it is now. Give one to your lecturer: nothing \
-             is sent from here. The link can be too long for a form's field.",
-            "For lecturers: mark a class",
-        ],
-        [
-            "Kumpulkan",
-            "NIM (wajib)",
-            "Penjelasan (opsional)",
-            "Salin tautan saya",
-            "Simpan sebagai berkas",
-            "Keduanya berisi NIM dan kode Anda saat ini. Berikan salah satu kepada dosen: tidak \
-             ada yang dikirim dari sini. Tautannya bisa terlalu panjang untuk isian formulir.",
-            "Untuk dosen: nilai satu kelas",
-        ],
+        "Both hold your number and your code as it is now. Give one to your lecturer: nothing is \
+         sent from here. The link can be too long for a form's field.",
+        "Keduanya berisi NIM dan kode Anda saat ini. Berikan salah satu kepada dosen: tidak ada \
+         yang dikirim dari sini. Tautannya bisa terlalu panjang untuk isian formulir.",
     );
+    let mark =
+        choose!(page.language, "For lecturers: mark a class", "Untuk dosen: nilai satu kelas");
     let dispatch = page.dispatch.reform(write::Action::HandIn);
     let on_number = dispatch.reform(|event: InputEvent| {
         Action::Student(event.target_unchecked_into::<HtmlInputElement>().value())

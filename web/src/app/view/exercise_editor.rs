@@ -17,11 +17,11 @@ pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {
         <div class="page">
             <header class="bar editor-bar">
                 { header::home(page) }
-                <h1>{ words::MAKE.of(page.language) }</h1>
+                <h1>{ page.language.translate(words::MAKE) }</h1>
                 <div class="page-tools">
                     { header::language(page) }
                     <button class="button" onclick={close}>
-                        { words::CLOSE.of(page.language) }
+                        { page.language.translate(words::CLOSE) }
                     </button>
                 </div>
             </header>

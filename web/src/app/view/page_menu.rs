@@ -52,7 +52,7 @@ fn Menu(props: &Props) -> Html {
         (page.word(Word::Projector), choose!(page.language, "Story editor", "Editor cerita"));
     let (write, key) = (Action::Author(author::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
     let make_exercise = Action::ExerciseEditor(exercise_editor::Action::Begin);
-    let make = exercise_editor::words::MAKE.of(page.language);
+    let make = page.language.translate(exercise_editor::words::MAKE);
     let name = choose!(page.language, "More", "Lainnya");
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>

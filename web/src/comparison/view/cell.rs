@@ -10,8 +10,9 @@ use crate::comparison::cursor::Cursor;
 use crate::comparison::view::{machines, percent};
 use crate::comparison::{Board, Counting, heading, words};
 use crate::ui::icons::icon;
+use crate::ui::slots::{SLOT, filled};
 use crate::words::number::{fraction, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// The width of a strip in its own units. It is stretched to the cell.
 const WIDTH: f64 = 200.0;
@@ -136,16 +137,26 @@ fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     let (verdict, picture) = (words::verdict(language, kind), look(kind).1);
     if let (0, Verdict::KeepsGoing, Some(cost)) = (phase.faults.end, phase.verdict, phase.cost) {
         let (delays, latency) = (cost.delays, words::duration(language, cost.latency_us));
-        let detail = say!(
+        let detail = plural!(
             language,
+            delays,
+            "per write: {delays}\u{a0}delay, {latency}",
             "per write: {delays}\u{a0}delays, {latency}",
             "per tulis: {delays}\u{a0}delay, {latency}",
+        );
+        let count = SLOT;
+        let messages = plural!(
+            language,
+            cost.messages,
+            "{count} message",
+            "{count} messages",
+            "{count} pesan"
         );
         return html! {
             <>
                 <span class="unseen">{ verdict }</span>
                 <p class="write-cost">
-                    <b>{ cost.messages }</b>{ choose!(language, " messages", " pesan") }
+                    { filled(&messages, [html! { <b>{ cost.messages }</b> }]) }
                 </p>
                 <small>{ detail }</small>
             </>
@@ -187,6 +198,7 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
         Verdict::Resumes { .. } if liars > 0 => {
             say!(language, "recovers after {gap}", "pulih setelah {gap}")
         }
+        // Translators: this stands below the verdict "recovers". The gap is a duration.
         Verdict::Resumes { .. } => say!(language, "after {gap}", "setelah {gap}"),
         Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}", "jeda hingga {gap}"),
         Verdict::OnlySome { answered } => {
@@ -200,6 +212,7 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
         Verdict::TimesOut => {
             say!(language, "the clients give up first", "klien lebih dulu menyerah")
         }
+        // Translators: this stands below the verdict "too short".
         Verdict::TooShort => say!(language, "for a verdict", "untuk dinilai"),
         Verdict::Disagrees { .. } => {
             return run.disagreement.iter().map(|it| commands(run, it, language)).collect();
@@ -217,7 +230,7 @@ fn largest_group(machines: &[Machine]) -> u32 {
 
 /// Names the two commands at one log position, each in the colour of its client's branch.
 fn commands(run: &Run, disagreement: &Disagreement, language: Language) -> Html {
-    let [first, second] = disagreement.applied.each_ref().map(|applied| {
+    let commands = disagreement.applied.each_ref().map(|applied| {
         let is_written = |value: u64| {
             matches!(&applied.operation, Some(Operation::Put(_, it)) if it.parse() == Ok(value))
         };
@@ -225,11 +238,12 @@ fn commands(run: &Run, disagreement: &Disagreement, language: Language) -> Html 
         let client = clients.find(|(writes, _)| writes.iter().any(|write| is_written(write.value)));
         html! { <b class={client.map(|(_, (side, _))| side)}>{ words::command(applied) }</b> }
     });
-    let position = disagreement.position;
-    html! {
-        <>
-            { say!(language, "entry {position}: ", "entri {position}: ") }
-            { first }{ choose!(language, " or ", " atau ") }{ second }
-        </>
-    }
+    let (position, one, other) = (disagreement.position, SLOT, SLOT);
+    // Translators: one and other are the commands that two servers have at a position of the log.
+    let text = say!(
+        language,
+        "entry {position}: {one} or {other}",
+        "entri {position}: {one} atau {other}"
+    );
+    filled(&text, commands)
 }

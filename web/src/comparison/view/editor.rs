@@ -10,14 +10,15 @@ use crate::comparison::{Action, Edit, Kind, words};
 use crate::ui::Page;
 use crate::ui::file::read;
 use crate::ui::icons::{icon, icon_button, paths};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, say, sentences};
 
 /// The id of the error message.
 const ERROR: &str = "fault-error";
 
 pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>) -> Html {
     let (language, edit) = (page.language, &page.of(Action::Edit));
-    let [machines, duration] = choose!(language, ["Machines", "Duration"], ["Mesin", "Durasi"]);
+    let machines = choose!(language, "Machines", "Mesin");
+    let duration = choose!(language, "Duration", "Durasi");
     let counts = (MACHINES.low..=MACHINES.high).filter_map(|count| u8::try_from(count).ok());
     let counts = counts.map(|it| (it.to_string(), it == draft.machines, Edit::Machines(it)));
     let is_wrong = draft.mistake == Some(Mistake::Duration);
@@ -61,11 +62,10 @@ pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>
 
 fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) -> Html {
     let (language, row, place) = (page.language, &draft.rows[index], index + 1);
-    let [at, kind, by, remove] = choose!(
-        language,
-        ["Time in seconds", "Kind", "Extra delay in milliseconds", "Remove"],
-        ["Waktu dalam detik", "Jenis", "Tambahan delay dalam milidetik", "Hapus"],
-    );
+    let at = choose!(language, "Time in seconds", "Waktu dalam detik");
+    let kind = choose!(language, "Kind", "Jenis", context = "kind of fault");
+    let by = choose!(language, "Extra delay in milliseconds", "Tambahan delay dalam milidetik");
+    let remove = choose!(language, "Remove", "Hapus");
     let option = |it| (words::kind(language, it).to_owned(), it == row.kind, Edit::Kind(index, it));
     let at_is_wrong = matches!(draft.mistake, Some(Mistake::At(row, _)) if row == index);
     let by_is_wrong = draft.mistake == Some(Mistake::By(index));
@@ -102,7 +102,10 @@ fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) 
 fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
     let (language, choices) = (page.language, row.choices(machines));
     if row.kind != Kind::Partition {
-        let labels = choose!(language, ["Target", "Other end"], ["Sasaran", "Ujung lainnya"]);
+        let labels = [
+            choose!(language, "Target", "Sasaran"),
+            choose!(language, "Other end", "Ujung lainnya"),
+        ];
         let list = |(end, chosen): (usize, &Target)| {
             let option = |it: &Target| {
                 (words::target(language, *it), it == chosen, Edit::Target(index, end, *it))
@@ -149,8 +152,8 @@ fn select(
     };
     let drawn: Html = options.iter().map(option).collect();
     let onchange = page.dispatch.filter_reform(move |event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-        options.iter().find(|(text, ..)| *text == chosen).map(|(.., edit)| edit.clone())
+        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        options.get(usize::try_from(chosen).ok()?).map(|(.., edit)| edit.clone())
     });
     let onchange = Callback::from(move |event| onchange.emit(event).unwrap_or_default());
     html! { <select {key} class="field" aria-label={label} {onchange}>{ drawn }</select> }
@@ -184,13 +187,13 @@ fn number(
 fn error(draft: &Draft, row: Option<usize>, language: Language) -> Html {
     let stale = choose!(
         language,
-        " The picture shows the last valid faults.",
-        " Gambar menunjukkan gangguan terakhir yang sah.",
+        "The picture shows the last valid faults.",
+        "Gambar menunjukkan gangguan terakhir yang sah.",
     );
     html! {
         if let Some(mistake) = draft.mistake.as_ref().filter(|mistake| mistake.row() == row) {
             <p id={ERROR} class="protocols-error" role="alert">
-                { words::mistake(language, mistake) }{ stale }
+                { sentences([words::mistake(language, mistake).as_str(), stale]) }
             </p>
         }
     }

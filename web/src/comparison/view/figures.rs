@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::comparison::view::cell::look;
 use crate::comparison::{Action, Board, Counting, heading, words};
 use crate::ui::Page;
-use crate::words::{Language, Word, choose, say};
+use crate::ui::slots::{SLOT, filled};
+use crate::words::{Language, Word, choose, say, sentences};
 
 pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
     let (language, seeds) = (page.language, board.figures.seeds());
@@ -20,6 +21,8 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
         "The table counts each verdict, and gives medians over the seeds with their range.",
         "Tabel menghitung tiap hasil, dan memberi median dari seed-seed itu beserta rentangnya.",
     );
+    let so_far = say!(language, "{seeds} so far", "baru {seeds}", context = "number of seeds");
+    let incomplete = choose!(language, "The figures are incomplete.", "Angkanya belum lengkap.");
     html! {
         <section aria-labelledby="seeds">
             <header>
@@ -30,7 +33,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
                         max={DEFAULT_SEEDS.to_string()}
                         value={seeds.to_string()}
                     />
-                    <span>{ say!(language, "{seeds} so far", "baru {seeds}") }</span>
+                    <span>{ so_far }</span>
                 }
                 <p>{ words::conditions_in_brief(language, board.script()) }</p>
                 <button class="button" onclick={page.click(|| Action::SavePicture)}>
@@ -42,12 +45,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
             </header>
             if let Counting::Failed(reason) = &board.counting {
                 <p class="protocols-error" role="alert">
-                    { choose!(
-                        language,
-                        "The figures are incomplete. ",
-                        "Angkanya belum lengkap. ",
-                    ) }
-                    { reason }{ " " }
+                    { sentences([incomplete, reason.as_str()]) }{ " " }
                     <button class="button" onclick={page.click(|| Action::Recount)}>
                         { page.word(Word::TryAgain) }
                     </button>
@@ -56,7 +54,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
             if seeds > 0 {
                 { table(board, language) }
             }
-            <p>{ about }{ " " }{ words::conditions(language, board.script()) }</p>
+            <p>{ sentences([about, words::conditions(language, board.script()).as_str()]) }</p>
         </section>
     }
 }
@@ -64,7 +62,9 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
 fn table(board: &Board, language: Language) -> Html {
     let runs = &board.comparison.runs;
     let names = runs.iter().map(|run| run.contender.title);
-    let names = [choose!(language, "Phase", "Fase")].into_iter().chain(names);
+    let names = [choose!(language, "Phase", "Fase", context = "part of a comparison")]
+        .into_iter()
+        .chain(names);
     let column = |name: &'static str| html! { <th key={name} scope="col">{ name }</th> };
     let row = |phase: usize| {
         let heading = html! {
@@ -87,12 +87,14 @@ fn table(board: &Board, language: Language) -> Html {
 fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
     let (summary, seeds) = (board.figures.summary(run, phase), board.figures.seeds());
     let verdict = |&(kind, count): &(VerdictKind, u64)| {
-        html! {
-            <li key={kind.name()} class={look(kind).0}>
-                <b>{ words::verdict(language, kind) }</b>
-                { say!(language, " in {count} of {seeds}", " pada {count} dari {seeds}") }
-            </li>
-        }
+        let (verdict, bold) = (SLOT, html! { <b>{ words::verdict(language, kind) }</b> });
+        // Translators: a verdict, such as "keeps going", and the number of seeds that have it.
+        let text = say!(
+            language,
+            "{verdict} in {count} of {seeds}",
+            "{verdict} pada {count} dari {seeds}"
+        );
+        html! { <li key={kind.name()} class={look(kind).0}>{ filled(&text, [bold]) }</li> }
     };
     let count = &|count: u64| count.to_string();
     let time = &|time_us| words::duration(language, time_us);
@@ -120,7 +122,8 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
         (choose!(language, "Longest gap", "Jeda terlama"), spread(summary.gap_us, time)),
     ];
     let fact = |(name, value): (&'static str, Option<String>)| {
-        Some(html! { <li key={name}>{ format!("{name}: {}", value?) }</li> })
+        let value = value?;
+        Some(html! { <li key={name}>{ say!(language, "{name}: {value}", "{name}: {value}") }</li> })
     };
     let lines = summary.verdicts.iter().map(verdict).chain(facts.into_iter().filter_map(fact));
     html! { <td key={run}><ul>{ for lines }</ul></td> }

@@ -9,7 +9,7 @@ use crate::comparison::{Action, Board, words};
 use crate::story::strip::LONG;
 use crate::story::words::TellWord;
 use crate::ui::Page;
-use crate::words::choose;
+use crate::words::{choose, columns};
 
 pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
     let language = page.language;
@@ -25,7 +25,7 @@ pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
     );
     let warning = is_unmet.then_some(unmet).or(words::replay(language, board.replay));
     let is_past = board.has_next_step() && board.cursor.destination_us().is_some();
-    let is_long = sentence.chars().count() > LONG;
+    let is_long = columns(&sentence) > LONG;
     let class = classes!("sentence", is_long.then_some("long"), is_past.then_some("past"));
     html! {
         <section class="strip" aria-labelledby={TOP}>

@@ -7,7 +7,7 @@ use crate::comparison::view::cell::cell;
 use crate::comparison::view::{machines, percent};
 use crate::comparison::{Action, Board, heading, words};
 use crate::ui::Page;
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, say};
 
 /// The width of the protocols' names, in percent. The style sheet gives the clock the same.
 const NAMES_WIDTH: f64 = 14.0;
@@ -78,12 +78,13 @@ fn legend(language: Language) -> Html {
 fn protocol(board: &Board, run: usize, page: &Page<Action>) -> Html {
     let title = board.comparison.runs[run].contender.title;
     let open = choose!(page.language, "Open this run", "Buka simulasi");
+    let label = say!(page.language, "Open this run: {title}", "Buka simulasi: {title}");
     html! {
         <>
             <b>{ title }</b>
             <button
                 class="open-run"
-                aria-label={format!("{open}: {title}")}
+                aria-label={label}
                 onclick={page.on::<MouseEvent>(Action::OpenRun(run))}
             >
                 { open }

@@ -9,19 +9,19 @@ use super::{hint, missing, problem, typed, worker_failed};
 use crate::exercise::words::condition;
 use crate::exercise_editor::{Action, Editor, Step, Text, Work, words};
 use crate::ui::Page;
-use crate::words::Language;
+use crate::words::{Language, say};
 
 pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     let (language, goal) = (page.language, &editor.draft.exercise.goal);
     let (status, proposed) = match &editor.proposals {
         _ if !editor.draft.has_finished(Step::Solution) => (missing(Step::Solution, page), &[][..]),
-        Work::Stale | Work::Running(_) => (hint(words::PROPOSING.of(language)), &[][..]),
+        Work::Stale | Work::Running(_) => (hint(language.translate(words::PROPOSING)), &[][..]),
         Work::Failed => (worker_failed(page), &[][..]),
-        Work::Done(None) => (problem(words::TOO_LARGE.of(language)), &[][..]),
+        Work::Done(None) => (problem(language.translate(words::TOO_LARGE)), &[][..]),
         Work::Done(Some(lines)) => {
             let has_effect = lines.iter().any(|line| !line.starts_with("never "));
             let text = if has_effect { words::PROPOSED } else { words::NO_DIFFERENCE };
-            (hint(text.of(language)), &lines[..])
+            (hint(language.translate(text)), &lines[..])
         }
     };
     let own = goal.iter().map(|line| &line.condition).filter(|line| !proposed.contains(line));
@@ -40,7 +40,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
 
 /// Words the problem with a goal line, with its suggestions.
 pub(super) fn refusal(language: Language, problem: &Problem) -> String {
-    language.problem(problem) + &language.instead(&problem.instead)
+    language.suggesting(&language.problem(problem), &problem.instead)
 }
 
 /// Draws a goal line with its checkbox, and a field for the author's words once it is chosen.
@@ -54,6 +54,12 @@ fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
             html! { <span class="editor-problem">{ refusal(language, &problem) }</span> }
         }
     };
+    // Translators: the text is a condition of the goal.
+    let label = say!(
+        language,
+        "{text}: In your own words (optional)",
+        "{text}: Dengan kata-kata Anda sendiri (opsional)"
+    );
     html! {
         <li key={text} class={classes!(index.map(|_| "chosen"))}>
             <label>
@@ -69,8 +75,8 @@ fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
             if let Some(index) = index {
                 <input
                     class="field"
-                    aria-label={format!("{text}: {}", words::OWN_WORDS.of(language))}
-                    placeholder={words::OWN_WORDS.of(language)}
+                    aria-label={label}
+                    placeholder={language.translate(words::OWN_WORDS)}
                     maxlength={MAX_GOAL_CHARS.to_string()}
                     value={language.text(&goal[index].words).to_owned()}
                     oninput={typed(page, move |text| Action::Write(Text::Words(index), text))}
@@ -86,8 +92,8 @@ fn form(editor: &Editor, page: &Page<Action>) -> Html {
         event.prevent_default();
         Action::AddLine
     });
-    let form = |(form, meaning): (&'static str, words::Label)| {
-        html! { <li key={form}><code>{ form }</code>{ " " }{ meaning.of(language) }</li> }
+    let form = |(form, meaning): (&'static str, crate::words::Text)| {
+        html! { <li key={form}><code>{ form }</code>{ " " }{ language.translate(meaning) }</li> }
     };
     let queries: Vec<_> =
         topics(editor.draft.solved.config.lab()).iter().map(|it| it.word).collect();
@@ -96,24 +102,27 @@ fn form(editor: &Editor, page: &Page<Action>) -> Html {
             <form class="editor-row" {onsubmit}>
                 <input
                     class="field"
-                    aria-label={words::OWN_LINE.of(language)}
+                    aria-label={language.translate(words::OWN_LINE)}
                     aria-invalid={refused.is_some().to_string()}
-                    placeholder={words::OWN_LINE.of(language)}
+                    placeholder={language.translate(words::OWN_LINE)}
                     autocapitalize="none"
                     spellcheck="false"
                     maxlength={MAX_GOAL_CHARS.to_string()}
                     value={text.clone()}
                     oninput={typed(page, Action::TypeLine)}
                 />
-                <button class="button">{ words::ADD.of(language) }</button>
+                <button class="button">{ language.translate(words::ADD) }</button>
             </form>
             if let Some(refused) = refused {
                 { problem(&refusal(language, refused)) }
             }
             <details class="editor-hint">
-                <summary>{ words::SYNTAX.of(language) }</summary>
+                <summary>{ language.translate(words::SYNTAX) }</summary>
                 <ul>{ for words::FORMS.into_iter().map(form) }</ul>
-                <p>{ words::QUERIES.of(language) }{ " " }<code>{ queries.join(", ") }</code></p>
+                <p>
+                    { language.translate(words::QUERIES) }{ " " }
+                    <code>{ queries.join(", ") }</code>
+                </p>
             </details>
         </>
     }

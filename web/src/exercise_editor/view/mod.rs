@@ -10,11 +10,12 @@ use yew::prelude::*;
 
 use super::{Action, Editor, Number, Step, Work, words};
 use crate::ui::Page;
+use crate::words::Text;
 
 /// Draws the panel. `address` is the page's address as students can open it.
 pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html {
     let language = page.language;
-    let done = words::FINISHED.of(language);
+    let done = language.translate(words::FINISHED);
     let step = |(index, step): (usize, Step)| {
         let is_open = step == editor.step;
         let is_done = match step {
@@ -37,7 +38,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
                         onclick={page.on::<MouseEvent>(Action::Show(step))}
                     >
                         <span class="editor-ordinal">{ index + 1 }</span>
-                        { words::step(step).of(language) }
+                        { language.translate(words::step(step)) }
                         if is_done {
                             <span class="editor-tick" role="img" aria-label={done}>{ "✓" }</span>
                         }
@@ -47,7 +48,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
                     <div class="editor-body">{ body() }</div>
                     if let Some(onclick) = next {
                         <button class="primary editor-next" {onclick}>
-                            { words::NEXT.of(language) }
+                            { language.translate(words::NEXT) }
                         </button>
                     }
                 }
@@ -55,7 +56,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
         }
     };
     html! {
-        <aside class="card editor" aria-label={words::MAKE.of(language)}>
+        <aside class="card editor" aria-label={language.translate(words::MAKE)}>
             <ol>{ for Step::ALL.into_iter().enumerate().map(step) }</ol>
         </aside>
     }
@@ -75,7 +76,7 @@ fn number_field(editor: &Editor, number: Number, page: &Page<Action>) -> Html {
     html! {
         <div>
             <label class="editor-number">
-                { words::number(number).of(page.language) }
+                { page.language.translate(words::number(number)) }
                 <input
                     class="field"
                     inputmode="numeric"
@@ -100,9 +101,9 @@ fn problem(text: &str) -> Html {
     html! { <p class="editor-problem" role="alert">{ text }</p> }
 }
 
-fn button(label: words::Label, action: Action, page: &Page<Action>) -> Html {
+fn button(label: Text, action: Action, page: &Page<Action>) -> Html {
     let onclick = page.on::<MouseEvent>(action);
-    html! { <button class="button" {onclick}>{ label.of(page.language) }</button> }
+    html! { <button class="button" {onclick}>{ page.language.translate(label) }</button> }
 }
 
 /// Says what an earlier step lacks, with a button that opens it.
@@ -118,7 +119,7 @@ fn missing(step: Step, page: &Page<Action>) -> Html {
 fn worker_failed(page: &Page<Action>) -> Html {
     html! {
         <>
-            { problem(words::WORKER_FAILED.of(page.language)) }
+            { problem(page.language.translate(words::WORKER_FAILED)) }
             { button(words::RETRY, Action::Retry, page) }
         </>
     }

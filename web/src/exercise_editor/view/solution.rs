@@ -8,15 +8,17 @@ use crate::exercise::words::a_move;
 use crate::exercise_editor::{Action, Editor, Number, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
+use crate::words::{Text, say};
 
 pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     let choices = editor.draft.choices();
     let has_moves = choices.iter().any(|(_, is_move)| *is_move);
+    let advice = if has_moves { words::WHO_SEES } else { words::HOW_TO_PLAY };
     let rows = choices.iter().enumerate();
     let rows = rows.map(|(index, (timed, is_move))| row(editor, index, timed, *is_move, page));
     html! {
         <>
-            { hint(if has_moves { words::WHO_SEES } else { words::HOW_TO_PLAY }.of(page.language)) }
+            { hint(page.language.translate(advice)) }
             <ul class="editor-choices">{ for rows }</ul>
             { number_field(editor, Number::End, page) }
         </>
@@ -26,13 +28,13 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
 fn row(editor: &Editor, index: usize, timed: &Timed, is_move: bool, page: &Page<Action>) -> Html {
     let language = page.language;
     let text = a_move(language, editor.draft.solved.config.names(), timed);
-    let side = |label: words::Label, as_move: bool| {
+    let side = |label: Text, as_move: bool| {
         html! {
             <button
                 aria-pressed={(is_move == as_move).to_string()}
                 onclick={page.on::<MouseEvent>(Action::Classify(index, as_move))}
             >
-                { label.of(language) }
+                { language.translate(label) }
             </button>
         }
     };
@@ -45,12 +47,12 @@ fn row(editor: &Editor, index: usize, timed: &Timed, is_move: bool, page: &Page<
                     { side(words::SOLUTION, true) }
                 </div>
             } else {
-                { hint(words::NO_MOVE.of(language)) }
+                { hint(language.translate(words::NO_MOVE)) }
             }
             <button
                 class="icon-button"
-                aria-label={format!("{}: {text}", words::REMOVE.of(language))}
-                title={words::REMOVE.of(language)}
+                aria-label={say!(language, "Remove: {text}", "Hapus: {text}")}
+                title={language.translate(words::REMOVE)}
                 onclick={page.on::<MouseEvent>(Action::Remove(index))}
             >
                 { icon(paths::CLOSE) }

@@ -30,18 +30,18 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     html! {
         <>
             <label class="editor-text">
-                { words::TASK.of(language) }
+                { language.translate(words::TASK) }
                 <textarea
                     class="field"
                     rows="3"
-                    placeholder={words::TASK_HINT.of(language)}
+                    placeholder={language.translate(words::TASK_HINT)}
                     maxlength={LONGEST_CAPTION.to_string()}
                     value={language.text(&draft.exercise.task).to_owned()}
                     oninput={write_task}
                 />
             </label>
             <label class="editor-text">
-                { words::TITLE.of(language) }
+                { language.translate(words::TITLE) }
                 <input
                     class="field"
                     maxlength={LONGEST_TITLE.to_string()}
@@ -50,10 +50,10 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
                 />
             </label>
             <div>
-                <h3>{ words::ALLOWED.of(language) }</h3>
+                <h3>{ language.translate(words::ALLOWED) }</h3>
                 <ul>{ for permissions.iter().map(|it| permission(draft, it, page)) }</ul>
                 <details class="editor-hint">
-                    <summary>{ words::ALLOW_MORE.of(language) }</summary>
+                    <summary>{ language.translate(words::ALLOW_MORE) }</summary>
                     <div class="editor-buttons">{ for others.into_iter().map(other) }</div>
                 </details>
             </div>
@@ -70,7 +70,7 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
     let has_nodes = !matches!(kind, MoveKind::Set(_) | MoveKind::AtPlace(_));
     let nodes = match &permission.nodes[..] {
         _ if !has_nodes => String::new(),
-        [] => words::ALL_NODES.of(language).to_owned(),
+        [] => language.translate(words::ALL_NODES).to_owned(),
         nodes => words::node_list(names, nodes),
     };
     let toggle = |(node, name): (NodeId, NodeName)| {
@@ -81,7 +81,7 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
                 class="button"
                 aria-pressed={permission.covers(node).to_string()}
                 aria-disabled={is_needed.to_string()}
-                title={is_needed.then_some(words::NEEDED.of(language))}
+                title={is_needed.then_some(language.translate(words::NEEDED))}
                 onclick={page.on::<MouseEvent>(Action::ToggleNode(kind.clone(), node))}
             >
                 { name.to_string() }
@@ -100,7 +100,7 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
                     { for names.nodes().filter(|_| has_nodes).map(toggle) }
                 </div>
                 if needed.is_some() {
-                    { hint(words::NEEDED.of(language)) }
+                    { hint(language.translate(words::NEEDED)) }
                 } else {
                     { button(words::FORBID, Action::ToggleKind(kind.clone()), page) }
                 }

@@ -12,7 +12,7 @@ use crate::exercise::words::{a_move, goal_line, setting};
 use crate::exercise_editor::{Action, Draft, Editor, Passed, Step, Work, words};
 use crate::saved::link::is_local;
 use crate::ui::Page;
-use crate::words::Language;
+use crate::words::{Language, Text, append_sentence, is_wide, sentences};
 
 /// The student number whose task is shown as an example.
 const SAMPLE_STUDENT: &str = "1301220417";
@@ -25,7 +25,7 @@ pub(super) fn body(editor: &Editor, address: &str, page: &Page<Action>) -> Html 
     let running = |percent: u64| {
         html! {
             <label class="editor-text">
-                { words::TRYING.of(language) }
+                { language.translate(words::TRYING) }
                 <progress max="100" value={percent.to_string()} />
             </label>
         }
@@ -58,15 +58,15 @@ fn to_goal(message: Html, page: &Page<Action>) -> Html {
 fn flaw(draft: &Draft, flaw: &Flaw, page: &Page<Action>) -> Html {
     let language = page.language;
     match flaw {
-        Flaw::NotAllowed => problem(words::NOT_ALLOWED.of(language)),
-        Flaw::TooLarge => problem(words::TOO_LARGE.of(language)),
-        Flaw::NeedsNoMove => to_goal(problem(words::NEEDS_NO_MOVE.of(language)), page),
+        Flaw::NotAllowed => problem(language.translate(words::NOT_ALLOWED)),
+        Flaw::TooLarge => problem(language.translate(words::TOO_LARGE)),
+        Flaw::NeedsNoMove => to_goal(problem(language.translate(words::NEEDS_NO_MOVE)), page),
         Flaw::Unmet(lines) => {
-            let mut text = words::UNMET.of(language).to_owned();
+            let mut text = language.translate(words::UNMET).to_owned();
             if let Ok(assignment) = draft.assignment() {
-                text.extend(
-                    lines.iter().map(|it| format!(" {}", goal_line(language, &assignment, *it))),
-                );
+                for line in lines {
+                    append_sentence(&mut text, &goal_line(language, &assignment, *line));
+                }
             }
             to_goal(problem(&text), page)
         }
@@ -76,7 +76,7 @@ fn flaw(draft: &Draft, flaw: &Flaw, page: &Page<Action>) -> Html {
 /// Lists what the trial found. Each finding is good or a warning, and may have details.
 fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language: Language) -> Html {
     let (names, exercise) = (assignment.config().names(), assignment.exercise());
-    let label = |label: words::Label| label.of(language).to_owned();
+    let label = |label: Text| language.translate(label).to_owned();
     let named = report.setting.and_then(|(it, value)| Some((AnySetting::numbered(it)?, value)));
     let named = named.map(|named| words::named_setting(language, &setting(language, named)));
     let mut found = vec![(true, label(words::REACHES), Vec::from_iter(named))];
@@ -110,7 +110,7 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
             <li key={index} class={if is_good { "good" } else { "warning" }}>
                 <p>{ text }</p>
                 if !details.is_empty() {
-                    { hint(&details.join(" ")) }
+                    { hint(&sentences(details)) }
                 }
             </li>
         }
@@ -127,7 +127,9 @@ fn names_unscripted_node(assignment: &Assignment) -> bool {
     let (exercise, names) = (assignment.exercise(), assignment.config().names());
     let scripted: Vec<_> = assignment.start().choices.iter().flat_map(|it| it.1.nodes()).collect();
     let texts = [&exercise.task.english, &exercise.task.indonesian];
-    let words = texts.into_iter().flat_map(|text| text.split(|it: char| !it.is_alphanumeric()));
+    // Chinese has no spaces around a name.
+    let is_boundary = |it: char| !it.is_alphanumeric() || is_wide(it);
+    let words = texts.into_iter().flat_map(|text| text.split(is_boundary));
     let numbered = words.filter(|word| word.ends_with(|it: char| it.is_ascii_digit()));
     let mut named = numbered.filter_map(|word| names.id(word.parse().ok()?));
     !exercise.vary.has_common_seed && named.any(|node| !scripted.contains(&node))
@@ -141,11 +143,11 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
                 <input
                     class="field"
                     readonly=true
-                    aria-label={words::LINK.of(language)}
+                    aria-label={language.translate(words::LINK)}
                     value={format!("{address}#{fragment}")}
                 />
                 <button class="primary" onclick={page.on::<MouseEvent>(Action::CopyLink)}>
-                    { words::COPY.of(language) }
+                    { language.translate(words::COPY) }
                 </button>
             </div>
             <div class="editor-buttons">
@@ -155,12 +157,12 @@ fn handout(fragment: &str, address: &str, page: &Page<Action>) -> Html {
                 { button(words::MARK, Action::Mark, page) }
             </div>
             <p>
-                { words::KEEP_LINK.of(language) }
+                { language.translate(words::KEEP_LINK) }
                 { " " }
-                <b>{ words::HOMEWORK.of(language) }</b>
+                <b>{ language.translate(words::HOMEWORK) }</b>
             </p>
             if is_local(address) {
-                { hint(words::LOCAL.of(language)) }
+                { hint(language.translate(words::LOCAL)) }
             }
         </div>
     }
@@ -191,5 +193,6 @@ mod tests {
             names_unscripted_node(&Assignment::new(&scenario).unwrap())
         };
         assert_eq!(["n1 leads.", "n2 leads.", "Crash 2 servers."].map(warns), [false, true, false]);
+        assert!(warns("让n2成为领导者。"));
     }
 }

@@ -17,7 +17,8 @@ pub(crate) fn bar(following: &Following, page: &Page<Action>) -> Html {
     let (language, count) = (page.language, following.list.items.len());
     let name = words::name(language, &following.list.name);
     let back = choose!(language, "Back to the list", "Kembali ke daftar");
-    let [next, finish] = choose!(language, ["Next item", "Finish"], ["Butir berikut", "Selesai"]);
+    let next = choose!(language, "Next item", "Butir berikut");
+    let finish = choose!(language, "Finish", "Selesai", context = "end a list");
     let onward = match following.open {
         Some(_) if following.is_at_last_item() => button(page, "button", finish, Action::Next),
         Some(_) => button(page, "button", next, Action::Next),

@@ -6,12 +6,13 @@ use yew::prelude::*;
 use super::{HAND_IN, NUMBER, Picker, button, copied_link, submit, typed};
 use crate::list::work::{Gathered, Work};
 use crate::list::{Action, Following, words};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, choose, plural, say, sentences};
 
 pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
     let (page, student) = (&picker.page, &picker.lists.student);
     let language = page.language;
-    let [title, change] = choose!(language, ["Hand in", "Change"], ["Kumpulkan", "Ubah"]);
+    let title = choose!(language, "Hand in", "Kumpulkan");
+    let change = choose!(language, "Change", "Ubah", context = "verb");
     let changing = Action::TypeNumber(student.clone());
     html! {
         <section id={HAND_IN} class="card list-hand-in" aria-label={title} tabindex="-1">
@@ -36,18 +37,12 @@ pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
 
 fn number_form(picker: &Picker<'_>) -> Html {
     let page = &picker.page;
-    let [label, take, why] = choose!(
+    let label = choose!(page.language, "Your student number", "NIM Anda");
+    let take = choose!(page.language, "Use this number", "Pakai NIM ini");
+    let why = choose!(
         page.language,
-        [
-            "Your student number",
-            "Use this number",
-            "It gives you your own variant of each exercise. This browser keeps it with your work.",
-        ],
-        [
-            "NIM Anda",
-            "Pakai NIM ini",
-            "NIM menentukan varian tiap latihan. Browser ini menyimpannya bersama pekerjaan Anda.",
-        ],
+        "It gives you your own variant of each exercise. This browser keeps it with your work.",
+        "NIM menentukan varian tiap latihan. Browser ini menyimpannya bersama pekerjaan Anda."
     );
     html! {
         <form onsubmit={submit(page, Action::UseNumber)}>
@@ -91,30 +86,37 @@ fn sentence(language: Language, work: Work) -> String {
             "Anda belum memulainya, jadi ini tidak ada di tautan.",
         ),
         Work::Moves { is_reached, is_explained } => {
-            let [reached, not_reached, explained, not_explained] = choose!(
-                language,
-                [
+            let result = if is_reached {
+                choose!(
+                    language,
                     "The link has your moves, which reach the goal.",
+                    "Tautan memuat langkah Anda, yang mencapai tujuan."
+                )
+            } else {
+                choose!(
+                    language,
                     "The link has your moves, which do not reach the goal.",
-                    "It has your explanation.",
+                    "Tautan memuat langkah Anda, yang belum mencapai tujuan."
+                )
+            };
+            let explanation = if is_explained {
+                choose!(language, "It has your explanation.", "Penjelasan Anda juga termuat.")
+            } else {
+                choose!(
+                    language,
                     "You have written no explanation.",
-                ],
-                [
-                    "Tautan memuat langkah Anda, yang mencapai tujuan.",
-                    "Tautan memuat langkah Anda, yang belum mencapai tujuan.",
-                    "Penjelasan Anda juga termuat.",
-                    "Anda belum menulis penjelasan.",
-                ],
-            );
-            let result = if is_reached { reached } else { not_reached };
-            format!("{result} {}", if is_explained { explained } else { not_explained })
+                    "Anda belum menulis penjelasan."
+                )
+            };
+            sentences([result, explanation])
         }
         Work::Code { lines } => {
-            let s = if lines == 1 { "" } else { "s" };
-            say!(
+            plural!(
                 language,
-                "The link has your code as it is now, {lines} line{s}.",
-                "Tautan memuat kode Anda saat ini, {lines} baris.",
+                lines,
+                "The link has your code as it is now, {lines} line.",
+                "The link has your code as it is now, {lines} lines.",
+                "Tautan memuat kode Anda saat ini, {lines} baris."
             )
         }
         Work::LongCode => say!(
@@ -127,22 +129,19 @@ fn sentence(language: Language, work: Work) -> String {
 
 fn link(picker: &Picker<'_>, following: &Following, gathered: &Gathered) -> Html {
     let page = &picker.page;
-    let [copy, save, explains, too_long] = choose!(
+    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
+    let save = choose!(page.language, "Save as a file", "Simpan sebagai berkas");
+    let explains = choose!(
         page.language,
-        [
-            "Copy my link",
-            "Save as a file",
-            "The link also holds your number, and how often you checked. Give it to your lecturer: \
-             nothing is sent from here. After more work, copy it again.",
-            "Your work is too long for one link. Shorten your code.",
-        ],
-        [
-            "Salin tautan saya",
-            "Simpan sebagai berkas",
-            "Tautan juga memuat NIM dan jumlah pemeriksaan Anda. Berikan kepada dosen: tidak ada \
-             yang dikirim dari sini. Setelah mengerjakan lagi, salin ulang tautannya.",
-            "Pekerjaan Anda terlalu panjang untuk satu tautan. Perpendek kode Anda.",
-        ],
+        "The link also holds your number, and how often you checked. Give it to your lecturer: \
+         nothing is sent from here. After more work, copy it again.",
+        "Tautan juga memuat NIM dan jumlah pemeriksaan Anda. Berikan kepada dosen: tidak ada yang \
+         dikirim dari sini. Setelah mengerjakan lagi, salin ulang tautannya.",
+    );
+    let too_long = choose!(
+        page.language,
+        "Your work is too long for one link. Shorten your code.",
+        "Pekerjaan Anda terlalu panjang untuk satu tautan. Perpendek kode Anda."
     );
     match &gathered.link {
         None => Html::default(),

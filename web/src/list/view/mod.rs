@@ -105,7 +105,10 @@ fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
 
 /// Draws a link that has been copied, in case the clipboard has refused it.
 fn copied_link(page: &Page<Action>, address: &str, fragment: &str) -> Html {
-    let (link, label) = (format!("{address}#{fragment}"), choose!(page.language, "Link", "Tautan"));
+    let (link, label) = (
+        format!("{address}#{fragment}"),
+        choose!(page.language, "Link", "Tautan", context = "web address"),
+    );
     let warning = words::length_warning(page.language, &link);
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {

@@ -38,11 +38,9 @@ pub(crate) fn page(
     };
     let mut onward = following.playable(following.place.unwrap_or(0)).chain(following.playable(0));
     let next = onward.find(|index| !is_done(*index));
-    let [start, go_on, adopt] = choose!(
-        language,
-        ["Start", "Continue", "Edit as my own list"],
-        ["Mulai", "Lanjutkan", "Sunting sebagai daftar saya"],
-    );
+    let start = choose!(language, "Start", "Mulai", context = "begin a list");
+    let go_on = choose!(language, "Continue", "Lanjutkan");
+    let adopt = choose!(language, "Edit as my own list", "Sunting sebagai daftar saya");
     let label = if following.place.is_none() && done == 0 { start } else { go_on };
     let row = |(index, item)| row(following, index, item, is_done(index), page);
     let has_tasks = list.tasks().next().is_some();
@@ -90,7 +88,7 @@ fn row(
         _ if is_done && item.target.is_task() => choose!(language, "✓ solved", "✓ selesai"),
         _ if is_done => choose!(language, "✓ seen", "✓ dilihat"),
         Some(Work::NotStarted) | None => "",
-        Some(_) => choose!(language, "started", "dimulai"),
+        Some(_) => choose!(language, "started", "dimulai", context = "state of an exercise"),
     };
     let content = html! {
         <>

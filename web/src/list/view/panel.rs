@@ -15,11 +15,9 @@ use crate::words::{choose, say};
 pub(super) fn panel(picker: &Picker<'_>) -> Html {
     let (draft, page) = (&picker.lists.draft, &picker.page);
     let (list, language, title) = (&draft.list, page.language, words::my_list(page.language));
-    let [clear, name, example] = choose!(
-        language,
-        ["Clear", "Name of the list", "Name it: Week 6"],
-        ["Kosongkan", "Nama daftar", "Beri nama: Minggu 6"],
-    );
+    let clear = choose!(language, "Clear", "Kosongkan", context = "remove all items");
+    let name = choose!(language, "Name of the list", "Nama daftar");
+    let example = choose!(language, "Name it: Week 6", "Beri nama: Minggu 6");
     let rows = list.items.iter().enumerate().map(|(index, item)| row(draft, index, item, page));
     let drop = draft.dragged.map(|_| edit::<PointerEvent>(page, Edit::Drag(None)));
     let class = classes!("my-list", draft.is_unfolded.then_some("unfolded"));
@@ -103,11 +101,9 @@ fn row(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
 
 /// Draws an item's name, and the buttons that move it.
 fn tools(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
-    let [name, up, down] = choose!(
-        page.language,
-        ["Your name for it", "Move up", "Move down"],
-        ["Nama dari Anda", "Naikkan", "Turunkan"],
-    );
+    let name = choose!(page.language, "Your name for it", "Nama dari Anda");
+    let up = choose!(page.language, "Move up", "Naikkan");
+    let down = choose!(page.language, "Move down", "Turunkan");
     let mover = |id: &'static str, label: &'static str, picture, to: usize| {
         html! {
             <button
@@ -141,16 +137,14 @@ fn tools(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html 
 
 /// Draws the button for a link of the lecturer's own, or its form.
 fn own_link(draft: &Draft, page: &Page<Action>) -> Html {
-    let [open, label, add, cancel] = choose!(
+    let open = choose!(page.language, "Add a link of your own", "Tambahkan tautan sendiri");
+    let label = choose!(
         page.language,
-        ["Add a link of your own", "Link to your run, story or exercise", "Add", "Cancel"],
-        [
-            "Tambahkan tautan sendiri",
-            "Tautan simulasi, cerita, atau latihan Anda",
-            "Tambah",
-            "Batal"
-        ],
+        "Link to your run, story or exercise",
+        "Tautan simulasi, cerita, atau latihan Anda"
     );
+    let add = choose!(page.language, "Add", "Tambah");
+    let cancel = choose!(page.language, "Cancel", "Batal");
     let Some(text) = &draft.typed_link else {
         let onclick = edit(page, Edit::TypeLink(Some(String::new())));
         return html! {
@@ -190,10 +184,11 @@ fn news(draft: &Draft, page: &Page<Action>) -> Html {
             say!(language, "Your earlier list was replaced.", "Daftar sebelumnya diganti.")
         }
     });
-    let [undo, unsaved] = choose!(
+    let undo = choose!(language, "Undo", "Urungkan");
+    let unsaved = choose!(
         language,
-        ["Undo", "This browser does not keep the list. Copy its link before you leave."],
-        ["Urungkan", "Browser ini tidak menyimpan daftar. Salin tautannya sebelum Anda pergi."],
+        "This browser does not keep the list. Copy its link before you leave.",
+        "Browser ini tidak menyimpan daftar. Salin tautannya sebelum Anda pergi."
     );
     html! {
         <div class="my-list-news" role="status">
@@ -217,11 +212,13 @@ fn news(draft: &Draft, page: &Page<Action>) -> Html {
 
 fn foot(picker: &Picker<'_>) -> Html {
     let (draft, page, link) = (&picker.lists.draft, &picker.page, picker.lists.own().link());
-    let [copy, plays, preview] = choose!(
+    let copy = choose!(page.language, "Copy one link", "Salin satu tautan");
+    let plays = choose!(
         page.language,
-        ["Copy one link", "It plays the items in this order.", "Open as a student"],
-        ["Salin satu tautan", "Butir diputar dalam urutan ini.", "Buka sebagai mahasiswa"],
+        "It plays the items in this order.",
+        "Butir diputar dalam urutan ini."
     );
+    let preview = choose!(page.language, "Open as a student", "Buka sebagai mahasiswa");
     html! {
         <footer>
             { button(page, "primary", copy, Action::CopyLink) }

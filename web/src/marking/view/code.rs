@@ -5,9 +5,9 @@ use yew::prelude::*;
 
 use super::forms::submit;
 use crate::marking::list::Listed;
-use crate::marking::words::{self, Text, text};
-use crate::marking::{Action, Marking};
+use crate::marking::{Action, Marking, words};
 use crate::ui::Page;
+use crate::words::Text;
 
 /// Draws the test of code, if there is one, and the form that changes its seeds. The browser checks
 /// the two numbers.
@@ -22,7 +22,7 @@ pub(super) fn seeds(marking: &Marking, page: &Page<Action>) -> Html {
         });
         html! {
             <label>
-                { text(language, label) }
+                { language.translate(label) }
                 <input
                     class="field"
                     inputmode="numeric"
@@ -40,7 +40,7 @@ pub(super) fn seeds(marking: &Marking, page: &Page<Action>) -> Html {
             <p>{ words::code::test(language, test) }</p>
             { field(words::code::SEED, &marking.seed_text, "[0-9]{1,19}", Action::TypeSeed) }
             { field(words::code::RUNS, &marking.runs_text, "[1-9][0-9]{0,3}", Action::TypeRuns) }
-            <button class="button">{ text(language, words::code::USE_SEEDS) }</button>
+            <button class="button">{ language.translate(words::code::USE_SEEDS) }</button>
         </form>
     }
 }

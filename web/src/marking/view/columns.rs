@@ -4,9 +4,10 @@ use lockstep_core::marking::read::{Basis, Layout, Pick, Role, Taken};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::marking::words::{self, text};
-use crate::marking::{Action, Marking};
+use crate::marking::{Action, Marking, words};
 use crate::ui::Page;
+use crate::ui::slots::{SLOT, filled};
+use crate::words::say;
 
 /// The most tables that are listed without folding.
 const MAX_LISTED: usize = 3;
@@ -23,12 +24,14 @@ pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) 
             |it: &&Taken| !it.columns.is_empty() || !matches!(it.role, Role::Id | Role::Email);
         let named = layout.taken.iter().filter(is_named).map(|taken| named(layout, taken, page));
         let fields = layout.taken.iter().map(|taken| field(*file, layout, taken, page));
+        let source = SLOT;
+        let title = say!(page.language, "Columns of {source}", "Kolom dari {source}");
         html! {
             <details {key} class="marking-columns">
                 <summary>
-                    <b>{ text(page.language, words::COLUMNS) }<bdi>{ &layout.source }</bdi></b>
+                    <b>{ filled(&title, [html! { <bdi>{ &layout.source }</bdi> }]) }</b>
                     { for named }
-                    { " " }<u>{ text(page.language, words::CORRECT) }</u>
+                    { " " }<u>{ page.language.translate(words::CORRECT) }</u>
                 </summary>
                 <div>{ for fields }</div>
             </details>
@@ -49,16 +52,19 @@ pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) 
 
 /// Names a role and its columns.
 fn named(layout: &Layout, taken: &Taken, page: &Page<Action>) -> Html {
-    let is_guessed = taken.basis == Basis::Guessed;
+    let (language, is_guessed) = (page.language, taken.basis == Basis::Guessed);
+    let (role, columns) = (words::role(language, taken.role), SLOT);
+    let text = if is_guessed {
+        // Translators: the role is what a table's columns hold, such as "Name".
+        say!(language, "{role}: {columns} (guessed)", "{role}: {columns} (dugaan)")
+    } else {
+        say!(language, "{role}: {columns}", "{role}: {columns}")
+    };
     html! {
         <>
             { " " }
             <span class={classes!(is_guessed.then_some("mark-flag"))}>
-                { words::role(page.language, taken.role) }{ ": " }
-                <bdi>{ labels(layout, taken, page) }</bdi>
-                if is_guessed {
-                    { text(page.language, words::GUESSED) }
-                }
+                { filled(&text, [html! { <bdi>{ labels(layout, taken, page) }</bdi> }]) }
             </span>
         </>
     }
@@ -66,7 +72,11 @@ fn named(layout: &Layout, taken: &Taken, page: &Page<Action>) -> Html {
 
 fn labels(layout: &Layout, taken: &Taken, page: &Page<Action>) -> String {
     let labels = Vec::from_iter(taken.columns.iter().map(|column| layout.label(*column)));
-    if labels.is_empty() { text(page.language, words::NONE).to_owned() } else { labels.join(" + ") }
+    if labels.is_empty() {
+        page.language.translate(words::NONE).to_owned()
+    } else {
+        labels.join(" + ")
+    }
 }
 
 /// Draws the field that chooses a role's column.
@@ -84,7 +94,8 @@ fn field(file: usize, layout: &Layout, taken: &Taken, page: &Page<Action>) -> Ht
         _ => String::new(),
     };
     let fixed = [("", words::AUTOMATIC), (NOTHING, words::NO_COLUMN)];
-    let fixed = fixed.map(|(value, label)| (value.to_owned(), text(language, label).to_owned()));
+    let fixed =
+        fixed.map(|(value, label)| (value.to_owned(), language.translate(label).to_owned()));
     let columns = layout.headings.iter().map(|(at, _)| (at.to_string(), layout.label(*at)));
     let option = |(value, label): (String, String)| {
         let selected = value == chosen;

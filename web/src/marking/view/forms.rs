@@ -8,10 +8,9 @@ use yew::prelude::*;
 
 use super::{button, code};
 use crate::list::words::name;
-use crate::marking::words::{self, Text, text};
-use crate::marking::{Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files};
+use crate::marking::{Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files, words};
 use crate::ui::{Page, file};
-use crate::words::Language;
+use crate::words::{Language, Text};
 
 /// The things that a button lets the user choose.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,7 +33,7 @@ pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Ht
     let rejection = marking.rejection.as_ref().map(|it| words::rejection(language, it));
     html! {
         <section class="card marking-form">
-            <h3>{ text(language, words::EXERCISE) }</h3>
+            <h3>{ language.translate(words::EXERCISE) }</h3>
             { current(marking, page) }
             { code::seeds(marking, page) }
             if marking.list.is_none() && own.tasks().next().is_some() {
@@ -42,10 +41,10 @@ pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Ht
                     { words::list::use_own(language, &own.name) }
                 </button>
             }
-            <label>{ text(language, words::BUILT_IN) }{ built_ins(marking, page) }</label>
+            <label>{ language.translate(words::BUILT_IN) }{ built_ins(marking, page) }</label>
             <form class="marking-link" {onsubmit}>
                 <label>
-                    { text(language, words::OWN_LINK) }
+                    { language.translate(words::OWN_LINK) }
                     <input
                         class="field"
                         required=true
@@ -55,9 +54,9 @@ pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Ht
                         {oninput}
                     />
                 </label>
-                <button class="button">{ text(language, words::USE_LINK) }</button>
+                <button class="button">{ language.translate(words::USE_LINK) }</button>
             </form>
-            { file_button(text(language, words::OWN_FILE), Takes::File, read) }
+            { file_button(language.translate(words::OWN_FILE), Takes::File, read) }
             <p class="marking-rejection" role="alert">{ rejection.unwrap_or_default() }</p>
         </section>
     }
@@ -112,7 +111,7 @@ fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
         html! { <option {key} {value} {selected} {disabled}>{ title }</option> }
     };
     let all = BuiltIn::all().map(Proposal::Exercise).chain(Challenge::ALL.map(Proposal::Challenge));
-    let none = (String::new(), text(page.language, words::CHOOSE).to_owned());
+    let none = (String::new(), page.language.translate(words::CHOOSE).to_owned());
     let options = [none].into_iter().chain(all.map(|task| choice(page.language, task)));
     let onchange = page.dispatch.reform(|event: Event| {
         Action::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
@@ -131,14 +130,14 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
     let add = move |list: &FileList| files::add(list, dispatch.clone());
     html! {
         <section class="card marking-form">
-            <h3>{ text(language, heading) }</h3>
+            <h3>{ language.translate(heading) }</h3>
             <div class="marking-drop">
-                <p>{ text(language, words::DROP) }</p>
-                { file_button(text(language, words::CHOOSE_FILES), Takes::Files, add) }
-                { file_button(text(language, words::CHOOSE_FOLDER), Takes::Folder, add_folder) }
+                <p>{ language.translate(words::DROP) }</p>
+                { file_button(language.translate(words::CHOOSE_FILES), Takes::Files, add) }
+                { file_button(language.translate(words::CHOOSE_FOLDER), Takes::Folder, add_folder) }
             </div>
             <label>
-                { text(language, words::PASTE) }
+                { language.translate(words::PASTE) }
                 <textarea
                     id={PASTE_FIELD}
                     class="field"

@@ -5,10 +5,9 @@ use yew::prelude::*;
 
 use super::row::{class, look, sign, student, watch};
 use crate::marking::list::Listed;
-use crate::marking::words::{self, text};
-use crate::marking::{Action, Marking};
+use crate::marking::{Action, Marking, words};
 use crate::ui::Page;
-use crate::words::Language;
+use crate::words::{Language, sentences};
 
 /// Draws a button for all tasks, and one for the details of each.
 pub(super) fn switch(listed: &Listed, page: &Page<Action>) -> Html {
@@ -20,8 +19,8 @@ pub(super) fn switch(listed: &Listed, page: &Page<Action>) -> Html {
     };
     let columns = listed.homework.columns.iter().enumerate();
     let columns = columns.map(|(index, it)| (Some(index), words::list::heading(language, it)));
-    let all = [(None, text(language, words::list::ALL).to_owned())].into_iter().chain(columns);
-    let label = text(language, words::list::TASKS);
+    let all = [(None, language.translate(words::list::ALL).to_owned())].into_iter().chain(columns);
+    let label = language.translate(words::list::TASKS);
     html! {
         <div class="marking-tools marking-switch" role="group" aria-label={label}>
             { for all.map(button) }
@@ -64,23 +63,23 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
             <tr {key} class={classes!(row.needs_attention().then_some("needs-look"))}>
                 { student(&row.entry, row.is_late(), language) }
                 <>{ for row.cells.iter().enumerate().map(cell) }</>
-                <td class="mark-solved" data-label={text(language, words::list::SOLVED)}>
+                <td class="mark-solved" data-label={language.translate(words::list::SOLVED)}>
                     { format!("{}/{}", row.solved_count(), row.cells.len()) }
                 </td>
                 <td class="mark-deeds mark-flag">{ remarks(listed, row, language) }</td>
             </tr>
         }
     };
-    let label = text(language, words::list::TASKS);
+    let label = language.translate(words::list::TASKS);
     html! {
         <section class="card marking-table marking-list" aria-label={label} tabindex="0">
             <table>
                 <thead>
                     <tr>
-                        <th scope="col">{ text(language, words::NAME) }</th>
+                        <th scope="col">{ language.translate(words::NAME) }</th>
                         <>{ for headings.iter().enumerate().map(head) }</>
-                        <th scope="col">{ text(language, words::list::SOLVED) }</th>
-                        <th scope="col">{ text(language, words::list::REMARKS) }</th>
+                        <th scope="col">{ language.translate(words::list::SOLVED) }</th>
+                        <th scope="col">{ language.translate(words::list::REMARKS) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for rows.iter().enumerate().map(line) }</tbody>
@@ -103,5 +102,5 @@ fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
     };
     let own = row.flags.iter().map(|flag| words::row::flag(language, flag));
     let own = own.chain(words::list::strays(language, row));
-    Vec::from_iter(own.chain(row.remarks(&listed.homework, &of_cell))).join(" ")
+    sentences(own.chain(row.remarks(&listed.homework, &of_cell)))
 }

@@ -11,9 +11,10 @@ use lockstep_core::list::List;
 use yew::prelude::*;
 
 use crate::list::words::name;
-use crate::marking::words::{self, Text, text};
-use crate::marking::{Action, BODY, Input, Marking, Status};
+use crate::marking::{Action, BODY, Input, Marking, Status, words};
 use crate::ui::Page;
+use crate::ui::slots::{SLOT, filled};
+use crate::words::{Text, say, sentences};
 
 /// The most inputs that the footer lists without folding.
 const MAX_LISTED: usize = 6;
@@ -72,12 +73,12 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
     let title = marking.task.as_ref().map(|task| words::title(language, task));
     let title = title.as_deref().filter(|title| !title.is_empty());
     let list = marking.list.as_ref().map(|listed| name(language, &listed.homework.name));
-    let path = [text(language, words::MARKING)].into_iter().chain(list).chain(title);
+    let path = [language.translate(words::MARKING)].into_iter().chain(list).chain(title);
     let headline = match (marking.student_count(), marking.progress().0) {
         (0, _) if !marking.has_choice() && entry_count(marking) > 0 => {
-            text(language, words::WHICH_EXERCISE).to_owned()
+            language.translate(words::WHICH_EXERCISE).to_owned()
         }
-        (0, _) => text(language, words::INVITATION).to_owned(),
+        (0, _) => language.translate(words::INVITATION).to_owned(),
         (students, 0) if let Some(listed) = marking.overview() => {
             words::list::headline(language, listed.table.complete_count(), students)
         }
@@ -86,7 +87,7 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
         }
         (students, 0) => words::headline(language, table.reached_count(), students),
         (_, left) if marking.is_stopped => words::stopped(language, left),
-        _ => text(language, words::WORKING).to_owned(),
+        _ => language.translate(words::WORKING).to_owned(),
     };
     let (expanded, add) = (marking.is_adding.to_string(), page.on(Action::ToggleAdding));
     html! {
@@ -98,7 +99,7 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
             if marking.student_count() > 0 {
                 <div class="marking-tools">
                     <button class="button" aria-expanded={expanded} onclick={add}>
-                        { text(language, words::ADD_MORE) }
+                        { language.translate(words::ADD_MORE) }
                     </button>
                     { button(page, "button", words::PRINT, Action::Print) }
                     { button(page, "primary", words::SAVE, Action::Save) }
@@ -148,7 +149,7 @@ fn troubles(marking: &Marking, page: &Page<Action>) -> Html {
     html! {
         <div class="marking-troubles" role="alert">
             if marking.has_failed {
-                <p>{ text(page.language, words::FAILED) }</p>
+                <p>{ page.language.translate(words::FAILED) }</p>
             }
             <div>{ for marking.inputs.iter().enumerate().filter(is_trouble).map(trouble) }</div>
         </div>
@@ -160,6 +161,7 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
     let item = |(key, input)| html! { <li {key}>{ account(input, page) }</li> };
     let list = html! { <ul>{ for marking.inputs.iter().enumerate().map(item) }</ul> };
     let total = (students > 0).then(|| words::total(language, entry_count(marking), students));
+    let private = language.translate(words::PRIVATE);
     html! {
         <footer class="marking-footer">
             if marking.inputs.len() > MAX_LISTED && !is_printed {
@@ -170,7 +172,7 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
             } else {
                 { list }
             }
-            <p>{ total.unwrap_or_default() }{ " " }{ text(language, words::PRIVATE) }</p>
+            <p>{ sentences(total.as_deref().into_iter().chain([private])) }</p>
             <div class="marking-tools">
                 if students > 0 {
                     { button(page, "button", words::CHANGE, Action::ChangeExercise) }
@@ -185,8 +187,9 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
 
 /// Says what became of an input.
 fn account(input: &Input, page: &Page<Action>) -> Html {
-    let status = words::status(page.language, &input.status);
-    html! { <span><bdi>{ &input.name }</bdi>{ ": " }{ status }</span> }
+    let (file, status) = (SLOT, words::status(page.language, &input.status));
+    let text = say!(page.language, "{file}: {status}", "{file}: {status}");
+    html! { <span>{ filled(&text, [html! { <bdi>{ &input.name }</bdi> }]) }</span> }
 }
 
 fn entry_count(marking: &Marking) -> usize {
@@ -196,5 +199,5 @@ fn entry_count(marking: &Marking) -> usize {
 
 fn button(page: &Page<Action>, class: &'static str, label: Text, action: Action) -> Html {
     let onclick = page.on::<MouseEvent>(action);
-    html! { <button type="button" {class} {onclick}>{ text(page.language, label) }</button> }
+    html! { <button type="button" {class} {onclick}>{ page.language.translate(label) }</button> }
 }

@@ -6,14 +6,13 @@ use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
 
 use crate::exercise::words::{finding, goal_line, move_kind};
-use crate::marking::words::{self, text};
-use crate::marking::{Action, Task, WATCHED};
+use crate::marking::{Action, Task, WATCHED, words};
 use crate::ui::Page;
 use crate::ui::icons::icon;
-use crate::words::Language;
+use crate::words::{Language, columns, say};
 
-/// The most characters of an explanation that is never folded.
-const MAX_SHORT_REASON_CHARS: usize = 80;
+/// The greatest width of an explanation that is never folded, in Latin letters.
+const MAX_SHORT_REASON_COLUMNS: usize = 80;
 
 /// Returns a group's name in the style sheet.
 pub(super) const fn class(group: Group) -> &'static str {
@@ -47,10 +46,11 @@ pub(super) fn row(
     was_watched: bool,
 ) -> Html {
     let (language, entry) = (page.language, &row.entry);
-    let (claim, word) = (entry.claim.as_ref().ok(), |word| text(language, word));
+    let (claim, word) = (entry.claim.as_ref().ok(), |word| language.translate(word));
     let tries = claim.and_then(|claim| claim.tries).map(usize::from);
     let (look, place) = (look(row), (entry.source.clone(), was_watched));
-    let label = format!("{}: {}", word(words::WATCH), entry.label());
+    let student_name = entry.label();
+    let label = say!(language, "Watch: {student_name}", "Tonton: {student_name}");
     let watch = watch(row, page, place, label, word(words::WATCH).into());
     let count = |class: &'static str, label: Option<&'static str>, count: Option<usize>| {
         let class = classes!(class, count.is_none().then_some("none"));
@@ -91,7 +91,7 @@ pub(super) fn look(row: &Row) -> Group {
 /// Draws a row's head: the student's name and number.
 pub(super) fn student(entry: &Entry, is_late: bool, language: Language) -> Html {
     let number = entry.number().filter(|number| *number != entry.label());
-    let beside = number.into_iter().chain(is_late.then(|| text(language, words::LATE)));
+    let beside = number.into_iter().chain(is_late.then(|| language.translate(words::LATE)));
     html! {
         <th scope="row" title={entry.source.clone()}>
             <bdi>{ entry.label() }</bdi>{ " " }<small>{ Vec::from_iter(beside).join(" · ") }</small>
@@ -127,7 +127,8 @@ fn chips(row: &Row, task: &Task, language: Language) -> Html {
         Task::Exercise(exercise) => move_chips(row, &exercise.assignment, language),
         Task::Code(_) => {
             let failure = row.code().and_then(|code| code.failure.as_ref());
-            failure.into_iter().flat_map(words::code::chips).map(|label| (label, None)).collect()
+            let labels = failure.into_iter().flat_map(|it| words::code::chips(language, it));
+            labels.map(|label| (label, None)).collect()
         }
     };
     let item = |(key, (label, title)): (usize, (String, Option<String>))| {
@@ -200,7 +201,7 @@ fn unmet_lines(
 /// Draws an explanation. A long one shows its beginning until it is opened.
 fn reason(reason: &str) -> Html {
     html! {
-        if reason.chars().count() > MAX_SHORT_REASON_CHARS {
+        if columns(reason) > MAX_SHORT_REASON_COLUMNS {
             <details><summary><bdi>{ reason }</bdi></summary></details>
         } else if !reason.is_empty() {
             <bdi>{ reason }</bdi>

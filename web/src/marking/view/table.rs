@@ -4,8 +4,7 @@ use lockstep_core::marking::{Group, Table};
 use yew::prelude::*;
 
 use super::row::{class, row, sign};
-use crate::marking::words::{self, text};
-use crate::marking::{Action, Marking, Task};
+use crate::marking::{Action, Marking, Task, words};
 use crate::ui::Page;
 use crate::words::Language;
 
@@ -45,7 +44,7 @@ pub(super) fn tiles(table: &Table, task: &Task, language: Language) -> Html {
 
 /// Draws the table.
 pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_printed: bool) -> Html {
-    let word = |word| text(page.language, word);
+    let word = |word| page.language.translate(word);
     let body = |group: Group| {
         let (rows, folded_len) = (marking.table.group(group), folded_len(group));
         // Folding a single row away would save nothing.
@@ -104,7 +103,7 @@ pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_prin
 fn fold(task: &Task, group: Group, hidden: Option<usize>, page: &Page<Action>) -> Html {
     let label = match hidden {
         Some(count) => words::more(page.language, task, group, count),
-        None => text(page.language, words::FEWER).to_owned(),
+        None => page.language.translate(words::FEWER).to_owned(),
     };
     let onclick = page.on::<MouseEvent>(Action::ToggleFold(group));
     html! {

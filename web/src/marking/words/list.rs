@@ -2,14 +2,13 @@
 
 use lockstep_core::marking::{Column, ListRow, Task};
 
-use super::{Text, plural};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, plural, say, text};
 use crate::write;
 
-pub(in crate::marking) const ALL: Text = ["All tasks", "Semua soal"];
-pub(in crate::marking) const SOLVED: Text = ["Solved", "Selesai"];
-pub(in crate::marking) const REMARKS: Text = ["Needs a closer look", "Perlu dicek"];
-pub(in crate::marking) const TASKS: Text = ["The list's tasks", "Soal dalam daftar"];
+pub(in crate::marking) const ALL: Text = text!("All tasks", "Semua soal");
+pub(in crate::marking) const SOLVED: Text = text!("Solved", "Selesai", context = "number of tasks");
+pub(in crate::marking) const REMARKS: Text = text!("Needs a closer look", "Perlu dicek");
+pub(in crate::marking) const TASKS: Text = text!("The list's tasks", "Soal dalam daftar");
 
 /// Returns a column's number in the list, and its title.
 pub(in crate::marking) fn heading(language: Language, column: &Column) -> String {
@@ -23,11 +22,12 @@ pub(in crate::marking) fn heading(language: Language, column: &Column) -> String
 
 /// Says how many students have solved every task.
 pub(in crate::marking) fn headline(language: Language, complete: usize, students: usize) -> String {
-    let s = plural(students);
-    say!(
+    plural!(
         language,
-        "{complete} of {students} student{s} solved every task.",
-        "{complete} dari {students} mahasiswa menyelesaikan semua soal.",
+        students,
+        "{complete} of {students} student solved every task.",
+        "{complete} of {students} students solved every task.",
+        "{complete} dari {students} mahasiswa menyelesaikan semua soal."
     )
 }
 
@@ -40,6 +40,14 @@ pub(in crate::marking) fn use_own(language: Language, name: &str) -> String {
 
 /// Says that some of a student's hand-ins answer no task of the list, if so.
 pub(in crate::marking) fn strays(language: Language, row: &ListRow) -> Option<String> {
-    let (english, count) = (row.stray_note()?, row.stray_count);
-    Some(choose!(language, english, format!("{count} tugas bukan jawaban soal di daftar ini.")))
+    let count = row.stray_count;
+    (count > 0).then(|| {
+        plural!(
+            language,
+            count,
+            "{count} hand-in answers no task of this list.",
+            "{count} hand-ins answer no task of this list.",
+            "{count} tugas bukan jawaban soal di daftar ini."
+        )
+    })
 }

@@ -12,85 +12,71 @@ use lockstep_core::marking::read::{
 use lockstep_core::marking::{Group, ListRefusal, Refusal};
 
 use crate::marking::{Rejection, Status, Task};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, Text, choose, plural, say, text};
 
-/// A fixed text, in English and in Indonesian.
-pub(super) type Text = [&'static str; 2];
-
-pub(super) const MARKING: Text = ["Marking", "Penilaian"];
-pub(super) const INVITATION: Text = ["Mark your class's hand-ins.", "Nilai tugas kelas Anda."];
-pub(super) const WORKING: Text = ["Marking the hand-ins…", "Sedang menilai tugas…"];
-pub(super) const EXERCISE: Text = ["1. The exercise or list", "1. Latihan atau daftar"];
+pub(super) const MARKING: Text = text!("Marking", "Penilaian", context = "grading of homework");
+pub(super) const INVITATION: Text = text!("Mark your class's hand-ins.", "Nilai tugas kelas Anda.");
+pub(super) const WORKING: Text = text!("Marking the hand-ins…", "Sedang menilai tugas…");
+pub(super) const EXERCISE: Text = text!("1. The exercise or list", "1. Latihan atau daftar");
 pub(super) const WHICH_EXERCISE: Text =
-    ["Which exercise are these hand-ins for?", "Tugas ini untuk latihan yang mana?"];
+    text!("Which exercise are these hand-ins for?", "Tugas ini untuk latihan yang mana?");
 pub(super) const BUILT_IN: Text =
-    ["A built-in exercise or challenge", "Latihan atau tantangan bawaan"];
-pub(super) const CHOOSE: Text = ["Choose…", "Pilih…"];
+    text!("A built-in exercise or challenge", "Latihan atau tantangan bawaan");
+pub(super) const CHOOSE: Text = text!("Choose…", "Pilih…");
 pub(super) const OWN_LINK: Text =
-    ["Or the link that you handed out", "Atau tautan yang Anda bagikan"];
-pub(super) const USE_LINK: Text = ["Use link", "Pakai tautan"];
-pub(super) const OWN_FILE: Text = ["Open an exercise file…", "Buka berkas latihan…"];
-pub(super) const USE_EXERCISE: Text = ["Use this exercise", "Pakai latihan ini"];
-pub(super) const CHANGE: Text = ["Change exercise", "Ganti latihan"];
-pub(super) const HAND_INS: Text = ["2. The hand-ins", "2. Tugas yang dikumpulkan"];
-pub(super) const DROP: Text = [
+    text!("Or the link that you handed out", "Atau tautan yang Anda bagikan");
+pub(super) const USE_LINK: Text = text!("Use link", "Pakai tautan");
+pub(super) const OWN_FILE: Text = text!("Open an exercise file…", "Buka berkas latihan…");
+pub(super) const USE_EXERCISE: Text = text!("Use this exercise", "Pakai latihan ini");
+pub(super) const CHANGE: Text = text!("Change exercise", "Ganti latihan");
+pub(super) const HAND_INS: Text = text!("2. The hand-ins", "2. Tugas yang dikumpulkan");
+pub(super) const DROP: Text = text!(
     "Drop files or a folder anywhere on this page: your course system's ZIP archive, a form's \
      responses as .xlsx, .ods or CSV, any text with links, or .js files.",
     "Seret berkas atau folder ke mana saja di halaman ini: arsip ZIP dari LMS Anda, jawaban \
      formulir dalam .xlsx, .ods, atau CSV, teks apa pun yang berisi tautan, atau berkas .js.",
-];
-pub(super) const CHOOSE_FILES: Text = ["Choose files…", "Pilih berkas…"];
-pub(super) const CHOOSE_FOLDER: Text = ["Choose a folder…", "Pilih folder…"];
-pub(super) const COLUMNS: Text = ["Columns of ", "Kolom dari "];
-pub(super) const CORRECT: Text = ["Change", "Ubah"];
-pub(super) const GUESSED: Text = [" (guessed)", " (dugaan)"];
-pub(super) const NONE: Text = ["none", "tidak ada"];
-pub(super) const AUTOMATIC: Text = ["Automatic", "Otomatis"];
-pub(super) const NO_COLUMN: Text = ["No column", "Tanpa kolom"];
-pub(super) const PASTE: Text = [
+);
+pub(super) const CHOOSE_FILES: Text = text!("Choose files…", "Pilih berkas…");
+pub(super) const CHOOSE_FOLDER: Text = text!("Choose a folder…", "Pilih folder…");
+pub(super) const CORRECT: Text = text!("Change", "Ubah", context = "verb");
+pub(super) const NONE: Text = text!("none", "tidak ada");
+pub(super) const AUTOMATIC: Text = text!("Automatic", "Otomatis");
+pub(super) const NO_COLUMN: Text = text!("No column", "Tanpa kolom");
+pub(super) const PASTE: Text = text!(
     "Or paste links, one student a line, with or without names",
     "Atau tempel tautan, satu mahasiswa per baris, dengan atau tanpa nama",
-];
-pub(super) const ADD_PASTED: Text = ["Add these links", "Tambahkan tautan ini"];
-pub(super) const ADD_MORE: Text = ["Add hand-ins", "Tambah tugas"];
-pub(super) const CLEAR: Text = ["Remove all hand-ins", "Hapus semua tugas"];
-pub(super) const PRINT: Text = ["Print", "Cetak"];
-pub(super) const SAVE: Text = ["Save as CSV", "Simpan CSV"];
-pub(super) const STOP: Text = ["Stop", "Hentikan"];
-pub(super) const CONTINUE: Text = ["Continue", "Lanjutkan"];
-pub(super) const FAILED: Text = [
+);
+pub(super) const ADD_PASTED: Text = text!("Add these links", "Tambahkan tautan ini");
+pub(super) const ADD_MORE: Text = text!("Add hand-ins", "Tambah tugas");
+pub(super) const CLEAR: Text = text!("Remove all hand-ins", "Hapus semua tugas");
+pub(super) const PRINT: Text = text!("Print", "Cetak");
+pub(super) const SAVE: Text = text!("Save as CSV", "Simpan CSV");
+pub(super) const STOP: Text = text!("Stop", "Hentikan");
+pub(super) const CONTINUE: Text = text!("Continue", "Lanjutkan");
+pub(super) const FAILED: Text = text!(
     "The part of Lockstep that marks could not run. Check your connection and try again.",
     "Bagian Lockstep yang menilai tidak bisa berjalan. Periksa koneksi Anda, lalu coba lagi.",
-];
-pub(super) const PRIVATE: Text = [
+);
+pub(super) const PRIVATE: Text = text!(
     "Nothing leaves this device, and nothing is kept when you close or reload the page.",
     "Tidak ada yang dikirim dari perangkat ini, dan tidak ada yang tersimpan setelah halaman \
      ditutup atau dimuat ulang.",
-];
+);
 pub(super) const CHECKED: Text =
-    ["Checked by running each link again", "Diperiksa dengan menjalankan ulang tiap tautan"];
+    text!("Checked by running each link again", "Diperiksa dengan menjalankan ulang tiap tautan");
 pub(super) const CLAIMED: Text =
-    ["Reported by the student, not checked", "Menurut mahasiswa, tidak diperiksa"];
-pub(super) const NAME: Text = ["Name", "Nama"];
-pub(super) const AS_GIVEN: Text = ["(as given)", "(sesuai isian)"];
-pub(super) const RESULT: Text = ["Result", "Hasil"];
-pub(super) const DEEDS: Text = ["What they did", "Yang dilakukan"];
-pub(super) const MOVES: Text = ["Moves", "Langkah"];
-pub(super) const TRIES: Text = ["Tries", "Percobaan"];
-pub(super) const CLAIMED_TRIES: Text = ["Not checked · Tries", "Tidak diperiksa · Percobaan"];
-pub(super) const REASON: Text = ["Their explanation", "Penjelasan"];
-pub(super) const WATCH: Text = ["Watch", "Tonton"];
-pub(super) const FEWER: Text = ["Show fewer", "Tampilkan lebih sedikit"];
-pub(super) const LATE: Text = ["late", "terlambat"];
-
-/// Returns a fixed text in one language.
-pub(super) const fn text(language: Language, [english, indonesian]: Text) -> &'static str {
-    choose!(language, english, indonesian)
-}
-
-const fn plural(count: usize) -> &'static str {
-    if count == 1 { "" } else { "s" }
-}
+    text!("Reported by the student, not checked", "Menurut mahasiswa, tidak diperiksa");
+pub(super) const NAME: Text = text!("Name", "Nama");
+pub(super) const AS_GIVEN: Text = text!("(as given)", "(sesuai isian)");
+pub(super) const RESULT: Text = text!("Result", "Hasil");
+pub(super) const DEEDS: Text = text!("What they did", "Yang dilakukan");
+pub(super) const MOVES: Text = text!("Moves", "Langkah", context = "noun");
+pub(super) const TRIES: Text = text!("Tries", "Percobaan", context = "noun");
+pub(super) const CLAIMED_TRIES: Text = text!("Not checked · Tries", "Tidak diperiksa · Percobaan");
+pub(super) const REASON: Text = text!("Their explanation", "Penjelasan");
+pub(super) const WATCH: Text = text!("Watch", "Tonton", context = "play a run");
+pub(super) const FEWER: Text = text!("Show fewer", "Tampilkan lebih sedikit");
+pub(super) const LATE: Text = text!("late", "terlambat", context = "hand-in after the deadline");
 
 /// Returns a task's title, which may be empty.
 pub(super) fn title(language: Language, task: &Task) -> String {
@@ -102,11 +88,12 @@ pub(super) fn title(language: Language, task: &Task) -> String {
 
 /// Says how many students reached the goal.
 pub(super) fn headline(language: Language, reached: usize, students: usize) -> String {
-    let s = plural(students);
-    say!(
+    plural!(
         language,
-        "{reached} of {students} student{s} reached the goal.",
-        "{reached} dari {students} mahasiswa mencapai tujuan.",
+        students,
+        "{reached} of {students} student reached the goal.",
+        "{reached} of {students} students reached the goal.",
+        "{reached} dari {students} mahasiswa mencapai tujuan."
     )
 }
 
@@ -119,33 +106,93 @@ pub(super) fn stopped(language: Language, left: usize) -> String {
 }
 
 /// Names a group, after the number of its rows.
-pub(super) fn group(language: Language, task: &Task, group: Group, count: usize) -> &'static str {
+pub(super) fn group(language: Language, task: &Task, group: Group, count: usize) -> String {
     match group {
-        _ if let Some(name) = code::group(language, group).filter(|_| task.is_code()) => name,
-        Group::Attention if count == 1 => choose!(language, "needs a closer look", "perlu dicek"),
-        Group::Attention => choose!(language, "need a closer look", "perlu dicek"),
-        Group::NotReached => choose!(language, "didn't reach it", "tidak mencapai tujuan"),
-        Group::Reached => choose!(language, "reached the goal", "mencapai tujuan"),
-        Group::NotMarked => choose!(language, "not marked yet", "belum dinilai"),
+        Group::Attention => plural!(
+            language,
+            count,
+            "needs a closer look",
+            "need a closer look",
+            "perlu dicek",
+            context = "after a number of students"
+        ),
+        Group::NotReached if task.is_code() => {
+            say!(language, "failed", "gagal", context = "after a number of students")
+        }
+        Group::NotReached => say!(
+            language,
+            "didn't reach it",
+            "tidak mencapai tujuan",
+            context = "after a number of students; it is the goal"
+        ),
+        Group::Reached if task.is_code() => {
+            say!(language, "passed", "lulus", context = "after a number of students")
+        }
+        Group::Reached => say!(
+            language,
+            "reached the goal",
+            "mencapai tujuan",
+            context = "after a number of students"
+        ),
+        Group::NotMarked => say!(language, "not marked yet", "belum dinilai"),
     }
 }
 
 pub(super) fn flagged_reached(language: Language, task: &Task, count: usize) -> String {
-    let reached = group(language, task, Group::Reached, count);
-    say!(language, "{count} of them {reached}", "{count} di antaranya {reached}")
+    if task.is_code() {
+        say!(language, "{count} of them passed", "{count} di antaranya lulus")
+    } else {
+        say!(language, "{count} of them reached the goal", "{count} di antaranya mencapai tujuan")
+    }
 }
 
 /// Names the rows that reached the goal without a flag, where some flagged rows did too.
 pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> String {
-    let (s, reached) = (plural(count), group(language, task, Group::Reached, count));
-    say!(language, "other{s} {reached}", "lainnya {reached}")
+    if task.is_code() {
+        plural!(
+            language,
+            count,
+            "other passed",
+            "others passed",
+            "lainnya lulus",
+            context = "after a number of students"
+        )
+    } else {
+        plural!(
+            language,
+            count,
+            "other reached the goal",
+            "others reached the goal",
+            "lainnya mencapai tujuan",
+            context = "after a number of students"
+        )
+    }
 }
 
-/// Labels the button that unfolds a group.
+/// Labels the button that unfolds a group. It hides at least two rows.
 pub(super) fn more(language: Language, task: &Task, of: Group, count: usize) -> String {
-    let (who, name) =
-        (if of == Group::NotMarked { "" } else { "who " }, group(language, task, of, count));
-    say!(language, "{count} more {who}{name}", "{count} lagi yang {name}")
+    match of {
+        Group::Attention => {
+            say!(language, "{count} more who need a closer look", "{count} lagi yang perlu dicek")
+        }
+        Group::NotReached if task.is_code() => {
+            say!(language, "{count} more who failed", "{count} lagi yang gagal")
+        }
+        Group::NotReached => say!(
+            language,
+            "{count} more who didn't reach it",
+            "{count} lagi yang tidak mencapai tujuan"
+        ),
+        Group::Reached if task.is_code() => {
+            say!(language, "{count} more who passed", "{count} lagi yang lulus")
+        }
+        Group::Reached => {
+            say!(language, "{count} more who reached the goal", "{count} lagi yang mencapai tujuan")
+        }
+        Group::NotMarked => {
+            say!(language, "{count} more not marked yet", "{count} lagi yang belum dinilai")
+        }
+    }
 }
 
 pub(super) fn proposal(language: Language, title: &str) -> String {
@@ -158,14 +205,22 @@ pub(super) fn pasted_text(language: Language, number: usize) -> String {
 
 /// Says how the entries that were read add up to the rows.
 pub(super) fn total(language: Language, entries: usize, students: usize) -> String {
-    let (s, merged) = (plural(students), entries - students);
-    if merged == 0 {
-        return say!(language, "{students} student{s} in all.", "Seluruhnya {students} mahasiswa.");
+    if entries == students {
+        return plural!(
+            language,
+            students,
+            "{students} student in all.",
+            "{students} students in all.",
+            "Seluruhnya {students} mahasiswa."
+        );
     }
-    say!(
+    plural!(
         language,
-        "{entries} entries, {students} student{s}: where a student has several, the last with a \
-         link counts.",
+        students,
+        "{entries} entries, {students} student: where a student has several, the last with a link \
+         counts.",
+        "{entries} entries, {students} students: where a student has several, the last with a link \
+         counts.",
         "{entries} entri, {students} mahasiswa: jika ada beberapa dari satu mahasiswa, yang \
          dinilai adalah yang terakhir berisi tautan.",
     )
@@ -175,53 +230,110 @@ pub(super) fn total(language: Language, entries: usize, students: usize) -> Stri
 pub(super) fn status(language: Language, status: &Status) -> String {
     match status {
         Status::Reading => say!(language, "reading…", "sedang dibaca…"),
-        Status::Read(1) => say!(language, "1 entry.", "1 entri."),
-        Status::Read(count) => say!(language, "{count} entries.", "{count} entri."),
+        Status::Read(count) => {
+            plural!(language, *count, "{count} entry.", "{count} entries.", "{count} entri.")
+        }
         Status::Repeated => say!(language, "already added.", "sudah ditambahkan."),
         Status::Exercise(_) => {
             say!(language, "this is an exercise, not a hand-in.", "ini latihan, bukan tugas.")
         }
         Status::Refused(error) => {
-            format!("{}.", choose!(language, error.to_string(), read_error_in_indonesian(*error)))
+            let problem = read_error(language, *error);
+            // Translators: this ends a clause, such as "the file holds no hand-ins".
+            say!(language, "{problem}.", "{problem}.")
         }
         Status::Failed => say!(language, "this could not be read.", "tidak bisa dibaca."),
     }
 }
 
-fn read_error_in_indonesian(error: ReadError) -> String {
+/// Says why a file is not read, as the error's `Display` does.
+fn read_error(language: Language, error: ReadError) -> String {
+    let max_mib = MAX_FILE_BYTES >> 20;
     match error {
-        ReadError::TooLarge => format!("berkasnya lebih dari {} MiB", MAX_FILE_BYTES >> 20),
+        ReadError::TooLarge => say!(
+            language,
+            "the file is larger than {max_mib} MiB",
+            "berkasnya lebih dari {max_mib} MiB"
+        ),
         ReadError::UnpacksTooLarge => {
-            format!("isi arsipnya lebih dari {} MiB", MAX_UNPACKED_BYTES >> 20)
-        }
-        ReadError::TooManyEntries => format!("arsipnya berisi lebih dari {MAX_ENTRIES} berkas"),
-        ReadError::TooManySubmissions => format!("isinya lebih dari {MAX_SUBMISSIONS} tugas"),
-        ReadError::TooManyCells => {
-            format!("isinya lebih dari {MAX_CELLS} sel atau {MAX_COLUMNS} kolom")
-        }
-        ReadError::FolderTooLarge => {
-            format!(
-                "foldernya berisi lebih dari {MAX_ENTRIES} berkas atau {} MiB",
-                MAX_FILE_BYTES >> 20
+            let max_mib = MAX_UNPACKED_BYTES >> 20;
+            say!(
+                language,
+                "the archive unpacks to more than {max_mib} MiB",
+                "isi arsipnya lebih dari {max_mib} MiB"
             )
         }
-        ReadError::Empty => "tidak ada tugas di dalamnya".to_owned(),
-        ReadError::Unreadable(cause) => unreadable_in_indonesian(cause).to_owned(),
+        ReadError::TooManyEntries => say!(
+            language,
+            "the archive has more than {MAX_ENTRIES} entries",
+            "arsipnya berisi lebih dari {MAX_ENTRIES} berkas"
+        ),
+        ReadError::TooManySubmissions => say!(
+            language,
+            "the file has more than {MAX_SUBMISSIONS} hand-ins",
+            "isinya lebih dari {MAX_SUBMISSIONS} tugas"
+        ),
+        ReadError::TooManyCells => say!(
+            language,
+            "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns",
+            "isinya lebih dari {MAX_CELLS} sel atau {MAX_COLUMNS} kolom"
+        ),
+        ReadError::FolderTooLarge => say!(
+            language,
+            "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB",
+            "foldernya berisi lebih dari {MAX_ENTRIES} berkas atau {max_mib} MiB"
+        ),
+        ReadError::Empty => {
+            say!(language, "the file holds no hand-ins", "tidak ada tugas di dalamnya")
+        }
+        ReadError::Unreadable(cause) => unreadable(language, cause).to_owned(),
     }
 }
 
-const fn unreadable_in_indonesian(cause: Unreadable) -> &'static str {
+const fn unreadable(language: Language, cause: Unreadable) -> &'static str {
     match cause {
-        Unreadable::Pdf => "ini PDF, yang tidak dibaca; salin tautannya sebagai teks",
-        Unreadable::Picture => "ini gambar; tautannya harus berupa teks",
-        Unreadable::Workbook => "spreadsheet ini berformat biner atau bersandi; simpan sebagai CSV",
+        Unreadable::Pdf => choose!(
+            language,
+            "this is a PDF, which is not read; copy the link from it as text",
+            "ini PDF, yang tidak dibaca; salin tautannya sebagai teks"
+        ),
+        Unreadable::Picture => choose!(
+            language,
+            "this is a picture; the link is needed as text",
+            "ini gambar; tautannya harus berupa teks"
+        ),
+        Unreadable::Workbook => choose!(
+            language,
+            "this workbook has a binary format or a password; save it as CSV",
+            "spreadsheet ini berformat biner atau bersandi; simpan sebagai CSV"
+        ),
         Unreadable::NotText => {
-            "ini bukan teks, HTML, CSV, .xlsx, .ods, .docx, .odt, atau arsip ZIP"
+            choose!(
+                language,
+                "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive",
+                "ini bukan teks, HTML, CSV, .xlsx, .ods, .docx, .odt, atau arsip ZIP"
+            )
         }
-        Unreadable::Encrypted => "berkas ini perlu kata sandi; ekstrak dulu",
-        Unreadable::Damaged => "berkasnya rusak, atau metode kompresinya tidak didukung",
-        Unreadable::NestedArchive => "arsip ini bersarang terlalu dalam; ekstrak dulu",
-        Unreadable::TooLarge => "berkas ini terlalu besar untuk dibaca bersama yang lain",
+        Unreadable::Encrypted => choose!(
+            language,
+            "this file needs a password; unpack it first",
+            "berkas ini perlu kata sandi; ekstrak dulu"
+        ),
+        Unreadable::Damaged => choose!(
+            language,
+            "the file is damaged, or uses an unsupported compression method",
+            "berkasnya rusak, atau metode kompresinya tidak didukung"
+        ),
+        Unreadable::NestedArchive => choose!(
+            language,
+            "this archive inside another was not opened; unpack it first",
+            "arsip ini bersarang terlalu dalam; ekstrak dulu"
+        ),
+        Unreadable::TooLarge => choose!(
+            language,
+            "this file is too large to be read along with the others",
+            "berkas ini terlalu besar untuk dibaca bersama yang lain"
+        ),
     }
 }
 
@@ -246,12 +358,20 @@ pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
         }
         Rejection::BadFile(problem) => problem.clone(),
     };
-    let stop = if problem.ends_with(['?', '.']) { "" } else { "." };
-    say!(
-        language,
-        "This cannot be the exercise: {problem}{stop}",
-        "Ini tidak bisa dipakai sebagai latihan: {problem}{stop}",
-    )
+    if problem.ends_with(['?', '.', '？', '。']) {
+        // Translators: the problem ends with its own full stop or question mark.
+        say!(
+            language,
+            "This cannot be the exercise: {problem}",
+            "Ini tidak bisa dipakai sebagai latihan: {problem}"
+        )
+    } else {
+        say!(
+            language,
+            "This cannot be the exercise: {problem}.",
+            "Ini tidak bisa dipakai sebagai latihan: {problem}."
+        )
+    }
 }
 
 fn refusal(language: Language, refusal: &Refusal) -> String {
@@ -281,11 +401,11 @@ pub(super) fn tables(language: Language, count: usize) -> String {
 /// Names the thing that a column holds.
 pub(super) const fn role(language: Language, role: Role) -> &'static str {
     match role {
-        Role::Name => text(language, NAME),
+        Role::Name => language.translate(NAME),
         Role::Number => choose!(language, "Student number", "NIM"),
         Role::Id => choose!(language, "Course ID", "ID di LMS"),
         Role::Email => choose!(language, "Email or username", "Email atau nama pengguna"),
         Role::Time => choose!(language, "Time", "Waktu"),
-        Role::Link => choose!(language, "Link", "Tautan"),
+        Role::Link => choose!(language, "Link", "Tautan", context = "web address"),
     }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::recording::{Action, Shown};
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{choose, plural};
 
 /// The most changes that are listed.
 const MAX_CHANGES: usize = 50;
@@ -38,8 +38,10 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <ul>{ for summary.changes.iter().take(MAX_CHANGES).enumerate().map(change) }</ul>
             if more > 0 {
                 <p class="recorded-note">
-                    { say!(
+                    { plural!(
                         language,
+                        more,
+                        "{more} more change: `lockstep trace` lists them all.",
                         "{more} more changes: `lockstep trace` lists them all.",
                         "{more} pergantian lagi: `lockstep trace` mendaftar semuanya.",
                     ) }

@@ -52,7 +52,11 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             { summary.model.map(|it| model(shown, it, page)).unwrap_or_default() }
         </>
     };
-    super::card("recorded-checks", choose!(language, "Checks", "Pemeriksaan"), content)
+    super::card(
+        "recorded-checks",
+        choose!(language, "Checks", "Pemeriksaan", context = "of a recording"),
+        content,
+    )
 }
 
 /// Names the history's model, and lets the user set what the file cannot tell.

@@ -61,12 +61,18 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                         language,
                         "{first} to {last} of {all}",
                         "{first} sampai {last} dari {all}",
+                        context = "rows of a list",
                     ) }
                 </span>
                 if *total > PAGE {
-                    { turn(choose!(language, "Previous", "Sebelumnya"), skipped.checked_sub(PAGE)) }
+                    { turn(choose!(
+                        language,
+                        "Previous",
+                        "Sebelumnya",
+                        context = "previous page",
+                    ), skipped.checked_sub(PAGE)) }
                     { turn(
-                        choose!(language, "Next", "Berikutnya"),
+                        choose!(language, "Next", "Berikutnya", context = "next page"),
                         Some(end).filter(|end| end < total),
                     ) }
                 }

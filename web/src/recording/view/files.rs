@@ -10,7 +10,7 @@ use super::{LEFT_OUT, button};
 use crate::recording::{Action, LeftOut, Shown};
 use crate::ui::Page;
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say};
 
 /// The most remarks that are listed.
 const MAX_REMARKS: usize = 12;
@@ -72,10 +72,12 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     let source = |(index, source): (usize, &Source)| {
         let [lines, left_out] = [source.lines, source.left_out].map(|count| grouped(count as u64));
         let about = match (&source.format, &source.skipped) {
-            (Some(format), None) => say!(
+            (Some(format), None) => plural!(
                 language,
+                source.lines,
+                "{format}, {lines} line, {left_out} left out",
                 "{format}, {lines} lines, {left_out} left out",
-                "{format}, {lines} baris, {left_out} tidak dipakai"
+                "{format}, {lines} baris, {left_out} tidak dipakai",
             ),
             _ => language.recorded_remark(&shown.excerpt.summary, Remark::Skipped(index)),
         };
@@ -116,7 +118,12 @@ fn left_out(
             <div class="recorded-options">
                 <b>{ &title }</b>
                 if let Some(next) = next {
-                    { button(page, choose!(language, "Next", "Berikutnya"), next) }
+                    { button(page, choose!(
+                        language,
+                        "Next",
+                        "Berikutnya",
+                        context = "next page",
+                    ), next) }
                 }
                 { button(page, choose!(language, "Close", "Tutup"), Action::CloseLeftOut) }
             </div>

@@ -74,7 +74,12 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
     };
     html! {
         <div class="recorded-hours">
-            { step(choose!(language, "Earlier", "Sebelumnya"), excerpt.earlier_us) }
+            { step(choose!(
+                language,
+                "Earlier",
+                "Sebelumnya",
+                context = "earlier hour",
+            ), excerpt.earlier_us) }
             <select
                 aria-label={choose!(language, "Hour to show", "Jam yang ditampilkan")}
                 onchange={move |event: Event| {
@@ -85,7 +90,12 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
             >
                 { for [shown].into_iter().chain(excerpt.hours.iter().map(option)) }
             </select>
-            { step(choose!(language, "Later", "Berikutnya"), excerpt.later_us) }
+            { step(choose!(
+                language,
+                "Later",
+                "Berikutnya",
+                context = "later hour",
+            ), excerpt.later_us) }
         </div>
     }
 }
@@ -240,7 +250,12 @@ fn legend(shown: &Shown, page: &Page<Action>) -> Html {
             LINE,
             choose!(language, "state not logged", "status tidak tercatat"),
         ),
-        (has_mark("dot start"), "dot start", START, choose!(language, "start", "mulai")),
+        (
+            has_mark("dot start"),
+            "dot start",
+            START,
+            choose!(language, "start", "mulai", context = "start of a process"),
+        ),
         (
             has_mark("dot parted"),
             "dot parted",

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::recording::{Action, Item, Shown};
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{choose, plural, say};
 
 /// The most rows of the table, and of the list of votes.
 const MAX_ROWS: usize = 100;
@@ -32,18 +32,25 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <table>
                 <thead>
                     <tr>
-                        <th>{ "Leader" }</th>
-                        <th>{ choose!(language, "From", "Sejak") }</th>
-                        <th>{ choose!(language, "To", "Sampai") }</th>
-                        <th>{ choose!(language, "End", "Akhir") }</th>
+                        <th>{ choose!(language, "Leader", "Leader") }</th>
+                        <th>{ choose!(language, "From", "Sejak", context = "start time") }</th>
+                        <th>{ choose!(language, "To", "Sampai", context = "end time") }</th>
+                        <th>{ choose!(
+                            language,
+                            "End",
+                            "Akhir",
+                            context = "how a leadership ended",
+                        ) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
             </table>
             if more > 0 {
                 <p class="recorded-note">
-                    { say!(
+                    { plural!(
                         language,
+                        more,
+                        "{more} more row: `lockstep trace` lists them all.",
                         "{more} more rows: `lockstep trace` lists them all.",
                         "{more} baris lagi: `lockstep trace` mendaftar semuanya.",
                     ) }
@@ -90,7 +97,11 @@ fn leader_row(index: usize, summary: &Summary, leader: &Leadership, page: &Page<
         .map(|it| language.recorded_moment(summary.scale, it));
     let cells = [
         language.leader_name(summary, leader),
-        if leader.begin == Begin::Earlier { say!(language, "earlier", "sebelumnya") } else { from },
+        if leader.begin == Begin::Earlier {
+            say!(language, "earlier", "sebelumnya", context = "before the logs begin")
+        } else {
+            from
+        },
         if leader.ending == Ending::NotLogged { "?".to_owned() } else { to },
         language.recorded_ending(summary.scale, leader),
     ];

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use super::{Action, Shown, Trouble, Viewer};
 use crate::ui::Page;
 use crate::ui::file::listed;
-use crate::words::choose;
+use crate::words::{choose, say, sentences};
 use crate::worker::recording::Job;
 
 /// The ids of the elements that get the focus: the heading, the button that saves, the lanes, and
@@ -121,16 +121,13 @@ fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     }
     match &viewer.trouble {
         Some(Trouble::Refused(problem)) => {
-            let start = choose!(
+            let problem = language.recording_problem(problem);
+            let text = say!(
                 language,
-                "These files cannot be shown:",
-                "Berkas ini tidak bisa ditampilkan:"
+                "These files cannot be shown: {problem}",
+                "Berkas ini tidak bisa ditampilkan: {problem}"
             );
-            html! {
-                <p class="refused-files">
-                    { format!("{start} {}", language.recording_problem(problem)) }
-                </p>
-            }
+            html! { <p class="refused-files">{ text }</p> }
         }
         Some(Trouble::NoWorker) => html! {
             <p class="refused-files">
@@ -153,10 +150,11 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
     let (language, summary) = (page.language, &shown.excerpt.summary);
     let failures = summary.checks.iter().filter_map(|report| {
         let Verdict::Fails(failure) = &report.verdict else { return None };
+        let heading = language.failure_heading(report.check, summary.model);
+        let verdict = language.recorded_verdict(summary, report.check, &report.verdict);
         Some(html! {
             <p key={report.check as u8} class="recorded-failure">
-                { language.failure_heading(report.check, summary.model) }
-                { language.recorded_verdict(summary, report.check, &report.verdict) }{ " " }
+                { sentences([heading, verdict.as_str()]) }{ " " }
                 { button(
                     page,
                     choose!(language, "Zoom to it", "Perbesar ke sana"),
@@ -174,7 +172,7 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
         language.leaders_headline(&shown.excerpt, why.as_deref()),
         language.history_headline(summary),
     ];
-    let told = match told.into_iter().flatten().collect::<Vec<_>>().join(" ") {
+    let told = match sentences(told.into_iter().flatten()) {
         told if told.is_empty() && failures.is_empty() => language.plain_headline(&shown.excerpt),
         told => told,
     };

@@ -1,14 +1,14 @@
-//! A recording's verdicts, remarks and problems. The English is that of the command line, from
-//! [`english`]; this module adds the Indonesian.
+//! A recording's verdicts, remarks and problems. The English repeats that of the command line, in
+//! [`lockstep_core::recording::english`].
 
 use lockstep_core::recording::time::{Lack, Scale};
 use lockstep_core::recording::{
     Begin, Cause, Check, Contradiction, Ending, Failure, Finding, Leadership, MAX_BYTES,
     MAX_EVENTS, MAX_LANES, MAX_WHOLE_BYTES, Model, Operation, Problem, Remark, Summary, Verdict,
-    Why, english,
+    Why,
 };
 
-use crate::words::{Language, choose};
+use crate::words::{Language, choose, plural, say};
 
 impl Language {
     pub(in crate::recording) const fn recorded_check(
@@ -42,12 +42,12 @@ impl Language {
     ) -> &'static str {
         match (check, model) {
             (Check::History, Some(Model::Coherence)) => {
-                choose!(self, "Not coherent. ", "Tidak koheren. ")
+                choose!(self, "Not coherent.", "Tidak koheren.")
             }
             (Check::History, Some(Model::TotalQueue)) => {
-                choose!(self, "Not complete. ", "Tidak lengkap. ")
+                choose!(self, "Not complete.", "Tidak lengkap.")
             }
-            (Check::History, _) => choose!(self, "Not linearizable. ", "Tidak linearizable. "),
+            (Check::History, _) => choose!(self, "Not linearizable.", "Tidak linearizable."),
             _ => "",
         }
     }
@@ -57,8 +57,8 @@ impl Language {
         verdict: &Verdict,
     ) -> &'static str {
         match verdict {
-            Verdict::Holds => choose!(self, "holds", "terpenuhi"),
-            Verdict::Fails(_) => choose!(self, "fails", "gagal"),
+            Verdict::Holds => choose!(self, "holds", "terpenuhi", context = "verdict of a check"),
+            Verdict::Fails(_) => choose!(self, "fails", "gagal", context = "verdict of a check"),
             Verdict::NoEvidence | Verdict::Unfit(_) | Verdict::BeginsLate => {
                 choose!(self, "no evidence", "tanpa bukti")
             }
@@ -73,275 +73,464 @@ impl Language {
         self,
         summary: &Summary,
         check: Check,
-        it: &Verdict,
+        verdict: &Verdict,
     ) -> String {
-        choose!(self, english::verdict(summary, check, it), verdict(summary, check, it))
+        match (verdict, check) {
+            (Verdict::Fails(found), _) => failure(self, summary, found),
+            (Verdict::DataLost(node), _) => {
+                let name = summary.name(*node);
+                say!(
+                    self,
+                    "It is broken only after {name} has restarted without its data.",
+                    "Baru dilanggar setelah {name} mulai ulang tanpa datanya."
+                )
+            }
+            (Verdict::Rewound(node), _) => {
+                let name = summary.name(*node);
+                say!(
+                    self,
+                    "It holds before and after the terms of {name} began again, but not across.",
+                    "Terpenuhi sebelum dan sesudah term {name} dimulai ulang, tetapi tidak jika \
+                     digabung.",
+                )
+            }
+            (Verdict::Unfit(Some(what)), _) => say!(
+                self,
+                "The history cannot be checked: {what}.",
+                "Riwayat tidak bisa diperiksa: {what}."
+            ),
+            (Verdict::Unfit(None), _) => say!(
+                self,
+                "No model has these operations, so they are not checked.",
+                "Tidak ada model untuk operasi ini, jadi tidak diperiksa."
+            ),
+            (Verdict::BeginsLate, _) => say!(
+                self,
+                "An operation sees a value before any write has completed, so the log may begin in \
+                 the middle of a run. To check it, set the initial value; null means none.",
+                "Sebuah operasi melihat nilai sebelum ada penulisan yang selesai, jadi log mungkin \
+                 dimulai di tengah jalan. Untuk memeriksanya, isi nilai awal; null berarti kosong.",
+            ),
+            (Verdict::Undecided, _) => say!(
+                self,
+                "The search ran out of its budget; try `lockstep check --budget`.",
+                "Anggaran pencarian habis; coba `lockstep check --budget`."
+            ),
+            (Verdict::Holds, Check::ElectionSafety) => say!(
+                self,
+                "No logged term has two leaders.",
+                "Tidak ada term tercatat dengan dua leader."
+            ),
+            (Verdict::Holds, Check::OneVotePerTerm) => say!(
+                self,
+                "No node has logged votes for two others in one term.",
+                "Tidak ada node yang tercatat memilih dua node lain dalam satu term."
+            ),
+            (Verdict::Holds, Check::LogMatching) => {
+                say!(self, "The logged entries agree.", "Entri yang tercatat saling cocok.")
+            }
+            (Verdict::Holds, Check::History) => {
+                say!(self, "The operations fit the model.", "Semua operasi sesuai dengan model.")
+            }
+            (Verdict::NoEvidence, Check::ElectionSafety) => say!(
+                self,
+                "No line names a leader with its term. In a trace, that is an event “state” with \
+                 the state “leader” and a “term”.",
+                "Tidak ada baris yang menyebut leader beserta term-nya. Di trace, itu adalah event \
+                 “state” dengan state “leader” dan sebuah “term”.",
+            ),
+            (Verdict::NoEvidence, Check::OneVotePerTerm) => say!(
+                self,
+                "No line tells of a vote with its term.",
+                "Tidak ada baris yang menyebut suara beserta term-nya."
+            ),
+            (Verdict::NoEvidence, Check::LogMatching) => {
+                say!(self, "No line lists log entries.", "Tidak ada baris yang memuat entri log.")
+            }
+            (Verdict::NoEvidence, Check::History) => {
+                say!(self, "There is no client history.", "Tidak ada riwayat klien.")
+            }
+        }
     }
 
     pub(in crate::recording) const fn recorded_begin(
         self,
         leader: &Leadership,
     ) -> Option<&'static str> {
-        let indonesian = match (leader.begin, leader.term) {
-            (Begin::Elected, _) => None,
-            (Begin::Reported, _) => Some("menurut node lain"),
-            (Begin::Earlier, Some(_)) => Some("disimpulkan"),
-            (Begin::Earlier, None) => Some("disimpulkan, term tak diketahui"),
-        };
-        choose!(self, english::begin(leader), indonesian)
+        Some(match (leader.begin, leader.term) {
+            (Begin::Elected, _) => return None,
+            (Begin::Reported, _) => choose!(self, "reported by another node", "menurut node lain"),
+            (Begin::Earlier, Some(_)) => choose!(self, "inferred", "disimpulkan"),
+            (Begin::Earlier, None) => {
+                choose!(self, "inferred, term unknown", "disimpulkan, term tak diketahui")
+            }
+        })
     }
 
     pub(in crate::recording) fn recorded_ending(self, scale: Scale, leader: &Leadership) -> String {
-        choose!(self, english::ending(scale, leader), ending(scale, leader))
+        let last_line = match leader.last_line_us.map(|it| self.recorded_moment(scale, it)) {
+            Some(at) => say!(self, "its last line is at {at}", "baris terakhirnya pada {at}"),
+            None => say!(self, "no line of its own", "tidak ada baris darinya"),
+        };
+        match leader.ending {
+            Ending::SteppedDown => {
+                say!(self, "stepped down", "mundur", context = "end of a leadership")
+            }
+            Ending::Stopped => say!(self, "stopped", "berhenti", context = "end of a leadership"),
+            // Translators: the placeholder is a clause, such as "its last line is at 2.5 s".
+            Ending::Silent => say!(
+                self,
+                "the others lost it; {last_line}",
+                "yang lain kehilangan dia; {last_line}"
+            ),
+            Ending::Restarted => say!(
+                self,
+                "went down at an unknown time, and started again; {last_line}",
+                "mati pada waktu yang tak diketahui, lalu mulai ulang; {last_line}"
+            ),
+            Ending::NotLogged => {
+                say!(self, "no end is logged; {last_line}", "akhirnya tidak tercatat; {last_line}")
+            }
+        }
     }
 
     pub(in crate::recording) fn recorded_remark(self, summary: &Summary, it: Remark) -> String {
-        choose!(self, english::remark(summary, it), remark(summary, it))
+        match it {
+            Remark::NoLog(node) => {
+                let name = summary.name(node);
+                say!(
+                    self,
+                    "There is no log of {name}: its lane has only what the others tell.",
+                    "Tidak ada log dari {name}: jalurnya hanya memuat keterangan node lain."
+                )
+            }
+            Remark::Shifted(node) => {
+                shifted(self, summary.name(node), summary.lanes[node].shift_us)
+            }
+            Remark::Delayed(node) => {
+                let name = summary.name(node);
+                let by = self.recorded_duration(summary.lanes[node].delay_us);
+                say!(
+                    self,
+                    "Some events of {name} were delayed by up to {by}, to follow their causes.",
+                    "Beberapa peristiwa {name} ditunda hingga {by}, agar mengikuti sebabnya."
+                )
+            }
+            Remark::Lacks(Lack::Zone) => say!(
+                self,
+                "Some times have no time zone, and are taken for UTC.",
+                "Sebagian waktu tidak menyebut zona, dan dianggap UTC."
+            ),
+            Remark::Lacks(Lack::Year) => say!(
+                self,
+                "The times have no year, and are shown from the year 2000 on.",
+                "Waktunya tidak menyebut tahun, dan ditampilkan mulai tahun 2000."
+            ),
+            Remark::WholeSeconds => say!(
+                self,
+                "Some times are in whole seconds, so a duration can be off by up to a second.",
+                "Sebagian waktu dalam detik bulat, jadi durasi bisa meleset hingga satu detik."
+            ),
+            Remark::OtherUnit => say!(
+                self,
+                "If the times count from 1970, they are not in microseconds, and all durations are \
+                 wrong.",
+                "Jika waktu dihitung sejak 1970, satuannya bukan mikrodetik, dan semua durasi \
+                 salah.",
+            ),
+            Remark::MissingTerms => say!(
+                self,
+                "Some terms are missing from the logs, so it is unknown who led then.",
+                "Beberapa term tidak ada di log, jadi leader pada saat itu tidak diketahui."
+            ),
+            Remark::NoOverlap => say!(
+                self,
+                "The history and the logs have no time in common.",
+                "Riwayat dan log tidak mencakup waktu yang sama."
+            ),
+            Remark::CutOff(file) => {
+                let source = &summary.sources[file];
+                let (name, line) = (&source.name, source.cut_off.unwrap_or_default());
+                say!(self, "{name} is cut off in line {line}.", "{name} terpotong di baris {line}.")
+            }
+            Remark::Trailer(file) => {
+                let name = &summary.sources[file].name;
+                say!(
+                    self,
+                    "{name} has other bytes after its gzipped data; they were not read.",
+                    "{name} memuat byte lain setelah data gzip-nya; byte itu tidak dibaca."
+                )
+            }
+            Remark::Rewound(node, time_us) => {
+                let (name, at) = (summary.name(node), self.recorded_moment(summary.scale, time_us));
+                say!(
+                    self,
+                    "At {at}, {name} is back in a lower term, as after a restore from a snapshot \
+                     or a loss of data. The terms before and after are checked apart.",
+                    "Pada {at}, {name} kembali ke term yang lebih rendah, seperti setelah \
+                     pemulihan dari snapshot atau kehilangan data. Term sebelum dan sesudahnya \
+                     diperiksa terpisah.",
+                )
+            }
+            Remark::Apart(nodes) => {
+                let [one, other] = nodes.map(|node| summary.name(node));
+                say!(
+                    self,
+                    "No line connects {one} and {other} or their peers: they may be of two \
+                     clusters.",
+                    "Tidak ada baris yang menghubungkan {one} dan {other} atau rekannya: mungkin \
+                     mereka dari dua klaster.",
+                )
+            }
+            Remark::Skipped(file) => {
+                let (name, skipped) = (&summary.sources[file].name, &summary.sources[file].skipped);
+                let reason = skipped.as_ref().map(|it| cause(self, it)).unwrap_or_default();
+                say!(self, "{name} was left out: {reason}.", "{name} tidak dipakai: {reason}.")
+            }
+        }
     }
 
-    pub(in crate::recording) fn recording_problem(self, problem: &Problem) -> String {
-        let file = problem.file.as_ref().map(|file| format!("{file}: ")).unwrap_or_default();
-        let line = problem.line.map(|line| format!("baris {line}: ")).unwrap_or_default();
-        choose!(self, problem.to_string(), file + &line + &cause(&problem.cause))
+    pub(in crate::recording) fn recording_problem(self, it: &Problem) -> String {
+        let mut problem = cause(self, &it.cause);
+        if let Some(line) = it.line {
+            problem = say!(self, "line {line}: {problem}", "baris {line}: {problem}");
+        }
+        if let Some(file) = &it.file {
+            problem = say!(self, "{file}: {problem}", "{file}: {problem}");
+        }
+        problem
     }
 }
 
-fn moment(scale: Scale, time_us: u64) -> String {
-    Language::Indonesian.recorded_moment(scale, time_us)
+fn shifted(language: Language, name: &str, shift_us: i64) -> String {
+    let by = language.recorded_duration(shift_us.unsigned_abs());
+    if shift_us < 0 {
+        say!(
+            language,
+            "The clock of {name} was moved back by {by}, so that no effect precedes its cause.",
+            "Jam {name} dimundurkan {by}, agar tidak ada akibat yang mendahului sebabnya."
+        )
+    } else {
+        say!(
+            language,
+            "The clock of {name} was moved ahead by {by}, so that no effect precedes its cause.",
+            "Jam {name} dimajukan {by}, agar tidak ada akibat yang mendahului sebabnya."
+        )
+    }
 }
 
-fn cause(cause: &Cause) -> String {
-    let shorter = "potong log ke rentang waktu yang diperlukan";
+fn cause(language: Language, cause: &Cause) -> String {
     match cause {
         Cause::TooLarge => {
-            format!("semua berkas berjumlah lebih dari {} MiB; {shorter}", MAX_BYTES >> 20)
+            let max_mib = MAX_BYTES >> 20;
+            say!(
+                language,
+                "the files have more than {max_mib} MiB together; cut the logs to the time in \
+                 question",
+                "semua berkas berjumlah lebih dari {max_mib} MiB; potong log ke rentang waktu yang \
+                 diperlukan",
+            )
         }
-        Cause::TooLargeAtOnce => format!(
-            "riwayat, berkas UTF-16, atau satu baris paling besar {} MiB",
-            MAX_WHOLE_BYTES >> 20
+        Cause::TooLargeAtOnce => {
+            let max_mib = MAX_WHOLE_BYTES >> 20;
+            say!(
+                language,
+                "a history, a file in UTF-16 or a line may have at most {max_mib} MiB",
+                "riwayat, berkas UTF-16, atau satu baris paling besar {max_mib} MiB"
+            )
+        }
+        Cause::TooManyEvents => say!(
+            language,
+            "there are more than {MAX_EVENTS} events; cut the logs to the time in question",
+            "ada lebih dari {MAX_EVENTS} peristiwa; potong log ke rentang waktu yang diperlukan"
         ),
-        Cause::TooManyEvents => format!("ada lebih dari {MAX_EVENTS} peristiwa; {shorter}"),
-        Cause::TooManyLanes => format!("ada lebih dari {MAX_LANES} node dan klien"),
-        Cause::Empty => "berkasnya kosong".to_owned(),
-        Cause::Archive => "ini arsip; ekstrak dulu".to_owned(),
-        Cause::UnknownFormat => {
-            "ini bukan log etcd, riwayat klien, log Maelstrom, atau trace Lockstep".to_owned()
+        Cause::TooManyLanes => say!(
+            language,
+            "there are more than {MAX_LANES} nodes and clients",
+            "ada lebih dari {MAX_LANES} node dan klien"
+        ),
+        Cause::Empty => say!(language, "the file is empty", "berkasnya kosong"),
+        Cause::Archive => {
+            say!(language, "this is an archive; unpack it first", "ini arsip; ekstrak dulu")
         }
-        Cause::SingleQuotes => {
-            "JSON memerlukan tanda kutip ganda; di Python, cetak json.dumps(line)".to_owned()
-        }
-        Cause::NoEvents => "tidak ada baris tentang pemilihan, pesan, atau operasi; etcd mencatat \
-                            pemilihan pada level info"
-            .to_owned(),
-        Cause::TwoClusters([one, other]) => {
-            format!("log ini dari dua klaster, {one} dan {other}; buka satu per satu")
-        }
-        Cause::OtherScale => "waktunya tidak bisa disatukan dengan yang lain, karena hanya \
-                              sebagian yang berupa tanggal"
-            .to_owned(),
-        Cause::SecondHistory(first) => format!("{first} sudah memuat riwayat; buka satu per satu"),
+        Cause::UnknownFormat => say!(
+            language,
+            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace",
+            "ini bukan log etcd, riwayat klien, log Maelstrom, atau trace Lockstep"
+        ),
+        Cause::SingleQuotes => say!(
+            language,
+            "JSON needs double quotes; in Python, print json.dumps(line)",
+            "JSON memerlukan tanda kutip ganda; di Python, cetak json.dumps(line)"
+        ),
+        Cause::NoEvents => say!(
+            language,
+            "no line tells of an election, a message or an operation; etcd logs its elections at \
+             the level info",
+            "tidak ada baris tentang pemilihan, pesan, atau operasi; etcd mencatat pemilihan pada \
+             level info",
+        ),
+        Cause::TwoClusters([one, other]) => say!(
+            language,
+            "the logs are of two clusters, {one} and {other}; open one cluster at a time",
+            "log ini dari dua klaster, {one} dan {other}; buka satu per satu"
+        ),
+        Cause::OtherScale => say!(
+            language,
+            "its times cannot be put on one axis with the others, because only some of them are \
+             dates",
+            "waktunya tidak bisa disatukan dengan yang lain, karena hanya sebagian yang berupa \
+             tanggal",
+        ),
+        Cause::SecondHistory(first) => say!(
+            language,
+            "{first} already has a history; open one at a time",
+            "{first} sudah memuat riwayat; buka satu per satu"
+        ),
         Cause::Malformed(what) => what.clone(),
-        Cause::TwoGroups([one, other]) => format!(
+        Cause::TwoGroups([one, other]) => say!(
+            language,
+            "the logs seem to be of two clusters: {one} and {other} lead the same term, and no \
+             line connects them or their peers; open one cluster at a time",
             "log ini tampaknya dari dua klaster: {one} dan {other} memimpin term yang sama, dan \
-             tidak ada baris yang menghubungkan mereka atau rekannya; buka satu per satu"
+             tidak ada baris yang menghubungkan mereka atau rekannya; buka satu per satu",
         ),
-        Cause::Folder => "ini folder; berikan berkas di dalamnya".to_owned(),
-        Cause::NoOperations => "pengujian ini tidak menjalankan operasi apa pun".to_owned(),
-        Cause::TestCrashed => "pengujian gagal di sini, sebelum menjalankan operasi".to_owned(),
+        Cause::Folder => say!(
+            language,
+            "this is a folder; give the files in it",
+            "ini folder; berikan berkas di dalamnya"
+        ),
+        Cause::NoOperations => say!(
+            language,
+            "the test ran no operation",
+            "pengujian ini tidak menjalankan operasi apa pun"
+        ),
+        Cause::TestCrashed => say!(
+            language,
+            "the test crashed here, and ran no operation",
+            "pengujian gagal di sini, sebelum menjalankan operasi"
+        ),
     }
 }
 
-fn ending(scale: Scale, leader: &Leadership) -> String {
-    let silent = leader.last_line_us.map_or_else(
-        || "tidak ada baris darinya".to_owned(),
-        |last_us| format!("baris terakhirnya pada {}", moment(scale, last_us)),
-    );
-    match leader.ending {
-        Ending::SteppedDown => "mundur".to_owned(),
-        Ending::Stopped => "berhenti".to_owned(),
-        Ending::Silent => format!("yang lain kehilangan dia; {silent}"),
-        Ending::Restarted => {
-            format!("mati pada waktu yang tak diketahui, lalu mulai ulang; {silent}")
-        }
-        Ending::NotLogged => format!("akhirnya tidak tercatat; {silent}"),
-    }
-}
-
-fn verdict(summary: &Summary, check: Check, verdict: &Verdict) -> String {
-    match (verdict, check) {
-        (Verdict::Fails(found), _) => return failure(summary, found),
-        (Verdict::DataLost(node), _) => {
-            return format!(
-                "Baru dilanggar setelah {} mulai ulang tanpa datanya.",
-                summary.name(*node)
-            );
-        }
-        (Verdict::Rewound(node), _) => {
-            return format!(
-                "Terpenuhi sebelum dan sesudah term {} dimulai ulang, tetapi tidak jika digabung.",
-                summary.name(*node)
-            );
-        }
-        (Verdict::Unfit(Some(what)), _) => return format!("Riwayat tidak bisa diperiksa: {what}."),
-        (Verdict::Unfit(None), _) => "Tidak ada model untuk operasi ini, jadi tidak diperiksa.",
-        (Verdict::BeginsLate, _) => {
-            "Sebuah operasi melihat nilai sebelum ada penulisan yang selesai, jadi log mungkin \
-             dimulai di tengah jalan. Untuk memeriksanya, isi nilai awal; null berarti kosong."
-        }
-        (Verdict::Undecided, _) => "Anggaran pencarian habis; coba `lockstep check --budget`.",
-        (Verdict::Holds, Check::ElectionSafety) => "Tidak ada term tercatat dengan dua leader.",
-        (Verdict::Holds, Check::OneVotePerTerm) => {
-            "Tidak ada node yang tercatat memilih dua node lain dalam satu term."
-        }
-        (Verdict::Holds, Check::LogMatching) => "Entri yang tercatat saling cocok.",
-        (Verdict::Holds, Check::History) => "Semua operasi sesuai dengan model.",
-        (Verdict::NoEvidence, Check::ElectionSafety) => {
-            "Tidak ada baris yang menyebut leader beserta term-nya. Di trace, itu adalah event \
-             “state” dengan state “leader” dan sebuah “term”."
-        }
-        (Verdict::NoEvidence, Check::OneVotePerTerm) => {
-            "Tidak ada baris yang menyebut suara beserta term-nya."
-        }
-        (Verdict::NoEvidence, Check::LogMatching) => "Tidak ada baris yang memuat entri log.",
-        (Verdict::NoEvidence, Check::History) => "Tidak ada riwayat klien.",
-    }
-    .to_owned()
-}
-
-fn failure(summary: &Summary, Failure { period, finding }: &Failure) -> String {
-    let [first, second] = [period.from_us, period.to_us].map(|it| moment(summary.scale, it));
+fn failure(language: Language, summary: &Summary, Failure { period, finding }: &Failure) -> String {
+    let [first, second] =
+        [period.from_us, period.to_us].map(|it| language.recorded_moment(summary.scale, it));
     let names = |nodes: &[usize; 2]| nodes.map(|node| summary.name(node));
     match finding {
         Finding::TwoLeaders { term, nodes } => {
             let [one, other] = names(nodes);
-            format!(
+            // Translators: one and other are nodes; first and second are times.
+            say!(
+                language,
+                "Term {term} has two leaders: {one} from {first}, and {other} from {second}.",
                 "Term {term} punya dua leader: {one} sejak {first}, dan {other} sejak {second}."
             )
         }
         Finding::TwoVotes { term, voter, candidates } => {
             let (voter, [one, other]) = (summary.name(*voter), names(candidates));
-            format!(
+            // Translators: one and other are nodes; first and second are times.
+            say!(
+                language,
+                "{voter} voted twice in term {term}: for {one} at {first}, and for {other} at \
+                 {second}.",
                 "{voter} memilih dua kali di term {term}: {one} pada {first}, dan {other} pada \
-                 {second}."
+                 {second}.",
             )
         }
         Finding::LogsDiffer { index, term, nodes } => {
             let [one, other] = names(nodes);
-            format!(
-                "{one} dan {other} sama-sama menyimpan entri {index} dari term {term}, tetapi \
-                 log mereka berbeda sampai situ."
+            say!(
+                language,
+                "{one} and {other} both stored entry {index} of term {term}, but their logs differ \
+                 up to it.",
+                "{one} dan {other} sama-sama menyimpan entri {index} dari term {term}, tetapi log \
+                 mereka berbeda sampai situ.",
             )
         }
-        Finding::History { why, operations } => contradiction(summary.scale, *why, operations),
+        Finding::History { why, operations } => {
+            contradiction(language, summary.scale, *why, operations)
+        }
     }
 }
 
-fn contradiction(scale: Scale, why: Why, operations: &[Operation]) -> String {
+fn contradiction(language: Language, scale: Scale, why: Why, operations: &[Operation]) -> String {
     let [last, earlier] = [why.last, why.earlier].map(|index| &operations[index]);
-    let [at, before] = [last, earlier].map(|it| moment(scale, it.period.to_us));
-    let [one, other] =
-        [last, earlier].map(|it| format!("“{}” oleh klien {}", it.request, it.client));
-    let got = format!("{one} menghasilkan {} pada {at}", last.answer.as_deref().unwrap_or("?"));
+    let [at, before] = [last, earlier].map(|it| language.recorded_moment(scale, it.period.to_us));
+    let [one, other] = [last, earlier].map(|it| operation(language, it));
+    let answer = last.answer.as_deref().unwrap_or("?");
+    // Translators: one is an operation, such as “get x” by c1. This clause is {got} in the next
+    // texts, where other is an earlier operation, and at and before are times.
+    let got = say!(
+        language,
+        "The {one} returned {answer} at {at}",
+        "{one} menghasilkan {answer} pada {at}"
+    );
     match why.kind {
         Contradiction::StaleRead => match earlier.answer.as_deref() {
-            Some("ok" | "true") | None => format!(
+            Some("ok" | "true") | None => say!(
+                language,
+                "{got}, although the {other} had completed at {before}, before that read began.",
                 "{got}, padahal {other} sudah selesai pada {before}, sebelum pembacaan itu dimulai."
             ),
-            Some(value) => {
-                format!("{got}, padahal {other} sudah menghasilkan {value} pada {before}.")
-            }
+            Some(value) => say!(
+                language,
+                "{got}, although the {other} had already returned {value} at {before}.",
+                "{got}, padahal {other} sudah menghasilkan {value} pada {before}."
+            ),
         },
-        Contradiction::NeverWritten => {
-            format!("{got}, tetapi nilai yang dilihatnya belum pernah ditulis.")
-        }
-        Contradiction::WrittenByFailure => {
-            format!("{got}, tetapi nilai itu hanya ditulis {other}, yang tercatat gagal.")
-        }
-        Contradiction::HeldTwice => {
-            format!("{one} berhasil pada {at}, padahal lock dari {other} belum dilepas.")
-        }
-        Contradiction::TakenTwice => format!("{got}, padahal {other} mengambil elemen yang sama."),
-        Contradiction::PassedOver => {
-            format!("{got}, padahal elemen dari {other} ada di depan antrean.")
-        }
-        Contradiction::Lost(count) => format!(
+        Contradiction::NeverWritten => say!(
+            language,
+            "{got}, but nobody had written the value that it saw.",
+            "{got}, tetapi nilai yang dilihatnya belum pernah ditulis."
+        ),
+        Contradiction::WrittenByFailure => say!(
+            language,
+            "{got}, but only the {other} wrote the value that it saw, and that is logged as \
+             failed.",
+            "{got}, tetapi nilai itu hanya ditulis {other}, yang tercatat gagal.",
+        ),
+        Contradiction::HeldTwice => say!(
+            language,
+            "The {one} succeeded at {at}, although the lock from the {other} was never released.",
+            "{one} berhasil pada {at}, padahal lock dari {other} belum dilepas."
+        ),
+        Contradiction::TakenTwice => say!(
+            language,
+            "{got}, although the {other} took the same element.",
+            "{got}, padahal {other} mengambil elemen yang sama."
+        ),
+        Contradiction::PassedOver => say!(
+            language,
+            "{got}, although the element of the {other} was first in the queue.",
+            "{got}, padahal elemen dari {other} ada di depan antrean."
+        ),
+        Contradiction::Lost(count) => plural!(
+            language,
+            count,
+            "The {one} was acknowledged at {at}, but its element never came out.",
+            "{count} acknowledged elements never came out; the first is that of the {one} at {at}.",
             "{count} elemen yang diakui tidak pernah keluar; yang pertama dari {one} pada {at}."
         ),
-        Contradiction::Incoherent => format!(
+        Contradiction::Incoherent => say!(
+            language,
+            "{got}, and no order of the marked operations agrees with each client's own order.",
             "{got}, dan tidak ada urutan operasi bertanda yang sesuai dengan urutan tiap klien."
         ),
-        Contradiction::NoOrder => format!(
+        Contradiction::NoOrder => say!(
+            language,
+            "{got}, and no order of the marked operations within their times gives these answers.",
             "{got}, dan tidak ada urutan operasi bertanda, dalam rentang waktunya, yang memberi \
-             jawaban ini."
+             jawaban ini.",
         ),
     }
 }
 
-fn remark(summary: &Summary, remark: Remark) -> String {
-    let duration = |length_us| Language::Indonesian.recorded_duration(length_us);
-    match remark {
-        Remark::NoLog(node) => format!(
-            "Tidak ada log dari {}: jalurnya hanya memuat keterangan node lain.",
-            summary.name(node)
-        ),
-        Remark::Shifted(node) => {
-            let (name, shift_us) = (summary.name(node), summary.lanes[node].shift_us);
-            let (by, way) = (
-                duration(shift_us.unsigned_abs()),
-                if shift_us < 0 { "dimundurkan" } else { "dimajukan" },
-            );
-            format!("Jam {name} {way} {by}, agar tidak ada akibat yang mendahului sebabnya.")
-        }
-        Remark::Delayed(node) => {
-            let (name, by) = (summary.name(node), duration(summary.lanes[node].delay_us));
-            format!("Beberapa peristiwa {name} ditunda hingga {by}, agar mengikuti sebabnya.")
-        }
-        Remark::Lacks(Lack::Zone) => {
-            "Sebagian waktu tidak menyebut zona, dan dianggap UTC.".to_owned()
-        }
-        Remark::Lacks(Lack::Year) => {
-            "Waktunya tidak menyebut tahun, dan ditampilkan mulai tahun 2000.".to_owned()
-        }
-        Remark::WholeSeconds => {
-            "Sebagian waktu dalam detik bulat, jadi durasi bisa meleset hingga satu detik."
-                .to_owned()
-        }
-        Remark::OtherUnit => {
-            "Jika waktu dihitung sejak 1970, satuannya bukan mikrodetik, dan semua durasi salah."
-                .to_owned()
-        }
-        Remark::MissingTerms => {
-            "Beberapa term tidak ada di log, jadi leader pada saat itu tidak diketahui.".to_owned()
-        }
-        Remark::NoOverlap => "Riwayat dan log tidak mencakup waktu yang sama.".to_owned(),
-        Remark::CutOff(file) => {
-            let source = &summary.sources[file];
-            format!("{} terpotong di baris {}.", source.name, source.cut_off.unwrap_or_default())
-        }
-        Remark::Trailer(file) => {
-            let name = &summary.sources[file].name;
-            format!("{name} memuat byte lain setelah data gzip-nya; byte itu tidak dibaca.")
-        }
-        Remark::Rewound(node, time_us) => format!(
-            "Pada {}, {} kembali ke term yang lebih rendah, seperti setelah pemulihan dari \
-             snapshot atau kehilangan data. Term sebelum dan sesudahnya diperiksa terpisah.",
-            moment(summary.scale, time_us),
-            summary.name(node)
-        ),
-        Remark::Apart(nodes) => {
-            let [one, other] = nodes.map(|node| summary.name(node));
-            format!(
-                "Tidak ada baris yang menghubungkan {one} dan {other} atau rekannya: mungkin \
-                 mereka dari dua klaster."
-            )
-        }
-        Remark::Skipped(file) => {
-            let source = &summary.sources[file];
-            format!(
-                "{} tidak dipakai: {}.",
-                source.name,
-                source.skipped.as_ref().map(cause).unwrap_or_default()
-            )
-        }
+/// Names an operation with its client. Jepsen's processes have only a number.
+fn operation(language: Language, Operation { request, client, .. }: &Operation) -> String {
+    if client.parse::<u64>().is_ok() {
+        say!(language, "“{request}” by process {client}", "“{request}” oleh klien {client}")
+    } else {
+        say!(language, "“{request}” by {client}", "“{request}” oleh klien {client}")
     }
 }

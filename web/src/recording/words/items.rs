@@ -34,10 +34,11 @@ impl Language {
                     .find_map(|it| excerpt.event(it?.event));
                 let [from, to] =
                     [message.from, message.to].map(|it| it.map_or("?", |it| summary.name(it)));
+                let (kind, outcome) = (&message.kind, self.fate(message));
                 Row {
                     period: message.period(),
                     who: format!("{from} → {to}"),
-                    what: format!("{}: {}", message.kind, self.fate(message)),
+                    what: say!(self, "{kind}: {outcome}", "{kind}: {outcome}"),
                     ..event.map(|event| self.event_row(excerpt, event)).unwrap_or_default()
                 }
             }
@@ -63,7 +64,7 @@ impl Language {
             }
             Item::Span(lane, index) => {
                 let span = &summary.lanes[lane].spans[index];
-                let state = with_term(&span.state, span.term);
+                let state = self.state_in_term(&span.state, span.term);
                 let what = match span.is_presumed {
                     true if span.is_inferred => say!(
                         self,
@@ -145,7 +146,7 @@ impl Language {
         });
         match what {
             What::State { name, term, is_earlier, .. } => {
-                let state = with_term(name, *term);
+                let state = self.state_in_term(name, *term);
                 if *is_earlier {
                     say!(
                         self,
@@ -153,6 +154,7 @@ impl Language {
                         "sudah menjadi {state} (disimpulkan)"
                     )
                 } else {
+                    // Translators: this and the texts near it follow the name of a node.
                     say!(self, "becomes {state}", "menjadi {state}")
                 }
             }
@@ -192,7 +194,7 @@ impl Language {
                 say!(self, "loses its connection to {peer}", "kehilangan koneksi ke {peer}")
             }
             What::Started { .. } => say!(self, "starts", "mulai berjalan"),
-            What::Stopped => say!(self, "stops", "berhenti"),
+            What::Stopped => say!(self, "stops", "berhenti", context = "a node"),
             What::Alive => say!(self, "is running", "masih berjalan"),
             What::HigherTerm { .. } => say!(
                 self,
@@ -218,8 +220,12 @@ impl Language {
             Trouble::Killed => choose!(self, "is killed", "dimatikan paksa"),
         }
     }
-}
 
-fn with_term(state: &str, term: Option<u64>) -> String {
-    term.map_or_else(|| state.to_owned(), |term| format!("{state}, term {term}"))
+    /// Names a node's state, with its term if that is known.
+    pub(in crate::recording) fn state_in_term(self, state: &str, term: Option<u64>) -> String {
+        match term {
+            Some(term) => say!(self, "{state}, term {term}", "{state}, term {term}"),
+            None => state.to_owned(),
+        }
+    }
 }

@@ -13,7 +13,7 @@ use lockstep_core::recording::{
 };
 
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, say, sentences};
 
 impl Language {
     /// Writes a moment: `06:11:20.885`, `2.500 s` or `line 35`.
@@ -64,6 +64,7 @@ impl Language {
             shift_us => (if shift_us < 0 { "−" } else { "+" }, shift_us.unsigned_abs()),
         };
         let by = self.recorded_duration(by_us);
+        // Translators: the shift of a node's clock, such as "clock +3 ms".
         Some(say!(self, "clock {sign}{by}", "jam {sign}{by}"))
     }
 
@@ -84,6 +85,7 @@ impl Language {
     pub(super) fn gap_label(self, gap: Gap) -> String {
         let length = self.recorded_duration(gap.period.length_us());
         let sign = if gap.is_minimum { "≥ " } else { "" };
+        // Translators: the sign is "≥ " or empty.
         say!(self, "no known leader, {sign}{length}", "leader tak diketahui, {sign}{length}")
     }
 
@@ -103,12 +105,13 @@ impl Language {
     /// Names a leader with its term, and says if it is inferred or only reported.
     pub(super) fn leader_name(self, summary: &Summary, leader: &Leadership) -> String {
         let name = summary.name(leader.node);
-        let (term, begin) =
-            (leader.term.map(|it| format!("term {it}")), self.recorded_begin(leader));
-        match (term, begin) {
-            (Some(term), Some(begin)) => format!("{name} ({term}, {begin})"),
-            (Some(term), None) => format!("{name} ({term})"),
-            (None, Some(begin)) => format!("{name} ({begin})"),
+        match (leader.term, self.recorded_begin(leader)) {
+            // Translators: the doubt is a remark such as "inferred".
+            (Some(term), Some(doubt)) => {
+                say!(self, "{name} (term {term}, {doubt})", "{name} (term {term}, {doubt})")
+            }
+            (Some(term), None) => say!(self, "{name} (term {term})", "{name} (term {term})"),
+            (None, Some(doubt)) => say!(self, "{name} ({doubt})", "{name} ({doubt})"),
             (None, None) => name.to_owned(),
         }
     }
@@ -117,10 +120,7 @@ impl Language {
     /// a leader.
     pub(super) fn leaders_headline(self, excerpt: &Excerpt, why: Option<&str>) -> Option<String> {
         let (summary, is_whole) = (&excerpt.summary, excerpt.hours.is_empty());
-        let explained = |change: String| match why {
-            Some(why) => format!("{change} {why}"),
-            None => change,
-        };
+        let explained = |change: String| sentences([change.as_str(), why.unwrap_or_default()]);
         let at = |time_us| self.recorded_moment(summary.scale, time_us);
         let (first, next) = (summary.leaders.first()?, summary.leaders.get(1));
         let (one, from, to) =
@@ -183,20 +183,18 @@ impl Language {
         let more = summary.leaders.len() - 2;
         let longest = summary.gaps.iter().max_by_key(|gap| gap.period.length_us());
         let longest = longest.map(|gap| self.gap_length(*gap));
-        Some(match (more, longest) {
-            (0, _) => change,
-            (_, None) => say!(
+        if more == 0 {
+            return Some(change);
+        }
+        let later = say!(self, "Later changes: {more}.", "Pergantian berikutnya: {more}.");
+        let longest = longest.map(|longest| {
+            say!(
                 self,
-                "{change} Later changes: {more}.",
-                "{change} Pergantian berikutnya: {more}."
-            ),
-            (_, Some(longest)) => say!(
-                self,
-                "{change} Later changes: {more}. Longest time without a known leader: {longest}.",
-                "{change} Pergantian berikutnya: {more}. Terlama tanpa leader yang diketahui: \
-                 {longest}.",
-            ),
-        })
+                "Longest time without a known leader: {longest}.",
+                "Terlama tanpa leader yang diketahui: {longest}."
+            )
+        });
+        Some(sentences([change, later].into_iter().chain(longest)))
     }
 
     /// Tells the verdict on the history, if there is one and it has not failed.

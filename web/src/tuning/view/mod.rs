@@ -7,10 +7,9 @@ use lockstep_core::tuning::Report;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::tuning::words::{self, Text};
-use crate::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning};
+use crate::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning, words};
 use crate::ui::Page;
-use crate::words::Word;
+use crate::words::{Text, Word};
 
 /// Draws the button that opens the search for the run that is shown.
 pub(crate) fn way_in(page: &Page<Action>, class: &'static str) -> Html {
@@ -28,13 +27,13 @@ pub(crate) fn way_back(page: &Page<Action>) -> Html {
 
 fn button(page: &Page<Action>, class: &'static str, text: Text, action: Action) -> Html {
     let onclick = page.on::<MouseEvent>(action);
-    html! { <button {class} {onclick}>{ text.of(page.language) }</button> }
+    html! { <button {class} {onclick}>{ page.language.translate(text) }</button> }
 }
 
 /// Draws the dialog's contents.
 pub(crate) fn dialog(tuning: &Tuning, page: &Page<Action>) -> Html {
     if let Some(Err(why)) = tuning.finding {
-        return html! { <p role="status">{ words::unsearchable(why).of(page.language) }</p> };
+        return html! { <p role="status">{ page.language.translate(words::unsearchable(why)) }</p> };
     }
     let (headline, sentences) = words::status(page.language, tuning.status, tuning.report());
     html! {
@@ -71,15 +70,16 @@ fn controls(tuning: &Tuning, page: &Page<Action>) -> Html {
         _ => (words::AGAIN, Action::Search(tuning.traffic)),
     };
     let percent = tuning.report().map_or(0, |report| report.percent).to_string();
+    let progress = language.translate(words::PROGRESS);
     html! {
         <div class="tuning-controls">
             <label>
-                { words::TRAFFIC.of(language) }
+                { language.translate(words::TRAFFIC) }
                 <select class="field" {onchange}>{ for TRAFFIC.map(option) }</select>
             </label>
             { button(page, "button", text, action) }
             if tuning.status == Status::Running {
-                <progress max="100" value={percent} aria-label={words::PROGRESS.of(language)} />
+                <progress max="100" value={percent} aria-label={progress} />
             }
         </div>
     }
@@ -92,7 +92,7 @@ fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
     html! {
         <div class="tuning-results">
             { plot::plot(report, selected, page) }
-            <section class="tuning-selected" aria-label={words::SELECTED.of(language)}>
+            <section class="tuning-selected" aria-label={language.translate(words::SELECTED)}>
                 <div>
                     <code>{ tuning.selected_text() }</code>
                     <p>{ words::remarks(language, report, selected) }</p>
@@ -107,9 +107,9 @@ fn results(tuning: &Tuning, report: &Report, page: &Page<Action>) -> Html {
             </section>
             { table::table(report, selected, tuning.shows_all, page) }
             <div class="tuning-method">
-                <p>{ words::CAVEAT.of(language) }</p>
+                <p>{ language.translate(words::CAVEAT) }</p>
                 <details>
-                    <summary>{ words::METHOD.of(language) }</summary>
+                    <summary>{ language.translate(words::METHOD) }</summary>
                     { for words::method(language, report).map(paragraph) }
                     { for words::script(language, &report.plan).map(paragraph) }
                 </details>

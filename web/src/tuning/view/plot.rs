@@ -112,16 +112,16 @@ pub(super) fn plot(report: &Report, selected: usize, page: &Page<Action>) -> Htm
     html! {
         <div class="tuning-plot">
             <p class="axis-name">
-                { words::Y_AXIS.of(language) }
-                <span>{ words::plotted_seeds(language, report) }</span>
+                { language.translate(words::Y_AXIS) }
+                <span>{ " " }{ words::plotted_seeds(language, report) }</span>
             </p>
-            <svg class="tuning-area" role="img" aria-label={words::PLOT.of(language)}>
+            <svg class="tuning-area" role="img" aria-label={language.translate(words::PLOT)}>
                 { for outages.ticks().into_iter().map(vertical) }
                 { for rates.ticks().into_iter().chain([0]).map(horizontal) }
                 <g>{ for edges }</g>
                 <g>{ for marks }</g>
             </svg>
-            <p class="axis-name across">{ words::X_AXIS.of(language) }</p>
+            <p class="axis-name across">{ language.translate(words::X_AXIS) }</p>
             { legend(report, page) }
         </div>
     }
@@ -168,7 +168,7 @@ fn legend(report: &Report, page: &Page<Action>) -> Html {
         html! {
             <li>
                 <svg viewBox="-9 -9 18 18" aria-hidden="true">{ shape(kind) }</svg>
-                { name.of(page.language) }
+                { page.language.translate(name) }
             </li>
         }
     });

@@ -5,12 +5,13 @@ use yew::prelude::*;
 
 use crate::tuning::{Action, words};
 use crate::ui::Page;
+use crate::words::Text;
 use crate::words::number::grouped;
 
 /// Draws the table, and the switch that adds all other settings to it.
 pub(super) fn table(report: &Report, selected: usize, all: bool, page: &Page<Action>) -> Html {
     let language = page.language;
-    let heading = |text: words::Text| html! { <th scope="col">{ text.of(language) }</th> };
+    let heading = |text: Text| html! { <th scope="col">{ language.translate(text) }</th> };
     let rows = report.rows(all).into_iter().map(|index| row(report, index, selected, page));
     let onchange = page.on::<Event>(Action::ToggleAll);
     html! {
@@ -49,7 +50,7 @@ fn row(report: &Report, index: usize, selected: usize, page: &Page<Action>) -> H
         (point.fresh.is_none() && report.points[0].fresh.is_some(), "", words::NOT_FRESH),
     ];
     let tags = tags.into_iter().filter(|tag| tag.0).map(|(_, class, text)| {
-        html! { <small {class}>{ " " }{ text.of(language) }</small> }
+        html! { <small {class}>{ " " }{ language.translate(text) }</small> }
     });
     html! {
         <tr key={index} class={classes!((index == selected).then_some("selected"))}>

@@ -83,11 +83,8 @@ impl Banner {
 }
 
 fn to_failure(step: u64, run: &Run, page: &Page<Action>) -> Html {
-    let [replay, back] = choose!(
-        page.language,
-        ["Watch from the start", "Go to the failure"],
-        ["Tonton dari awal", "Ke saat gagal"],
-    );
+    let replay = choose!(page.language, "Watch from the start", "Tonton dari awal");
+    let back = choose!(page.language, "Go to the failure", "Ke saat gagal");
     match run.scene.steps() {
         0 if step == 0 => Html::default(),
         now if now == step => button(page, "button", replay, Action::Replay),

@@ -53,22 +53,23 @@ fn Reference(props: &Props) -> Html {
 
 fn task(challenge: Challenge, language: Language) -> Html {
     let tasks::Task { input, output, faults, checks } = tasks::task(challenge, language);
-    let names = choose!(
+    let names = [
+        choose!(language, "You get", "Masukan"),
+        choose!(language, "You do", "Tugas"),
+        choose!(language, "Faults", "Gangguan"),
+        choose!(language, "Checked", "Diuji", context = "heading of the checks of a task"),
+    ];
+    let form = choose!(
         language,
-        ["You get", "You do", "Faults", "Checked"],
-        ["Masukan", "Tugas", "Gangguan", "Diuji"],
+        "`reply {id}` stands for the message `{ type: \"reply\", id }`.",
+        "`reply {id}` berarti pesan `{ type: \"reply\", id }`."
     );
-    let [form, story] = choose!(
+    let story = choose!(
         language,
-        [
-            "`reply {id}` stands for the message `{ type: \"reply\", id }`.",
-            "Watch the story behind this challenge",
-        ],
-        [
-            "`reply {id}` berarti pesan `{ type: \"reply\", id }`.",
-            "Tonton cerita di balik tantangan ini",
-        ],
+        "Watch the story behind this challenge",
+        "Tonton cerita di balik tantangan ini"
     );
+    let has_reply = tasks::task(challenge, Language::English).output.contains("`reply");
     let row = |(name, text): (&'static str, &'static str)| {
         html! { <><dt>{ name }</dt><dd>{ with_code(text) }</dd></> }
     };
@@ -76,7 +77,7 @@ fn task(challenge: Challenge, language: Language) -> Html {
         <>
             <dl>{ for names.into_iter().zip([input, output, faults, checks]).map(row) }</dl>
             <p>
-                if output.contains("`reply") {
+                if has_reply {
                     { with_code(form) }{ " " }
                 }
                 <a href={format!("#story={}", tasks::story(challenge))}>{ story }</a>

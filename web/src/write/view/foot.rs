@@ -25,11 +25,8 @@ pub(super) fn row(writing: &Writing, page: &Page<Action>, hand_in: Html) -> Html
     };
     let record = writing.record();
     let is_saved = record.draft.is_some() && !record.is_unsaved && writing.foreign.is_none();
-    let [saved, place] = choose!(
-        language,
-        ["Saved", "Saved in this browser"],
-        ["Tersimpan", "Tersimpan di browser ini"],
-    );
+    let saved = choose!(language, "Saved", "Tersimpan");
+    let place = choose!(language, "Saved in this browser", "Tersimpan di browser ini");
     html! {
         <div class="code-foot">
             { for [Drawer::Task, Drawer::Api, Drawer::Console].map(toggle) }
@@ -48,23 +45,11 @@ pub(super) fn save(page: &Page<Action>) -> Html {
 
 fn menu(writing: &Writing, page: &Page<Action>) -> Html {
     let language = page.language;
-    let [file, open, link, reset, earlier] = choose!(
-        language,
-        [
-            "File",
-            "Open a .js file…",
-            "Copy a link to this code",
-            "Reset to starter",
-            "Restore an earlier version",
-        ],
-        [
-            "Berkas",
-            "Buka berkas .js…",
-            "Salin tautan ke kode ini",
-            "Kembali ke kode awal",
-            "Pulihkan versi sebelumnya",
-        ],
-    );
+    let file = choose!(language, "File", "Berkas", context = "name of a menu");
+    let open = choose!(language, "Open a .js file…", "Buka berkas .js…");
+    let link = choose!(language, "Copy a link to this code", "Salin tautan ke kode ini");
+    let reset = choose!(language, "Reset to starter", "Kembali ke kode awal");
+    let earlier = choose!(language, "Restore an earlier version", "Pulihkan versi sebelumnya");
     let load = page.dispatch.reform(Action::Load);
     let onchange = move |event: Event| {
         let files = event.target_dyn_into().and_then(|input: HtmlInputElement| input.files());

@@ -36,6 +36,7 @@ pub(crate) fn challenges(
     is_solved: &dyn Fn(&str) -> bool,
 ) -> Html {
     let language = page.language;
+    let passed = choose!(language, "passed", "lolos", context = "state of a challenge");
     let item = |challenge: Challenge| {
         let is_passed = is_solved(&list::record(challenge));
         let sign = match challenge as usize {
@@ -53,7 +54,7 @@ pub(crate) fn challenges(
                     <i aria-hidden="true">{ sign }</i>
                     <span>{ list::title(challenge, language) }</span>
                     if is_passed {
-                        <span class="unseen">{ choose!(language, ", passed", ", lolos") }</span>
+                        <span class="unseen">{ ", " }{ passed }</span>
                     }
                 </button>
             </li>
@@ -73,7 +74,8 @@ pub(crate) fn switch(writing: &Writing, page: &Page<Action>) -> Html {
         let pressed = (writing.shows_run == shows_run).to_string();
         html! { <button class="button" aria-pressed={pressed} {onclick}>{ label }</button> }
     };
-    let [code, run] = choose!(page.language, ["Code", "Picture"], ["Kode", "Gambar"]);
+    let code = choose!(page.language, "Code", "Kode", context = "noun");
+    let run = choose!(page.language, "Picture", "Gambar", context = "picture of a run");
     html! { <div class="code-switch">{ button(code, false) }{ button(run, true) }</div> }
 }
 
@@ -111,10 +113,13 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
 /// Draws the goal with Run and Test, and a test's progress.
 fn head(writing: &Writing, page: &Page<Action>) -> Html {
     let language = page.language;
-    let [run, test, stop, keys] = choose!(
+    let run = choose!(language, "Run", "Jalankan", context = "verb");
+    let test = choose!(language, "Test", "Uji", context = "verb");
+    let stop = choose!(language, "Stop", "Hentikan");
+    let keys = choose!(
         language,
-        ["Run", "Test", "Stop", "Run has no faults. Test (Ctrl+Enter) searches for a failure."],
-        ["Jalankan", "Uji", "Hentikan", "Uji (Ctrl+Enter) mencari simulasi yang gagal."],
+        "Run has no faults. Test (Ctrl+Enter) searches for a failure.",
+        "Uji (Ctrl+Enter) mencari simulasi yang gagal."
     );
     // One button for both, so that it keeps the focus.
     let (label, action) =
@@ -168,20 +173,22 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
 /// Says so if the editor shows other code than the draft, or than the run.
 fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     let (text, label, action) = if writing.foreign.is_some() {
-        let [text, label] = choose!(
+        let text = choose!(
             page.language,
-            ["This is not your draft. If you edit it, yours is kept under File.", "Show my draft"],
-            ["Ini bukan draf Anda. Jika diubah, draf Anda ada di Berkas.", "Lihat draf saya"],
+            "This is not your draft. If you edit it, yours is kept under File.",
+            "Ini bukan draf Anda. Jika diubah, draf Anda ada di Berkas."
         );
+        let label = choose!(page.language, "Show my draft", "Lihat draf saya");
         (text, label, Action::ShowDraft)
     } else if writing.is_text_of(run) {
         return Html::default();
     } else {
-        let [text, label] = choose!(
+        let text = choose!(
             page.language,
-            ["The run shows an earlier version of this code.", "Show that version"],
-            ["Simulasi ini memakai versi kode sebelumnya.", "Lihat versi itu"],
+            "The run shows an earlier version of this code.",
+            "Simulasi ini memakai versi kode sebelumnya."
         );
+        let label = choose!(page.language, "Show that version", "Lihat versi itu");
         (text, label, Action::ShowRunCode)
     };
     html! { <div class="code-note"><p>{ text }</p>{ button(page, "button", label, action) }</div> }

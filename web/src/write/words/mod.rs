@@ -6,14 +6,14 @@ pub(super) mod tasks;
 use lockstep_core::lab::declared::Program;
 
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, choose, plural, say, sentences};
 use crate::worker::test::{Subject, Tally};
 use crate::write::test::Test;
 use crate::write::{Drawer, Outcome, Problem};
 
 pub(super) const fn drawer(language: Language, drawer: Drawer) -> &'static str {
     match drawer {
-        Drawer::Task => choose!(language, "Task", "Tugas"),
+        Drawer::Task => choose!(language, "Task", "Tugas", context = "task of a challenge"),
         Drawer::Api => choose!(language, "What you can call", "Daftar fungsi"),
         Drawer::Console => choose!(language, "Console", "Konsol"),
     }
@@ -32,8 +32,8 @@ pub(super) fn problem(language: Language, problem: Problem) -> String {
              Anda. Periksa koneksi, lalu uji lagi.",
         ),
         Problem::LongFile(bytes) => {
-            let length = too_long(language, bytes);
-            say!(language, "The file was not opened. {length}", "Berkas tidak dibuka. {length}")
+            let refusal = say!(language, "The file was not opened.", "Berkas tidak dibuka.");
+            sentences([refusal, too_long(language, bytes)])
         }
         Problem::NotText => say!(
             language,
@@ -84,6 +84,7 @@ pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str)
         Some(Outcome::Failed { subject, .. }) => run(language, subject),
         _ => say!(language, "This run", "Simulasi ini"),
     };
+    // Translators: the run is a name, such as "Run 3 (seed 2)". The title names a finding.
     say!(language, "{run} failed: {title}", "{run} gagal: {title}")
 }
 
@@ -102,38 +103,43 @@ pub(super) fn shortened(language: Language, before: usize, left: usize) -> Strin
             "Gangguan dan pemulihannya ditandai di lini masa.",
         ),
     };
-    say!(
+    let next = say!(
         language,
-        "{moves} Your next test tries it first.",
-        "{moves} Pengujian berikutnya mencobanya lebih dulu.",
-    )
+        "Your next test tries it first.",
+        "Pengujian berikutnya mencobanya lebih dulu."
+    );
+    sentences([moves, next])
 }
 
 /// Returns the headline of a pass, and the remark on what was tried. `kinds` describes the faults.
 pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 2] {
-    let [runs, faults, steps] =
-        [tally.seeds + tally.earlier, tally.faults, tally.steps].map(grouped);
-    [
-        say!(
-            language,
-            "No check failed in {runs} runs. That is no proof.",
-            "Tak ada uji dilanggar dalam {runs} simulasi. Ini bukan bukti.",
-        ),
-        say!(
-            language,
-            "They had {steps} steps, with {faults} faults and repairs. {kinds}",
-            "Semuanya berisi {steps} langkah, dengan {faults} gangguan dan pemulihan. {kinds}",
-        ),
-    ]
+    let count = tally.seeds + tally.earlier;
+    let [runs, faults, steps] = [count, tally.faults, tally.steps].map(grouped);
+    let headline = plural!(
+        language,
+        count,
+        "No check failed in {runs} run. That is no proof.",
+        "No check failed in {runs} runs. That is no proof.",
+        "Tak ada uji dilanggar dalam {runs} simulasi. Ini bukan bukti."
+    );
+    let tried = say!(
+        language,
+        "They had {steps} steps, with {faults} faults and repairs.",
+        "Semuanya berisi {steps} langkah, dengan {faults} gangguan dan pemulihan."
+    );
+    [headline, sentences([tried.as_str(), kinds])]
 }
 
 /// Names the earlier version with this index, of which 0 is the newest.
 pub(super) fn version(language: Language, index: usize, text: &str) -> String {
     let (number, lines, bytes) = (index + 1, text.lines().count(), grouped(text.len() as u64));
-    let plural = if lines == 1 { "" } else { "s" };
-    say!(
+    let size = plural!(language, text.len(), "{bytes} byte", "{bytes} bytes", "{bytes} byte");
+    // Translators: an earlier version of the code, counted backwards.
+    plural!(
         language,
-        "{number} back: {lines} line{plural}, {bytes} bytes",
-        "Mundur {number}: {lines} baris, {bytes} byte",
+        lines,
+        "{number} back: {lines} line, {size}",
+        "{number} back: {lines} lines, {size}",
+        "Mundur {number}: {lines} baris, {size}"
     )
 }
