@@ -399,7 +399,7 @@ pub(super) fn tables(language: Language, count: usize) -> String {
 }
 
 /// Names the thing that a column holds.
-pub(super) const fn role(language: Language, role: Role) -> &'static str {
+pub(super) fn role(language: Language, role: Role) -> &'static str {
     match role {
         Role::Name => language.translate(NAME),
         Role::Number => choose!(language, "Student number", "NIM"),
