@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::interventions::Action;
 use crate::run::Run;
 use crate::ui::Page;
-use crate::words::words;
+use crate::words::{sentences, words};
 
 /// The most values of a declared setting that are all offered.
 const MAX_OFFERED: u64 = 5;
@@ -83,8 +83,7 @@ fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
                 <strong>{ name }</strong>{ format!(": {}", language.setting_value(setting, now)) }
             </p>
             <small class="effect">
-                { language.setting_effect(setting) }
-                { language.voids(setting, now) }
+                { sentences([language.setting_effect(setting), language.voids(setting, now)]) }
             </small>
             { for rows }
         </li>

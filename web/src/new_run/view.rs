@@ -19,7 +19,7 @@ use crate::new_run::lab::{Parts, form};
 use crate::new_run::{Action, NewRun};
 use crate::ui::Page;
 use crate::ui::form::{Blank, Fault};
-use crate::words::{Word, words};
+use crate::words::{Word, sentences, words};
 
 /// The numbers that most people want to change; the others stand below them.
 pub(crate) const BASIC: [Field; 9] = [
@@ -427,7 +427,7 @@ impl Parts<'_> {
         };
         let value = self.new_run.setting(setting).map_or(1, i64::unsigned_abs);
         let effect = page.language.setting_effect(setting);
-        let effect = [effect, page.language.voids(setting, value)].concat();
+        let effect = sentences([effect, page.language.voids(setting, value)]);
         let is_about = |one: &&Warning| one.setting().map(AnySetting::Raft) == Some(setting);
         let warning = self.warnings.iter().find(is_about);
         let warning = warning.map(|one| format!("⚠ {}", page.language.warning(*one)));

@@ -58,7 +58,9 @@ fn texts(round: &Round, page: &Page<Action>) -> Html {
                 <div role="status">
                     if let Some(verdict) = round.verdicts.get(round.position) {
                         <p class={classes!("practice-verdict", class_of(verdict))}>
-                            <b>{ language.verdict(verdict) }</b>
+                            <b>
+                                { language.verdict(question.link.story.section().lab(), verdict) }
+                            </b>
                             { format!(" {}", question.explanation(language)) }
                         </p>
                     }

@@ -29,12 +29,13 @@ pub(super) fn score(round: &Round, page: &Page<Action>) -> Html {
 
 fn row(round: &Round, index: usize, page: &Page<Action>) -> Html {
     let (question, verdict) = (&round.questions[index], &round.verdicts[index]);
+    let lab = question.link.story.section().lab();
     let language = page.language;
     html! {
         <li key={index} class={class_of(verdict)}>
             <div>
                 <small>{ format!("{}. {}", index + 1, language.story(question.link.story)) }</small>
-                <p>{ question.words(language) }<b>{ language.verdict(verdict) }</b></p>
+                <p>{ question.words(language) }<b>{ language.verdict(lab, verdict) }</b></p>
             </div>
             { button(page, "button", PracticeWord::Watch, Action::Watch(index)) }
         </li>
