@@ -106,8 +106,18 @@ impl Variant {
         })
     }
 
+    /// Replaces the names and the value in a sentence. An East Asian character ends a word here,
+    /// but not in a request or a condition, on which the run and its marking depend.
+    fn sentence(&self, text: &str, names: Names) -> String {
+        let replace = |part: &str| {
+            let words = part.trim_end_matches(is_east_asian);
+            self.with_value(&self.with_names(words, names)) + &part[words.len()..]
+        };
+        text.split_inclusive(is_east_asian).map(replace).collect()
+    }
+
     fn wording(&self, wording: &Wording, names: Names) -> Wording {
-        let text = |text: &str| self.with_value(&self.with_names(text, names));
+        let text = |text: &str| self.sentence(text, names);
         Wording { english: text(&wording.english), indonesian: text(&wording.indonesian) }
     }
 
@@ -130,6 +140,18 @@ impl Variant {
         let outcome = Outcome::of(condition, line.outcome.is_fact_at_any_time());
         self.with_names(&GoalLine { outcome, ..*line }.text(names), names)
     }
+}
+
+/// Tells whether a character is Chinese, Japanese or Korean. These scripts put no space next to a
+/// node's name or a number.
+const fn is_east_asian(letter: char) -> bool {
+    matches!(
+        letter,
+        '\u{2e80}'..='\u{d7a3}'
+            | '\u{f900}'..='\u{faff}'
+            | '\u{ff66}'..='\u{ff9f}'
+            | '\u{20000}'..='\u{3ffff}'
+    )
 }
 
 /// Replaces the words for which `replace` returns a text. A word is a run of letters and digits,
@@ -180,6 +202,13 @@ impl Assignment {
             group.iter().zip(shuffled).for_each(|(from, to)| variant.roles[from.index()] = to);
         }
         variant
+    }
+
+    /// Gives a text of this exercise the names and the value of a student's variant. The text may
+    /// be a translation: a catalogue knows only the texts as they are handed out.
+    #[must_use]
+    pub fn text_for(&self, student: &str, text: &str) -> String {
+        self.variant(student).sentence(text, self.config().names())
     }
 
     /// Returns a student's own exercise. It has no further variants. Without a student number, it
@@ -237,6 +266,18 @@ mod tests {
         assert_eq!(student_key("21/473210/TK"), student_key("21-473210-tk"));
         assert_eq!(student_key("0012345"), student_key("12345"));
         assert_eq!([student_key("000"), student_key(" ./")], ["0", ""]);
+    }
+
+    #[test]
+    fn names_and_values_are_found_between_chinese_characters() {
+        let roles = [2, 0, 1, 3, 4].map(NodeId).into();
+        let variant =
+            Variant { seed: 0, delay_us: 0, value: Some((7, 42)), roles, delay_from_us: 0 };
+        let text = |text| variant.sentence(text, LabConfig::default().names());
+        assert_eq!(text("让n1崩溃，n2、n3写入7。"), "让n3崩溃，n1、n2写入42。");
+        assert_eq!(text("n1の後、n2가 7을"), "n3の後、n1가 42을");
+        assert_eq!(text("在7.5秒或17秒，n12和én1"), "在7.5秒或17秒，n12和én1");
+        assert_eq!(variant.with_value("x 值7"), "x 值7", "a request keeps its released variant");
     }
 
     #[test]
