@@ -98,14 +98,14 @@ fn the_built_in_links_are_those_of_the_files() {
         text.lines().map(|line| Address::read(line.split_once(' ').unwrap().1)).collect()
     };
     assert!(addresses(&stored) == addresses(&text), "run this test with LOCKSTEP_REGENERATE=1");
-    let built_in = Story::all().map(|it| (it.name, it.script()));
+    let built_in = Story::all().map(|it| (it.name, it.in_english()));
     assert!(built_in.eq(STORIES.map(|name| (name, story(name)))));
 }
 
 #[test]
 fn the_captions_are_true_for_several_seeds() {
     for (name, seed) in STORIES.into_iter().flat_map(|name| (1..=5).map(move |it| (name, it))) {
-        let comparison = Script { seed, ..story(name) }.run().unwrap();
+        let comparison = Script { seed, ..Story::named(name).unwrap().script() }.run().unwrap();
         for caption in &comparison.script.captions {
             assert_eq!(caption.expect.len(), 3, "a caption speaks of every protocol");
             let unmet: Vec<_> = comparison.unmet(caption).collect();

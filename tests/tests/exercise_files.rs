@@ -38,7 +38,7 @@ fn the_built_in_links_are_those_of_the_files() {
         }
         return fs::write(core().join("exercise/built_in.txt"), text).unwrap();
     }
-    let built_in = BuiltIn::all().map(|it| (it.name.to_owned(), it.scenario()));
+    let built_in = BuiltIn::all().map(|it| (it.name.to_owned(), it.in_english()));
     assert!(built_in.eq(files), "run this test with LOCKSTEP_REGENERATE=1");
 }
 

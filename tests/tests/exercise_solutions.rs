@@ -115,15 +115,3 @@ fn every_built_in_exercise_has_a_rule_and_a_seed_of_its_own() {
     let seeds: BTreeSet<_> = BuiltIn::all().map(|it| it.scenario().seed).collect();
     assert_eq!(seeds.len(), RULES.len(), "equal seeds give a student equal roles and delays");
 }
-
-#[test]
-fn every_text_is_written_in_both_languages() {
-    for built_in in BuiltIn::all() {
-        let assignment = built_in.assignment();
-        let lines = assignment.exercise().goal.iter().map(|line| &line.words);
-        for text in lines.chain([&assignment.start().title, &assignment.exercise().task]) {
-            let is_translated = !text.indonesian.is_empty() && text.indonesian != text.english;
-            assert!(!text.english.is_empty() && is_translated, "{}: {text:?}", built_in.name);
-        }
-    }
-}

@@ -339,10 +339,10 @@ fn the_page_has_the_stories_that_their_files_tell() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/scenario/gallery");
     let path = path.join("stories.bin");
     if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
-        std::fs::write(&path, gallery::stories()).expect("the stories are written");
+        std::fs::write(&path, gallery::payloads::build()).expect("the stories are written");
     }
     let held = std::fs::read(&path).expect("the stories that the page has");
-    assert!(held == gallery::stories(), "to be written anew, as the gallery's module says");
+    assert!(held == gallery::payloads::build(), "to be written anew, as the gallery's module says");
 }
 
 #[test]

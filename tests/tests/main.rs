@@ -9,6 +9,7 @@ mod bad_input;
 mod bad_links;
 mod bookmarks;
 mod branches;
+mod built_in_texts;
 mod by_hand;
 mod cache_cells;
 mod cache_gallery;

@@ -23,20 +23,11 @@ const MARKERS: [&str; 2] =
 const HOME: &str = "    <meta name=\"lockstep-home\" ";
 const BEFORE_HOME: &str = "    <title>Lockstep</title>\n";
 
-/// Runs to open at once: the question that each answers, and its file.
+/// Runs to open at once: the question that each answers, and its story's name.
 const RUNS: [(&str, &str); 3] = [
-    (
-        "A leader is cut off, and still takes a write. What becomes of it?",
-        "core/src/labs/raft/stories/minority-leader.json",
-    ),
-    (
-        "Whoever holds a lock freezes, wakes up, and writes. Who stops it?",
-        "core/src/labs/locks/stories/lock-paused-client.json",
-    ),
-    (
-        "Ten messages were worked on fifty times. Why?",
-        "core/src/labs/brokers/stories/queue-fifty-runs.json",
-    ),
+    ("A leader is cut off, and still takes a write. What becomes of it?", "minority-leader"),
+    ("Whoever holds a lock freezes, wakes up, and writes. Who stops it?", "lock-paused-client"),
+    ("Ten messages were worked on fifty times. Why?", "queue-fifty-runs"),
 ];
 
 /// Where to find Lockstep.
@@ -122,10 +113,10 @@ const FILES: [(&str, Change); 2] = [("README.md", in_readme), ("index.html", in_
 
 /// The links of [`RUNS`], which come behind the page's address.
 pub(crate) fn links() -> Result<Vec<String>> {
-    let link = |(_, file): &(&str, &str)| {
+    let link = |(_, story): &(&str, &str)| {
         let mut lockstep = command(target_folder()?.join("release/lockstep"))?;
         let link =
-            output(lockstep.args(["link", file])).with_context(|| format!("no link: {file}"))?;
+            output(lockstep.args(["link", story])).with_context(|| format!("no link: {story}"))?;
         Ok(format!("#{}", link.trim().trim_start_matches('#')))
     };
     RUNS.iter().map(link).collect()

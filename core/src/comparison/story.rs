@@ -1,7 +1,8 @@
 //! The comparisons that come with Lockstep.
 //!
 //! Each is a script file in `stories`. The page reads no JSON, so `stories.txt` holds each file's
-//! name and link. A test keeps it up to date, and thereby pins the stories' digests.
+//! name and link. A test keeps it up to date, and thereby pins the stories' digests. Both hold only
+//! English.
 
 use super::{LINK_PREFIX, Script};
 use crate::format::word::{instead, shortened};
@@ -30,12 +31,25 @@ impl Story {
         Self::all().find(|story| story.name == name)
     }
 
-    /// Returns the story's script. The page can call this before it has loaded the labs.
+    /// Returns the story's script, in English and Indonesian.
     ///
     /// # Panics
     /// If `stories.txt` is damaged.
     #[must_use]
     pub fn script(self) -> Script {
+        let mut script = self.in_english();
+        script.question.translate();
+        script.captions.iter_mut().for_each(|caption| caption.text.translate());
+        script
+    }
+
+    /// Returns the story's script with the English in both fields of each text. The page can call
+    /// this before it has loaded the labs.
+    ///
+    /// # Panics
+    /// If `stories.txt` is damaged.
+    #[must_use]
+    pub fn in_english(self) -> Script {
         Script::decode(self.link).expect("a test decodes every story").0
     }
 

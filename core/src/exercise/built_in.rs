@@ -1,7 +1,8 @@
 //! The exercises that come with Lockstep.
 //!
 //! Each is a scenario file in its lab's folder `exercises`. The page reads no JSON, so
-//! `built_in.txt` holds each file's name, lab and link; a test keeps it up to date.
+//! `built_in.txt` holds each file's name, lab and link; a test keeps it up to date. Both hold only
+//! English.
 
 use super::Assignment;
 use crate::lab::Lab;
@@ -36,21 +37,40 @@ impl BuiltIn {
         Self::all().find(|exercise| exercise.name == name)
     }
 
-    /// Returns the exercise's scenario. The page can call this before it has loaded the lab.
+    /// Returns the exercise's scenario, in English and Indonesian.
     ///
     /// # Panics
     /// If `built_in.txt` is damaged.
     #[must_use]
     pub fn scenario(self) -> Scenario {
+        self.in_english().translated()
+    }
+
+    /// Returns the exercise's scenario [in English](Scenario::in_english). The page can call this
+    /// before it has loaded the lab.
+    ///
+    /// # Panics
+    /// If `built_in.txt` is damaged.
+    #[must_use]
+    pub fn in_english(self) -> Scenario {
         Scenario::decode(self.link).expect("a test decodes every built-in exercise")
     }
 
-    /// Returns the exercise as it is handed out.
+    /// Returns the exercise as it is handed out, in English and Indonesian.
     ///
     /// # Panics
     /// If `built_in.txt` is damaged.
     #[must_use]
     pub fn assignment(self) -> Assignment {
         Assignment::new(&self.scenario()).expect("a test checks every built-in exercise")
+    }
+
+    /// Returns the exercise as it is handed out, [in English](Scenario::in_english).
+    ///
+    /// # Panics
+    /// If `built_in.txt` is damaged.
+    #[must_use]
+    pub fn assignment_in_english(self) -> Assignment {
+        Assignment::new(&self.in_english()).expect("a test checks every built-in exercise")
     }
 }

@@ -152,6 +152,12 @@ impl Assignment {
         Scenario { exercise: Some(Box::new(self.exercise.clone())), ..self.start.clone() }
     }
 
+    /// Tells whether both exercises are equal but for their Indonesian.
+    #[must_use]
+    pub fn is_same_in_english(&self, other: &Self) -> bool {
+        self.goal == other.goal && self.handout().in_english() == other.handout().in_english()
+    }
+
     /// Returns the scenario to hand in: this variant with the moves and the student's own part.
     #[must_use]
     pub fn hand_in(&self, moves: &[Timed], hand_in: HandIn) -> Scenario {

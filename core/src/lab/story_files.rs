@@ -2,13 +2,12 @@
 
 /// Defines `name` and `json`, with the given visibility, for an enum of stories.
 ///
-/// A story's file is `NAME.json` in the table's folder, whose path starts at the calling file. A
-/// row that ends in `in "FOLDER/"` names a folder below that one. A row in the `else` block
-/// delegates to a value that has its own `name` and `json`.
+/// A story's file is `NAME.json` in a lab's folder `stories`. A row in the `else` block delegates
+/// to a value that has its own `name` and `json`.
 macro_rules! story_files {
     (
-        $visibility:vis impl $stories:ident in $folder:literal {
-            $($story:pat => $name:literal $(in $subfolder:literal)?,)+
+        $visibility:vis impl $stories:ident {
+            $($story:pat => $name:literal,)+
         } $(else {
             $($outer:pat => $inner:expr,)+
         })?
@@ -23,11 +22,11 @@ macro_rules! story_files {
                 }
             }
 
-            /// Returns the contents of the story's file.
+            /// Returns the contents of the story's file, with the Indonesian added.
             #[must_use]
             $visibility const fn json(self) -> &'static str {
                 match self {
-                    $($story => include_str!(concat!($folder, $($subfolder,)? $name, ".json")),)+
+                    $($story => $crate::lab::story_files::story_file!($name),)+
                     $($($outer => $inner.json(),)+)?
                 }
             }
@@ -35,4 +34,11 @@ macro_rules! story_files {
     };
 }
 
-pub(crate) use story_files;
+/// Includes the copy of a story's file to which `build.rs` has added the Indonesian.
+macro_rules! story_file {
+    ($name:literal) => {
+        include_str!(concat!(env!("OUT_DIR"), "/stories/", $name, ".json"))
+    };
+}
+
+pub(crate) use {story_file, story_files};

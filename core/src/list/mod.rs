@@ -110,6 +110,6 @@ impl List {
 
 /// Returns an exercise's English title and task.
 fn wording(target: &Target) -> Option<(String, String)> {
-    let scenario = target.exercise()?;
+    let scenario = target.untranslated_exercise()?;
     Some((scenario.title.english, scenario.exercise?.task.english))
 }

@@ -103,8 +103,11 @@ impl Target {
 
     /// Returns the target of a scenario, which may be a built-in exercise.
     fn of_scenario(scenario: Scenario) -> Self {
-        let is_same = |it: &BuiltIn| it.lab == scenario.config.lab() && it.scenario() == scenario;
-        match scenario.exercise.as_ref().and_then(|_| BuiltIn::all().find(is_same)) {
+        let built_in = scenario.exercise.as_ref().and_then(|_| {
+            let own = scenario.clone().without_built_in_translation();
+            BuiltIn::all().find(|it| it.lab == own.config.lab() && it.in_english() == own)
+        });
+        match built_in {
             Some(built_in) => Self::Exercise(built_in),
             None => Self::Scenario(Box::new(scenario)),
         }
@@ -138,6 +141,15 @@ impl Target {
     pub fn exercise(&self) -> Option<Scenario> {
         match self {
             Self::Exercise(exercise) => Some(exercise.scenario()),
+            _ => self.untranslated_exercise(),
+        }
+    }
+
+    /// Returns [`Self::exercise`], but a built-in one only in English.
+    #[must_use]
+    pub fn untranslated_exercise(&self) -> Option<Scenario> {
+        match self {
+            Self::Exercise(exercise) => Some(exercise.in_english()),
             Self::Scenario(scenario) if self.is_task() => Some(Scenario::clone(scenario)),
             _ => None,
         }

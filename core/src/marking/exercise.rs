@@ -24,11 +24,24 @@ pub enum Refusal {
 /// # Errors
 /// If the text is none of these.
 pub fn linked_scenario(text: &str) -> Result<Scenario, Problem> {
+    linked(text, BuiltIn::scenario)
+}
+
+/// Returns [`linked_scenario`], but a built-in exercise only in English.
+///
+/// # Errors
+/// As for [`linked_scenario`].
+pub fn untranslated_scenario(text: &str) -> Result<Scenario, Problem> {
+    linked(text, BuiltIn::in_english).map(Scenario::without_built_in_translation)
+}
+
+/// Reads a name, an address or a link, and gets a built-in exercise from `scenario_of`.
+fn linked(text: &str, scenario_of: fn(BuiltIn) -> Scenario) -> Result<Scenario, Problem> {
     let fragment = text.trim().rsplit('#').next().unwrap_or_default();
     let named = fragment.strip_prefix("exercise=");
     let name = named.unwrap_or(fragment).split('&').next().unwrap_or_default();
     if let Some(built_in) = BuiltIn::named(name) {
-        return Ok(built_in.scenario());
+        return Ok(scenario_of(built_in));
     }
     Scenario::decode(text).map_err(|problem| {
         let is_word = text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
@@ -64,7 +77,7 @@ pub fn exercise_in(scenario: &Scenario) -> Result<Assignment, Refusal> {
 pub fn matching_built_in(links: &[&str]) -> Option<BuiltIn> {
     let links: Vec<Scenario> = links.iter().flat_map(|link| Scenario::decode(link)).collect();
     let count = |built_in: BuiltIn| {
-        let exercise = built_in.assignment();
+        let exercise = built_in.assignment_in_english();
         let objections = links.iter().map(|link| exercise.review(link).objection);
         let is_other = |it: &_| matches!(it, Some(Objection::Differs(_) | Objection::WrongVariant));
         (objections.filter(|objection| !is_other(objection)).count(), built_in)

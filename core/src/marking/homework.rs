@@ -35,7 +35,7 @@ pub struct Column {
 /// The thing that the hand-ins of a column are marked against.
 #[derive(Clone, Debug)]
 pub enum Task {
-    /// An exercise, as handed out.
+    /// An exercise, as handed out. A built-in one is only in English.
     Exercise(Box<Assignment>),
     /// A test of code.
     Code(CodeTest),
@@ -59,7 +59,7 @@ impl Homework {
         let mut columns = Vec::new();
         for (number, item) in (1..).zip(&list.items) {
             let refused = |refusal| ListRefusal::Item(number, refusal);
-            let task = match (&item.target, item.target.exercise()) {
+            let task = match (&item.target, item.target.untranslated_exercise()) {
                 (Target::Unknown(_, problem), _) if problem.place != "story" => {
                     return Err(refused(Refusal::Invalid(*problem.clone())));
                 }
@@ -101,16 +101,17 @@ impl Homework {
         }
     }
 
-    /// Finds the exercise with the link's run and rules, or else with its wording. So a corrected
-    /// text keeps the hand-ins, and an altered run is judged in the column that it claims.
+    /// Finds the exercise with the link's run and rules, or else with its English wording. So a
+    /// corrected text keeps the hand-ins, and an altered run is judged in the column that it
+    /// claims.
     fn column_of_moves(&self, link: &Scenario) -> Option<usize> {
         let student = link.hand_in.as_ref().map_or("", |hand_in| &hand_in.student);
-        let task = link.exercise.as_ref().map(|exercise| &exercise.task);
+        let task = link.exercise.as_ref().map(|exercise| &exercise.task.english);
         let likeness = |(index, column): (usize, &Column)| {
             let exercise = column.exercise().filter(|it| it.config().lab() == link.config.lab())?;
             let variant = exercise.for_student(student);
-            let has_wording =
-                variant.start().title == link.title && Some(&variant.exercise().task) == task;
+            let has_wording = variant.start().title.english == link.title.english
+                && Some(&variant.exercise().task.english) == task;
             Some(((variant.is_answered_by(link), has_wording), index))
         };
         let all = self.columns.iter().enumerate().filter_map(likeness);

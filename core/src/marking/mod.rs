@@ -40,7 +40,9 @@ mod table;
 pub use class::Class;
 pub use code::{CodeJudgement, CodeTest, FailedRun, challenge_named, code_hand_in, linked_program};
 pub use entry::{Claim, Damage, Entry, Missing};
-pub use exercise::{Refusal, exercise_in, linked_scenario, matching_built_in};
+pub use exercise::{
+    Refusal, exercise_in, linked_scenario, matching_built_in, untranslated_scenario,
+};
 pub use flags::{Doubt, Flag, Likeness};
 pub use homework::{Column, Homework, ListRefusal, Task};
 pub use judgement::{Judgement, Move, UnmetLine};

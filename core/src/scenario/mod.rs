@@ -23,6 +23,7 @@ mod question;
 mod repair;
 mod report;
 mod source;
+mod translation;
 mod trial;
 mod warnings;
 

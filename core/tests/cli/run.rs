@@ -638,12 +638,12 @@ fn a_released_link_exits_with_0_though_its_checks_have_changed() {
 
 #[test]
 fn the_released_paths_of_stories_still_open() {
-    for (released, now) in [
-        ("scenario/gallery/leader-crash", "raft/stories/leader-crash"),
-        ("lab/locks/stories/lock-phantom", "locks/stories/lock-phantom"),
+    for (released, name) in [
+        ("scenario/gallery/leader-crash", "leader-crash"),
+        ("lab/locks/stories/lock-phantom", "lock-phantom"),
     ] {
         let link = printed(&["link", &format!("core/src/{released}.json")]);
-        assert_eq!(link, printed(&["link", &format!("src/labs/{now}.json")]));
+        assert_eq!(link, printed(&["link", name]));
     }
     assert!(complaint(&["link", "mine/leader-crash.json"]).contains("no file of that name"));
 }

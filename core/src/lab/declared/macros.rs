@@ -90,8 +90,8 @@ macro_rules! stories {
 
         /// The scenario file of each story.
         pub const STORY_FILES: &[&str] = &[
-            $(include_str!(concat!("stories/", $question, ".json")),)*
-            $(include_str!(concat!("stories/", $bug, ".json")),)*
+            $($crate::lab::story_files::story_file!($question),)*
+            $($crate::lab::story_files::story_file!($bug),)*
         ];
     };
 }

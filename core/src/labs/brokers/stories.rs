@@ -86,7 +86,7 @@ impl BrokerStory {
 }
 
 story_files! {
-    pub impl BrokerStory in "stories/" {
+    pub impl BrokerStory {
         Self::FiftyRuns => "queue-fifty-runs",
         Self::EveryHour => "queue-every-hour",
         Self::TooLate => "queue-too-late",

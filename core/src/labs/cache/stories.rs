@@ -81,7 +81,7 @@ impl CacheStory {
 }
 
 story_files! {
-    pub impl CacheStory in "stories/" {
+    pub impl CacheStory {
         Self::SilentUpgrade => "cache-silent-upgrade",
         Self::ReadModified => "cache-read-modified",
         Self::UpgradeRace => "cache-upgrade-race",

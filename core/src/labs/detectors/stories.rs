@@ -70,7 +70,7 @@ impl DetectorStory {
 }
 
 story_files! {
-    pub impl DetectorStory in "stories/" {
+    pub impl DetectorStory {
         Self::DeadSlowCut => "detector-dead-slow-cut",
         Self::ThreeEights => "detector-three-eights",
         Self::SickAccuser => "detector-sick-accuser",

@@ -88,7 +88,7 @@ impl LockStory {
 }
 
 story_files! {
-    pub impl LockStory in "stories/" {
+    pub impl LockStory {
         Self::OppositeOrder => "lock-opposite-order",
         Self::Ring => "lock-ring",
         Self::BothUpgrade => "lock-both-upgrade",

@@ -8,7 +8,7 @@ use crate::raft::bug::Bug;
 pub(crate) struct BugStory(pub(crate) Bug);
 
 story_files! {
-    pub(crate) impl BugStory in "stories/" {
+    pub(crate) impl BugStory {
         Self(Bug::VoteTwice) => "bug-vote-twice",
         Self(Bug::VoteNotPersisted) => "bug-vote-not-persisted",
         Self(Bug::VoteForStaleLog) => "bug-vote-for-stale-log",

@@ -46,7 +46,7 @@ impl SystemStory {
 }
 
 story_files! {
-    pub impl SystemStory in "stories/" {
+    pub impl SystemStory {
         Self::MachineCrash => "system-machine-crash",
         Self::Broken(Bug::LimitIgnored) => "system-bug-limit-ignored",
         Self::Broken(Bug::NumberPerAttempt) => "system-bug-number-per-attempt",

@@ -52,7 +52,7 @@ impl TourPart {
 }
 
 story_files! {
-    pub(super) impl TourPart in "stories/" {
+    pub(super) impl TourPart {
         Self::Introduction => "system-tour-1",
         Self::StartUp => "system-tour-2",
         Self::Election => "system-tour-3",

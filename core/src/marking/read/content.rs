@@ -68,10 +68,11 @@ impl Link {
             || self.scenario.as_ref().is_ok_and(|it| it.exercise.is_some() && it.hand_in.is_none())
     }
 
-    /// Tells whether both links are hand-ins for one task, and differ.
+    /// Tells whether both links are hand-ins for one task, and differ beyond their Indonesian.
     fn is_rival_of(&self, other: &Self) -> bool {
         let (Ok(one), Ok(two)) = (&self.scenario, &other.scenario) else { return false };
-        one.hand_in.is_some() && two.hand_in.is_some() && one != two && task(one) == task(two)
+        let differ = || one.clone().in_english() != two.clone().in_english();
+        one.hand_in.is_some() && two.hand_in.is_some() && task(one) == task(two) && differ()
     }
 }
 

@@ -20,7 +20,7 @@ impl ClockStory {
 }
 
 story_files! {
-    pub impl ClockStory in "../../labs/cache/stories/" {
+    pub impl ClockStory {
         Self::Lamport => "lamport-clocks",
         Self::Vector => "vector-clocks",
     }

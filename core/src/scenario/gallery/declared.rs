@@ -95,7 +95,7 @@ impl DeclaredStory {
         }
     }
 
-    /// Returns its scenario file.
+    /// Returns its scenario file, with the Indonesian added.
     #[must_use]
     pub const fn json(self) -> &'static str {
         FILES[self.lab as usize][self.index as usize]

@@ -43,18 +43,18 @@ impl ExamStory {
 }
 
 story_files! {
-    pub impl ExamStory in "../../labs/" {
-        Self::SafeEntries => "q2-which-entries-are-safe" in "raft/stories/",
-        Self::PossibleLogs => "q3-could-this-log-occur" in "raft/stories/",
-        Self::WrongNextIndex => "q4-wrong-next-index" in "raft/stories/",
-        Self::AcrossTheWorld => "q5-across-the-world" in "raft/stories/",
-        Self::VoteLost => "q6a-vote-lost" in "raft/stories/",
-        Self::LogTailLost => "q6b-tail-of-log-lost" in "raft/stories/",
-        Self::DeposedLeader => "q7-deposed-leader-commits" in "raft/stories/",
-        Self::EarlyStepDown => "q8-leader-leaves-too-early" in "raft/stories/",
-        Self::WaitForGraph => "exam-wait-for-graph" in "locks/stories/",
-        Self::NotTwoPhase => "exam-not-two-phase" in "locks/stories/",
-        Self::MesiTable => "exam-mesi-table" in "cache/stories/",
-        Self::DetectionTime => "exam-detection-time" in "detectors/stories/",
+    pub impl ExamStory {
+        Self::SafeEntries => "q2-which-entries-are-safe",
+        Self::PossibleLogs => "q3-could-this-log-occur",
+        Self::WrongNextIndex => "q4-wrong-next-index",
+        Self::AcrossTheWorld => "q5-across-the-world",
+        Self::VoteLost => "q6a-vote-lost",
+        Self::LogTailLost => "q6b-tail-of-log-lost",
+        Self::DeposedLeader => "q7-deposed-leader-commits",
+        Self::EarlyStepDown => "q8-leader-leaves-too-early",
+        Self::WaitForGraph => "exam-wait-for-graph",
+        Self::NotTwoPhase => "exam-not-two-phase",
+        Self::MesiTable => "exam-mesi-table",
+        Self::DetectionTime => "exam-detection-time",
     }
 }

@@ -13,7 +13,6 @@ use crate::sim::time::Moment;
 struct Said {
     at_us: u64,
     english: &'static str,
-    indonesian: &'static str,
     /// What it takes for granted: queries, each with its answer.
     expect: &'static [(&'static str, &'static str)],
 }
@@ -24,52 +23,47 @@ const CAPTIONS: [Said; 5] = [
         at_us: 100_000,
         english: "Five servers, no leader. Each ring is a timer. The first server to time out asks \
              for votes. Who will win?",
-        indonesian: "Lima server, belum ada leader. Tiap lingkaran adalah timer. Server yang \
-             pertama kali timeout meminta suara. Siapa yang menang?",
         expect: &[("leader", "nobody")],
     },
     Said {
         at_us: 230_000,
         english: "n5 timed out first. It won with three of five votes, including its own.",
-        indonesian: "Timer n5 habis lebih dulu. Ia menang dengan tiga dari lima suara, termasuk \
-             suaranya.",
         expect: &[("leader", "n5")],
     },
     Said {
         at_us: 265_000,
         english: "The leader's heartbeats (the dots) keep resetting the other timers. What if the \
              leader crashes? Tap n5 to try it, or continue.",
-        indonesian: "Heartbeat dari leader (titik-titik kecil) terus mereset timer server lain. \
-             Bagaimana jika leader crash? Ketuk n5 untuk mencoba, atau lanjutkan.",
         expect: &[("leader", "n5")],
     },
     Said {
         at_us: 940_000,
         english: "Client c1 writes x = 9. The leader adds it to its log and sends it to the \
              followers.",
-        indonesian: "Klien c1 menulis x = 9. Leader mencatatnya di log, lalu mengirimnya ke \
-             follower.",
         expect: &[("copies c1", "1")],
     },
     Said {
         at_us: 970_000,
         english: "A majority has stored x = 9, so it is committed and c1 gets an ok. It now \
              survives any two crashes.",
-        indonesian: "Mayoritas menyimpan x = 9, jadi entri itu di-commit dan c1 mendapat ok. Data \
-             ini aman walau dua server crash.",
         expect: &[("told c1", "ok"), ("value x", "9")],
     },
 ];
 
-/// The story.
+/// Returns the story in both languages.
 #[must_use]
 pub fn first() -> Scenario {
+    first_in_english().translated()
+}
+
+/// Returns the story [in English](Scenario::in_english).
+#[must_use]
+pub fn first_in_english() -> Scenario {
     let config = LabConfig::default();
     let client = NodeId(config.servers);
     let ask = |operation: Operation| Choice::Operate { node: client, operation: operation.into() };
-    let caption = |Said { at_us, english, indonesian, expect }| {
-        let caption =
-            Caption::new(Moment::before(at_us), english.to_owned(), indonesian.to_owned());
+    let caption = |Said { at_us, english, expect }: Said| {
+        let caption = Caption::new(Moment::before(at_us), english.to_owned(), english.to_owned());
         let owned = |(query, answer): &(&str, &str)| ((*query).to_owned(), (*answer).to_owned());
         Caption { expect: expect.iter().map(owned).collect(), ..caption }
     };

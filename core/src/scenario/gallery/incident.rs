@@ -35,12 +35,12 @@ impl Incident {
 }
 
 story_files! {
-    pub impl Incident in "../../labs/" {
-        Self::Nats2025 => "incident-nats-2025" in "brokers/stories/",
-        Self::Aws2025 => "incident-aws-2025" in "locks/stories/",
-        Self::IncidentIo2022 => "incident-io-2022" in "brokers/stories/",
-        Self::Cloudflare2020 => "incident-cloudflare-2020" in "raft/stories/",
-        Self::GitHub2018 => "incident-github-2018" in "raft/stories/",
-        Self::GitHub2012 => "incident-github-2012" in "detectors/stories/",
+    pub impl Incident {
+        Self::Nats2025 => "incident-nats-2025",
+        Self::Aws2025 => "incident-aws-2025",
+        Self::IncidentIo2022 => "incident-io-2022",
+        Self::Cloudflare2020 => "incident-cloudflare-2020",
+        Self::GitHub2018 => "incident-github-2018",
+        Self::GitHub2012 => "incident-github-2012",
     }
 }

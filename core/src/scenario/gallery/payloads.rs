@@ -1,4 +1,4 @@
-//! The stories as link payloads: all of them in `stories.bin`, or those of one lab.
+//! The stories as link payloads, in English: all of them in `stories.bin`, or those of one lab.
 //!
 //! [`Story::scenario`] refers to the whole file. The page downloads a lab's stories with that lab,
 //! so it copies them out at compile time with [`of_lab`], and reads them with [`scenario`].
@@ -8,11 +8,37 @@ use crate::lab::Lab;
 use crate::scenario::Scenario;
 
 /// The payloads in the order of [`Story::ALL`], each preceded by its length as a little-endian
-/// `u16`.
+/// `u16`. A link repeats a caption that is the same in both languages, so here the Indonesian of
+/// each caption is empty.
 pub(super) const ALL: &[u8] = include_bytes!("stories.bin");
 
 /// The size of the length before each payload.
 const LENGTH_BYTES: usize = size_of::<u16>();
+
+/// Builds the expected contents of `stories.bin` from the scenario files.
+///
+/// # Panics
+/// If a file is invalid, or its payload's length does not fit in a `u16`.
+#[must_use]
+pub fn build() -> Vec<u8> {
+    join(|story| {
+        let mut scenario = story.scenario_of_file().in_english();
+        scenario.captions.iter_mut().for_each(|caption| caption.indonesian.clear());
+        scenario
+    })
+}
+
+/// Joins the payloads of all stories, each preceded by its length.
+pub(super) fn join(scenario_of: fn(Story) -> Scenario) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    for story in Story::ALL {
+        let payload = scenario_of(story).payload();
+        let length = u16::try_from(payload.len()).expect("stories are short");
+        bytes.extend(length.to_le_bytes());
+        bytes.extend(payload);
+    }
+    bytes
+}
 
 /// Returns the size of the array that [`of_lab`] fills.
 #[must_use]
@@ -31,7 +57,7 @@ pub const fn of_lab<const BYTES: usize>(lab: Lab) -> [u8; BYTES] {
     payloads
 }
 
-/// Decodes a story from the payloads [of its lab](of_lab).
+/// Decodes a story [in English](Scenario::in_english) from the payloads [of its lab](of_lab).
 ///
 /// # Panics
 /// If the story is missing or invalid there.
@@ -50,7 +76,7 @@ pub(super) fn decode(mut payloads: &[u8], place: Option<usize>) -> Scenario {
         Some(&entry[LENGTH_BYTES..])
     });
     let payload = place.and_then(|place| entries.nth(place));
-    Scenario::of_payload(payload.expect("every story is there")).expect("and is right")
+    Scenario::of_payload(payload.expect("every story is there")).expect("and is right").in_english()
 }
 
 /// Splits off the first payload together with its length.
@@ -88,7 +114,7 @@ mod tests {
             let mut payloads = vec![0; size_bytes(lab)];
             copy(lab, Some(&mut payloads));
             for story in Story::ALL.into_iter().filter(|story| story.section().lab() == lab) {
-                assert_eq!(scenario(story, &payloads), story.scenario(), "{story:?}");
+                assert_eq!(scenario(story, &payloads), story.in_english(), "{story:?}");
             }
         }
     }

@@ -18,7 +18,7 @@ pub enum PlaceStory {
 impl PlaceStory {}
 
 story_files! {
-    pub impl PlaceStory in "../../labs/raft/stories/" {
+    pub impl PlaceStory {
         Self::FarLeader => "far-leader",
         Self::FarFollowerFails => "far-follower-fails",
         Self::NearFollowerFails => "near-follower-fails",
