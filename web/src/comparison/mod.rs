@@ -131,7 +131,7 @@ impl Board {
         let mut board = match Address::read(link).transpose()? {
             // The bare address `compare`.
             None => return Ok(Self::first()),
-            Some(Address::Story(story)) => Self::of(story.short_link(), story.script().run()?),
+            Some(Address::Story(story)) => Self::of(story.short_link(), story.in_english().run()?),
             Some(Address::Script(script, digests)) => {
                 let comparison = script.run()?;
                 Self {
@@ -147,7 +147,8 @@ impl Board {
     /// Runs the first story, and shows its last step.
     pub(crate) fn first() -> Self {
         let story = Story::all().next().expect("there are stories");
-        let mut board = Self::of(story.short_link(), story.script().run().expect("a story runs"));
+        let mut board =
+            Self::of(story.short_link(), story.in_english().run().expect("a story runs"));
         board.show_step(usize::MAX);
         board
     }

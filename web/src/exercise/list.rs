@@ -44,7 +44,7 @@ pub(crate) fn bug_hunt(lab: Lab) -> String {
 
 impl Entry {
     fn of(built_in: BuiltIn) -> Option<Self> {
-        let scenario = built_in.scenario();
+        let scenario = built_in.in_english();
         let exercise = scenario.exercise?;
         let max_moves = exercise.allow.max_moves;
         Some(Self { built_in, title: scenario.title, task: exercise.task, max_moves })

@@ -28,12 +28,13 @@ use lockstep_core::exercise::{Assignment, Attempt, BuiltIn, Verdict};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{Problem, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 pub use crate::exercise::form::MoveForm;
 use crate::exercise::kept::Kept;
+use crate::words::Language;
 
 /// An exercise that a student works on.
 #[derive(Debug)]
@@ -191,12 +192,15 @@ impl Solving {
         let variant_of = handed_in.as_ref().map_or("", |own| &own.student);
         let is_this = |other: &BuiltIn| {
             other.lab == scenario.config.lab()
-                && other.assignment().for_student(variant_of) == assignment
+                && other
+                    .assignment_in_english()
+                    .for_student(variant_of)
+                    .is_same_in_english(&assignment)
         };
         let built_in = BuiltIn::all().find(is_this);
         let handout = variant_of.is_empty().then(|| assignment.clone());
         let mut solving = Self {
-            handout: handout.or_else(|| built_in.map(BuiltIn::assignment)),
+            handout: handout.or_else(|| built_in.map(BuiltIn::assignment_in_english)),
             number: if handed_in.is_some() { variant_of } else { student }.to_owned(),
             built_in,
             assignment,
@@ -233,6 +237,25 @@ impl Solving {
         &self.number
     }
 
+    /// Returns the text that `part` picks, as it reads in the student's variant. It is translated
+    /// before the nodes are renamed, since a catalogue knows only the handout's texts.
+    fn text(&self, language: Language, part: impl Fn(&Assignment) -> &Wording) -> String {
+        let own = part(&self.assignment);
+        let shown = language.text(own);
+        // A hand-in may have a lecturer's own Indonesian, which the built-in handout lacks.
+        let is_authors = shown != own.english && shown == own.indonesian;
+        match self.handout.as_ref().filter(|_| !is_authors) {
+            Some(handout) => handout.text_for(&self.own.student, language.text(part(handout))),
+            None => shown.to_owned(),
+        }
+    }
+
+    /// Words line `index` of the goal.
+    fn goal_line(&self, language: Language, index: usize) -> String {
+        let written = self.text(language, |it| &it.exercise().goal[index].words);
+        words::written_or_condition(language, written, &self.assignment, index)
+    }
+
     /// Tells whether the page asks for the student number for the first time.
     pub(crate) fn awaits_number(&self) -> bool {
         self.stage == Stage::Number && self.own.student.is_empty()
@@ -242,8 +265,9 @@ impl Solving {
     pub(crate) fn is_variant_of(&self, handout: &Scenario) -> bool {
         // The goal of another lab's exercise cannot be parsed until that lab has loaded.
         handout.config.lab() == self.assignment.config().lab()
-            && Assignment::new(handout)
-                .is_ok_and(|it| it.for_student(&self.own.student) == self.assignment)
+            && Assignment::new(handout).is_ok_and(|it| {
+                it.for_student(&self.own.student).is_same_in_english(&self.assignment)
+            })
     }
 
     /// Tells whether the work is handed in with a list, which reads it from the browser's storage.

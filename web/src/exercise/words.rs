@@ -62,9 +62,21 @@ pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -
 
 /// Returns line `index` of a goal: the author's words, or else its condition as a sentence.
 pub(crate) fn goal_line(language: Language, assignment: &Assignment, index: usize) -> String {
-    match language.text(&assignment.exercise().goal[index].words) {
-        "" => condition(language, assignment.config(), &assignment.goal()[index]),
-        words => words.to_owned(),
+    let written = language.text(&assignment.exercise().goal[index].words).to_owned();
+    written_or_condition(language, written, assignment, index)
+}
+
+/// Returns `written`, or the condition of the goal's line `index` if that text is empty.
+pub(crate) fn written_or_condition(
+    language: Language,
+    written: String,
+    assignment: &Assignment,
+    index: usize,
+) -> String {
+    if written.is_empty() {
+        condition(language, assignment.config(), &assignment.goal()[index])
+    } else {
+        written
     }
 }
 

@@ -41,7 +41,7 @@ pub(crate) fn title(language: Language, target: &Target) -> String {
             entry.map(|entry| language.text(&entry.title).to_owned()).unwrap_or_default()
         }
         Target::Challenge(challenge) => write::list::title(*challenge, language).to_owned(),
-        Target::Comparison(story) => language.text(&story.script().question).to_owned(),
+        Target::Comparison(story) => language.text(&story.in_english().question).to_owned(),
         Target::Scenario(own)
             if let Some(challenge) =
                 Challenge::of(&own.config).filter(|_| own.title.is_empty()) =>

@@ -59,7 +59,7 @@ pub enum Key {
 
 /// Returns a student's variant of an exercise. Its lab is loaded.
 fn variant(target: &Target, student: &str) -> Option<Assignment> {
-    Some(Assignment::new(&target.exercise()?).ok()?.for_student(student))
+    Some(Assignment::new(&target.untranslated_exercise()?).ok()?.for_student(student))
 }
 
 /// Returns the key of each task.

@@ -25,7 +25,7 @@ use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::List;
 use lockstep_core::marking::read::{Layout, Pick, ReadError, Role};
 use lockstep_core::marking::{
-    Class, CodeTest, Group, ListRefusal, Refusal, Table, linked_scenario,
+    Class, CodeTest, Group, ListRefusal, Refusal, Table, untranslated_scenario,
 };
 
 use crate::marking::list::Listed;
@@ -253,8 +253,10 @@ impl Action {
     pub(crate) fn labs(&self) -> Vec<Lab> {
         let (Self::Open(text) | Self::Choose(text)) = self else { return Vec::new() };
         let exercises = match List::read(text) {
-            Some(Ok(list)) => list.items.iter().filter_map(|it| it.target.exercise()).collect(),
-            _ => Vec::from_iter(linked_scenario(text)),
+            Some(Ok(list)) => {
+                list.items.iter().filter_map(|it| it.target.untranslated_exercise()).collect()
+            }
+            _ => Vec::from_iter(untranslated_scenario(text)),
         };
         exercises.iter().map(|scenario| scenario.config.lab()).collect()
     }

@@ -7,7 +7,7 @@ use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::list::List;
 use lockstep_core::marking::read::{Correction, ReadError};
 use lockstep_core::marking::{
-    Class, CodeTest, Judgement, ListTable, Refusal, Table, exercise_in, linked_scenario,
+    Class, CodeTest, Judgement, ListTable, Refusal, Table, exercise_in, untranslated_scenario,
 };
 
 use crate::marking::list::Listed;
@@ -176,7 +176,8 @@ fn choose(marking: &mut Marking, text: &str) -> bool {
 }
 
 fn choose_exercise(marking: &mut Marking, text: &str) -> Result<bool, Refusal> {
-    let exercise = Exercise::new(exercise_in(&linked_scenario(text).map_err(Refusal::Invalid)?)?);
+    let exercise =
+        Exercise::new(exercise_in(&untranslated_scenario(text).map_err(Refusal::Invalid)?)?);
     let before = marking.exercise().filter(|_| marking.list.is_none());
     let is_other = before.is_none_or(|before| before.link != exercise.link);
     if is_other {

@@ -63,6 +63,8 @@ impl Place {
 /// Whether nobody has done anything in a run that began as this story. Where the cursor is makes it
 /// no other run, nor how the choices of a branch are written down.
 pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
+    // Links and stored runs may have the story's Indonesian too.
+    let [run, story] = &[run, story].map(|it| it.clone().without_built_in_translation());
     let branch = |branch: &Branch| (branch.parent, branch.at, branch.name.clone());
     let by_hand = run.branches.iter().flat_map(|branch| &branch.by_hand).chain(&run.by_hand);
     by_hand.count() == 0
@@ -294,6 +296,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_story_is_recognised_with_its_indonesian_but_not_with_an_author_s() {
+        let (story, mut both) = (Story::LeaderCrash, Story::LeaderCrash.scenario());
+        let is_story = |run: &Scenario| Place::of(run, Origin::Gallery(story)).is_mere_story;
+        assert!(is_story(&story.in_english()) && is_story(&both));
+        both.captions[0].indonesian.push('!');
+        assert!(!is_story(&both));
+    }
+
+    #[test]
     fn a_reload_shows_an_edited_story_at_the_same_moment_and_keeps_a_changed_run() {
         let story = Story::LeaderCrash;
         let cursor = Some(Cursor { branch: 0, at: Moment::before(1_442_000) });
@@ -307,7 +318,7 @@ mod tests {
         assert_eq!(Held::of_text(&unchanged), Held::of_text(&changed));
         let reloaded = Held::of_text(&with_edited_story(&unchanged).unwrap()).unwrap();
         let run = Scenario::decode(&reloaded.place.link).unwrap();
-        assert_eq!((run.captions, run.cursor), (story.scenario().captions, cursor));
+        assert_eq!((run.captions, run.cursor), (story.in_english().captions, cursor));
         assert_eq!(reloaded.view, Some(View::Story));
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{Answer, Caption, Wording, Words};
+use lockstep_core::scenario::{Answer, Caption, Scenario, Wording, Words};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
@@ -118,10 +118,11 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
 }
 
 /// The story of the gallery that says this, if there is one: a link does not tell where it comes
-/// from.
+/// from. Only the English is compared.
 fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
+    let told = Scenario { captions: captions.to_vec(), ..Scenario::default() }.in_english();
     let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
-    of_lab.find(|story| stories::scenario(*story).captions == captions)
+    of_lab.find(|story| stories::scenario(*story).captions == told.captions)
 }
 
 /// On another branch, what would have been had something else been done is played from where it

@@ -138,8 +138,9 @@ fn is_run_of(model: &Model, target: &Target) -> bool {
         Target::Scenario(own) if !target.is_task() => {
             (&own.config, own.seed, &own.title) == (config, run.session.seed(), &run.title)
         }
-        _ => (model.exercise.as_ref())
-            .is_some_and(|solving| target.exercise().is_some_and(|it| solving.is_variant_of(&it))),
+        _ => (model.exercise.as_ref()).is_some_and(|solving| {
+            target.untranslated_exercise().is_some_and(|it| solving.is_variant_of(&it))
+        }),
     }
 }
 
@@ -180,7 +181,8 @@ pub(crate) fn gather(model: &mut Model) -> Vec<Effect> {
     };
     match &following.gathering {
         Gathering::Stale => {
-            let exercises = following.list.items.iter().filter_map(|item| item.target.exercise());
+            let exercises =
+                following.list.items.iter().filter_map(|item| item.target.untranslated_exercise());
             let parts = exercises.map(|it| Part::Lab(it.config.lab())).chain([Part::Judge]);
             let missing = Vec::from_iter(parts.filter(|part| !is_here(*part)));
             if missing.is_empty() {

@@ -151,7 +151,7 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     }
     if let Some(name) = exercise::list::name_in(link) {
         return Some(match BuiltIn::named(name) {
-            Some(exercise) => install(model, &exercise.scenario(), Origin::Link),
+            Some(exercise) => install(model, &exercise.in_english(), Origin::Link),
             None => {
                 let mut effects =
                     features::find::update(model, find::Action::Show(Shown::Exercises));

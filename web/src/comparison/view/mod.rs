@@ -74,7 +74,7 @@ fn max_columns(board: &Board, window: Surroundings) -> usize {
 fn stories(language: Language) -> Html {
     let link = |story: Story| {
         let href = format!("#{}", story.short_link());
-        let question = language.text(&story.script().question).to_owned();
+        let question = language.text(&story.in_english().question).to_owned();
         html! { <li key={story.name}><a {href}>{ question }</a></li> }
     };
     html! {

@@ -55,7 +55,7 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
                     <em>{ choose!(language, "Still to do:", "Belum:") }{ " " }</em>
                 }
             }
-            <b>{ words::goal_line(language, assignment, index) }</b>
+            <b>{ solving.goal_line(language, index) }</b>
             if let Some(finding) = finding.filter(|finding| !finding.is_met) {
                 <small>{ words::finding(language, config, condition, finding) }</small>
             }

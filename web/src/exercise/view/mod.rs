@@ -83,7 +83,7 @@ fn kicker(solving: &Solving, language: Language) -> String {
     let parts = [
         choose!(language, "Exercise", "Latihan"),
         language.lab(start.config.lab()),
-        language.text(&start.title),
+        &solving.text(language, |it| &it.start().title),
     ];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }
@@ -94,6 +94,7 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
         "" => say!(language, "No student number", "Tanpa NIM"),
         number => say!(language, "Student {number}", "NIM {number}"),
     };
+    let task = solving.text(language, |it| &it.exercise().task);
     let moves = words::moves(language, solving.moves_left());
     // Translators: {moves} is a phrase such as "2 moves".
     let left = say!(language, "{moves} left", "Sisa {moves}");
@@ -115,7 +116,7 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
                         { student }
                     }
                 </p>
-                <h2 id={TASK} tabindex="-1">{ language.text(&exercise.task) }</h2>
+                <h2 id={TASK} tabindex="-1">{ task }</h2>
                 <div id={NOTE} class="exercise-note" role="status" tabindex="-1">
                     { note(solving, page) }
                 </div>

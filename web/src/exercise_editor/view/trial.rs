@@ -86,7 +86,8 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
         let mut details = vec![words::variation(language, names, &exercise.vary)];
         let own = assignment.for_student(SAMPLE_STUDENT);
         if own.exercise().task != exercise.task {
-            details.push(words::sample(language, language.text(&own.exercise().task)));
+            let task = assignment.text_for(SAMPLE_STUDENT, language.text(&exercise.task));
+            details.push(words::sample(language, &task));
         }
         found.push((true, words::works_for(language, report.students, report.adapted), details));
         found.extend(

@@ -96,14 +96,14 @@ fn current(marking: &Marking, page: &Page<Action>) -> Html {
 /// Returns the text that chooses a built-in task, and its title.
 fn choice(language: Language, task: Proposal) -> (String, String) {
     match task {
-        Proposal::Exercise(it) => (it.name.into(), language.text(&it.scenario().title).into()),
+        Proposal::Exercise(it) => (it.name.into(), language.text(&it.in_english().title).into()),
         Proposal::Challenge(it) => (challenge_text(it), words::code::title(language, it)),
     }
 }
 
 fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
     let handout = marking.exercise().map(|exercise| exercise.assignment.handout());
-    let built_in = handout.and_then(|handout| BuiltIn::all().find(|it| it.scenario() == handout));
+    let built_in = handout.and_then(|handout| BuiltIn::all().find(|it| it.in_english() == handout));
     let challenge = marking.test().map(|test| challenge_text(test.challenge));
     let chosen = built_in.map(|it| it.name.to_owned()).or(challenge).unwrap_or_default();
     let option = |(value, title): (String, String)| {

@@ -5,7 +5,7 @@ use lockstep_core::marking::{Entry, Group, Move, Outcome, Row, UnmetLine};
 use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
 
-use crate::exercise::words::{finding, goal_line, move_kind};
+use crate::exercise::words::{finding, move_kind, written_or_condition};
 use crate::marking::{Action, Task, WATCHED, words};
 use crate::ui::Page;
 use crate::ui::icons::icon;
@@ -190,10 +190,14 @@ fn unmet_lines(
     if unmet.is_empty() {
         return Vec::new();
     }
-    let own = exercise.for_student(row.entry.link_number().unwrap_or_default());
+    let student = row.entry.link_number().unwrap_or_default();
+    let own = exercise.for_student(student);
     let line = |line: &UnmetLine| {
         let found = finding(language, own.config(), &own.goal()[line.index], &line.finding);
-        words::row::unmet(language, &goal_line(language, &own, line.index), &found)
+        let handed_out = language.text(&exercise.exercise().goal[line.index].words);
+        let written = exercise.text_for(student, handed_out);
+        let goal = written_or_condition(language, written, &own, line.index);
+        words::row::unmet(language, &goal, &found)
     };
     unmet.iter().map(line).collect()
 }
