@@ -130,7 +130,8 @@ impl Timers {
     }
 
     /// Starts a timer, or restarts it if it is running.
-    #[inline]
+    // A call would cost a third as much as the body, in most steps.
+    #[inline(always)]
     pub fn set(&mut self, node: NodeId, timer: u8, clock: &Clock, setting: Setting) {
         let place = self.place(node, timer);
         let shown_due_us = clock.shows_us(setting.now_us) + setting.delay_us;

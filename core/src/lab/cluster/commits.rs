@@ -108,8 +108,6 @@ impl Commits {
     }
 
     /// Updates the record after a step that has changed a server.
-    // Inlined into the loop over clusters, its operands would be computed in every step.
-    #[inline(never)]
     pub(crate) fn observe(&mut self, node: NodeId, world: &World<Node>) {
         let Some(server) = self.server(node, world) else { return };
         let log = server.log();
