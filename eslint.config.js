@@ -11,7 +11,7 @@ const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name
 
 export default defineConfig([
   js.configs.recommended,
-  { files: ["web/start.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+  { files: ["web/start.js", "web/language.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   {
     files: ["web/service-worker.js"],
     languageOptions: { sourceType: "script", globals: globals.serviceworker },

@@ -12,6 +12,11 @@ if [ -n "${LOCKSTEP_METERED_ENGINE:-}" ]; then
 else
   cargo xtask engine "$TRUNK_STAGING_DIR/engine.wasm"
 fi
+if [ -n "${LOCKSTEP_XTASK:-}" ]; then
+  "$LOCKSTEP_XTASK" translations --publish "$TRUNK_STAGING_DIR"
+else
+  cargo xtask translations --publish "$TRUNK_STAGING_DIR"
+fi
 node web/bundle-film.mjs
 node web/write-licenses.mjs
 node web/list-files.mjs

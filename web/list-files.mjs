@@ -28,10 +28,10 @@ const nameByContent = (group) => {
 };
 
 if (!isDevelopment) {
-  for (const name of staged().filter((name) => name.startsWith("start-"))) {
+  for (const name of staged().filter((name) => /^(start|language)-/.test(name))) {
     writeFileSync(join(folder, name), minified(read(name).toString()));
   }
-  ["start", "lockstep-web"].forEach(nameByContent);
+  ["start", "language", "lockstep-web"].forEach(nameByContent);
 }
 const names = staged();
 
@@ -43,6 +43,16 @@ for (const name of workerFiles) workerHash.update(read(name));
 const workerName = workerHash.digest("hex").slice(0, 16);
 mkdirSync(join(folder, `worker-${workerName}`));
 for (const name of workerFiles) renameSync(join(folder, name), join(folder, `worker-${workerName}`, name));
+
+// So do the translations, which `cargo xtask translations --publish` has written.
+const { languages, parts } = JSON.parse(read("texts/index.json"));
+rmSync(join(folder, "texts/index.json"));
+const ofLanguage = ["shell.js", ...parts.map((part) => `${part}.txt`)];
+const textsHash = createHash("sha256");
+for (const [tag] of languages) for (const name of ofLanguage) textsHash.update(read(`texts/${tag}/${name}`));
+const textsFolder = `texts-${textsHash.digest("hex").slice(0, 16)}`;
+renameSync(join(folder, "texts"), join(folder, textsFolder));
+const texts = JSON.stringify({ folder: textsFolder, parts, languages }).replace(/[&'<$]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const filled = (text, place, by) => {
   if (!text.includes(place)) throw new Error(`${place} has gone`);
@@ -64,7 +74,8 @@ const withCard = (text) => {
   renameSync(join(folder, PICTURE), join(folder, name));
   return filled(text, `content="${PICTURE}"`, `content="${new URL(name, home)}"`);
 };
-const page = filled(withCard(source), 'data-worker=""', `data-worker="${workerName}"`);
+const withWorker = filled(withCard(source), 'data-worker=""', `data-worker="${workerName}"`);
+const page = filled(withWorker, 'data-texts=""', `data-texts='${texts}'`);
 
 /** Writes the published page, and the service worker that keeps it. */
 const publish = () => {
@@ -83,7 +94,9 @@ const publish = () => {
   const onDemand = kept.filter(isOnDemand).map(inFolder);
 
   const named = filled(read("service-worker.js").toString(), 'const VERSION = "";', `const VERSION = "${version}";`);
-  const worker = filled(named, "const ON_DEMAND = [];", `const ON_DEMAND = ${JSON.stringify(onDemand)};`);
+  const translations = Object.fromEntries(languages.map(([tag]) => [tag, ofLanguage.map((name) => `${textsFolder}/${tag}/${name}`)]));
+  const listed = filled(named, "const LANGUAGES = {};", `const LANGUAGES = ${JSON.stringify(translations)};`);
+  const worker = filled(listed, "const ON_DEMAND = [];", `const ON_DEMAND = ${JSON.stringify(onDemand)};`);
   writeFileSync(
     join(folder, "service-worker.js"),
     filled(worker, "const FILES = [];", `const FILES = ${JSON.stringify(files)};`),

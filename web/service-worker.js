@@ -1,4 +1,4 @@
-// Keeps the page for use without a network. The build (web/list-files.mjs) fills in the three constants.
+// Keeps the page for use without a network. The build (web/list-files.mjs) fills in the four constants.
 //
 // All files of one build live in one cache. It is filled completely and with the very index.html that names them, or not at
 // all. The names hold hashes of what is in the files, so an old engine is never served with a new page, nor the other way
@@ -13,6 +13,8 @@ const VERSION = "";
 const FILES = [];
 // The engine and the editor for users' code. They are kept only once a page has used the engine (web/engine.js).
 const ON_DEMAND = [];
+// The files of each language, by its tag. They are kept only once a page has shown it (web/language.js).
+const LANGUAGES = {};
 
 const HERE = new URL("./", location).href;
 const NAME = `lockstep ${HERE} `; // Others may live on this host.
@@ -39,16 +41,20 @@ const ownPage = async () => {
   throw new Error("Another version has come meanwhile.");
 };
 
-const keepOnDemand = async () => {
+/** @param {string[]} files */
+const keepOnDemand = async (files) => {
   const cache = await caches.open(CACHE);
-  const found = await Promise.all(ON_DEMAND.map((file) => cache.match(HERE + file)));
-  await cache.addAll(ON_DEMAND.filter((_, index) => !found[index]).map((file) => HERE + file));
+  const found = await Promise.all(files.map((file) => cache.match(HERE + file)));
+  await cache.addAll(files.filter((_, index) => !found[index]).map((file) => HERE + file));
 };
 
-/** Tells whether the cache of any version has the engine. */
-const hasEngine = async () => {
+/**
+ * Tells whether the cache of any version has a file whose address has this ending.
+ * @param {string} ending
+ */
+const wasKept = async (ending) => {
   for (const name of (await caches.keys()).filter((name) => name.startsWith(NAME))) {
-    if ((await (await caches.open(name)).keys()).some(({ url }) => url.endsWith("/engine.wasm"))) return true;
+    if ((await (await caches.open(name)).keys()).some(({ url }) => url.endsWith(ending))) return true;
   }
   return false;
 };
@@ -57,7 +63,10 @@ const install = async () => {
   const page = await ownPage();
   const cache = await caches.open(CACHE);
   await cache.addAll(FILES.map((file) => HERE + file));
-  if (await hasEngine()) await keepOnDemand();
+  if (await wasKept("/engine.wasm")) await keepOnDemand(ON_DEMAND);
+  for (const [tag, files] of Object.entries(LANGUAGES)) {
+    if (await wasKept(`/${tag}/shell.js`)) await keepOnDemand(files);
+  }
   await cache.put(HERE, page);
 };
 
@@ -89,7 +98,10 @@ const file = async (request) => (await caches.match(request.url, { ignoreSearch:
 
 addEventListener("install", (event) => event.waitUntil(install()));
 addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
-addEventListener("message", (event) => event.waitUntil(keepOnDemand()));
+addEventListener("message", (event) => {
+  const { language } = event.data;
+  event.waitUntil(keepOnDemand(language ? (LANGUAGES[language] ?? []) : ON_DEMAND));
+});
 addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);

@@ -1,6 +1,7 @@
 // Starts the program. Trunk would write this script into the page, but the page's security policy allows no
 // inline script. The names of the files hold hashes of their content, so it reads them from the page's own
 // preload links (see Trunk.toml) and fetches exactly what is already on its way.
+/* global lockstepTexts */
 (() => {
   const root = document.documentElement;
 
@@ -20,18 +21,16 @@
 
   // The style sheet now hides what the shell says to those whose browser does not understand this script.
   root.dataset.starts = "";
-  if (navigator.language.startsWith("id")) root.lang = "id";
 
   let prefersLaboratory = false;
   // Before the first paint: what web/src/browser/memory.rs remembers, so that nothing flashes.
   try {
     const recall = (name) => localStorage[`lockstep/${name}`] ?? localStorage[name];
-    const [theme, language] = ["theme", "language"].map(recall);
+    const theme = recall("theme");
     if (theme === "light" || theme === "dark") root.dataset.theme = theme;
-    if (language) root.lang = language;
     prefersLaboratory = recall("view") === "laboratory";
   } catch {
-    // A browser that stores nothing for this site: the system's theme, the browser's language.
+    // A browser that stores nothing for this site: the system's theme.
   }
   // As in web/src/run/embed.rs: the shell and the style sheet show less, from the first paint on.
   const asked = new URLSearchParams(location.search);
@@ -57,7 +56,7 @@
   // over plain http, in a closed frame), the page works as it is.
   const keepForLater = async () => {
     try {
-      await navigator.serviceWorker?.register("service-worker.js");
+      lockstepTexts.keepIn(await navigator.serviceWorker?.register("service-worker.js"));
     } catch {
       // See above.
     }
@@ -75,35 +74,31 @@
     }
   };
 
-  // Why the program cannot be loaded, where it is not for the reasons that the shell gives; in English and Indonesian.
+  // Translates a text of this script. `cargo xtask translations` finds its argument, which must be one string.
+  const translated = (english) => lockstepTexts.translated(english);
+
+  // Why the program cannot be loaded, where it is not for the reasons that the shell gives.
   const reason = () => {
     if (location.protocol === "file:") {
-      return [
-        "Lockstep cannot run from a file: it has to come from a web server. Start one in the folder of this file, for " +
-          "example with “python3 -m http.server”, and open http://localhost:8000/.",
-        "Lockstep tidak dapat berjalan dari berkas: harus dari server web. Jalankan server di folder berkas ini, " +
-          "misalnya dengan “python3 -m http.server”, lalu buka http://localhost:8000/.",
-      ];
+      return translated(
+        "Lockstep cannot run from a file: it has to come from a web server. Start one in the folder of this file, for example with “python3 -m http.server”, and open http://localhost:8000/.",
+      );
     }
     // So it is in a sandboxed frame, which counts as another site.
     if (origin === "null") {
-      return [
-        "This frame is sandboxed. For that, the host of Lockstep has to send “Access-Control-Allow-Origin: *”; or add " +
-          "“allow-same-origin” to the frame’s sandbox.",
-        "Bingkai ini memakai sandbox. Untuk itu, host Lockstep harus mengirim “Access-Control-Allow-Origin: *”; atau " +
-          "tambahkan “allow-same-origin” pada sandbox bingkai.",
-      ];
+      return translated(
+        "This frame is sandboxed. For that, the host of Lockstep has to send “Access-Control-Allow-Origin: *”; or add “allow-same-origin” to the frame’s sandbox.",
+      );
     }
-    return [];
+    return undefined;
   };
 
   const explain = () => {
-    const languages = document.getElementById("shell-failed")?.children;
+    const said = document.querySelector("#shell-failed p");
     // A program that failed later has replaced the shell and speaks for itself.
-    if (!languages) return;
-    reason().forEach((text, n) => (languages[n].textContent = text));
-    languages[root.lang === "id" ? 0 : 1].remove();
+    if (!said) return;
     delete root.dataset.starts;
+    said.textContent = reason() ?? said.textContent;
   };
 
   // A program that finds a fault of its own stops (docs/using.md says how it tells more). The browser reports that as an error
@@ -115,12 +110,8 @@
     notice.className = "notices";
     notice.role = "alert";
     notice.innerHTML = '<div class="notice trouble"><p></p><button class="button"></button></div>';
-    const [text, again] =
-      root.lang === "id"
-        ? ["Lockstep berhenti karena kesalahan di dalam programnya.", "Muat ulang"]
-        : ["Lockstep has stopped because of an error in its program.", "Load again"];
-    notice.querySelector("p").textContent = text;
-    notice.querySelector("button").textContent = again;
+    notice.querySelector("p").textContent = translated("Lockstep has stopped because of an error in its program.");
+    notice.querySelector("button").textContent = translated("Load again");
     notice.querySelector("button").onclick = () => location.reload();
     document.body.append(notice);
   };
@@ -135,6 +126,7 @@
 
   const start = async () => {
     try {
+      await lockstepTexts.ready;
       const program = await import(preloaded("modulepreload"));
       await program.default({ module_or_path: preloaded("preload") });
     } catch (error) {

@@ -12,7 +12,7 @@ use crate::app::parts::{Fetch, Part, lazy_ui};
 use crate::app::update::update;
 use crate::app::view::Context as PageContext;
 use crate::browser::runner::Runner;
-use crate::browser::{chores, memory, surroundings, timeline, visits};
+use crate::browser::{chores, memory, surroundings, texts, timeline, visits};
 use crate::run::Play;
 use crate::saved::trail;
 use crate::story;
@@ -47,6 +47,7 @@ impl Component for App {
         let dispatch = context.link().callback(|action: Action| action);
         let mut model = Model::new(memory::recall(), surroundings::look());
         let embed = model.run.window.embed;
+        model.languages = texts::published();
         model.labs.seen = memory::recall_seen();
         model.tour.last = memory::recall_tour();
         Runner::dress(model.preferences, model.theme());

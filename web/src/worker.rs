@@ -12,6 +12,7 @@
 //!
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
+pub(crate) mod catalogue;
 mod comparison;
 pub mod exercise;
 pub mod futures;
@@ -33,11 +34,22 @@ const SLICE: u64 = 2_000;
 /// The most steps that a file tells of: it would be near a gigabyte.
 const MAX_WRITTEN: u64 = 1_000_000;
 
+/// The first text of a request whose language is that of the one before. Otherwise, the first text
+/// has the [tables](Language::tables) of its language.
+pub const SAME_LANGUAGE: &str = "same";
+
 /// A request to the web worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
     /// Read a scenario file or a comparison's script; the answer is its link's fragment.
     Read(Vec<u8>),
+    /// Compile a translator's catalogue.
+    Catalogue {
+        /// The file's name.
+        name: String,
+        /// Its content.
+        bytes: Vec<u8>,
+    },
     /// Write a scenario file or a comparison's script; the answer is its text.
     Write {
         /// The file's name.
@@ -113,6 +125,7 @@ impl Errand {
     pub fn parts(&self) -> Vec<&str> {
         match self {
             Self::Read(_) => vec!["read"],
+            Self::Catalogue { name, .. } => vec!["catalogue", name],
             Self::Write { link, .. } => vec!["write", link],
             Self::Export { format, link, intent, .. } => {
                 vec!["export", format.name(), link, intent]
@@ -134,7 +147,7 @@ impl Errand {
     #[must_use]
     pub fn file(&self) -> Option<&[u8]> {
         match self {
-            Self::Read(bytes) => Some(bytes),
+            Self::Read(bytes) | Self::Catalogue { bytes, .. } => Some(bytes),
             Self::Marking(job) => job.file(),
             _ => None,
         }
@@ -170,6 +183,7 @@ pub fn carry_out(
                 link.map_err(|problem| language.file_problem(&problem))
             }
         },
+        ["catalogue", name] => catalogue::compile(language, name, &file),
         ["write", link] => match comparison::script(link) {
             Some(script) => Ok(script.to_json()),
             None => scenario(language, link).map(|scenario| scenario.to_json()),
@@ -239,7 +253,7 @@ mod tests {
 
     fn ask(errand: &Errand) -> Answer {
         let file = errand.file().unwrap_or_default().to_vec();
-        carry_out(Language::English, &errand.parts(), file, &mut |_| panic!("a short answer"))
+        carry_out(Language::ENGLISH, &errand.parts(), file, &mut |_| panic!("a short answer"))
     }
 
     #[test]
@@ -259,7 +273,7 @@ mod tests {
                 text.push_str(&piece);
                 percents.push(percent);
             };
-            let answer = carry_out(Language::English, &errand(format).parts(), vec![], &mut give);
+            let answer = carry_out(Language::ENGLISH, &errand(format).parts(), vec![], &mut give);
             assert_eq!(answer, Ok(String::new()));
             assert!(percents.is_sorted() && percents.last() == Some(&100), "{percents:?}");
             text

@@ -14,6 +14,7 @@
 //! - [`address`] writes where Lockstep is published, wherever that has to stand;
 //! - [`development`] builds and serves the page for the edit loop;
 //! - [`engine`] writes the JavaScript engine that the page loads;
+//! - [`translations`] updates the catalogues, and compiles them for the page;
 //! - [`page`] builds `dist/`, [`size`] weighs it, [`serve`] hands it out over HTTP;
 //! - [`mod@bench`] measures, and [`against`] compares with another revision;
 //! - [`scaling`] measures how time and memory grow with the length of a run;
@@ -38,6 +39,7 @@ mod size;
 mod speed;
 mod suite;
 mod tools;
+mod translations;
 mod version;
 
 use anyhow::{Context, Result, bail};
@@ -68,6 +70,9 @@ cargo xtask bench --scaling [--lab LAB]     measure time and memory of short and
     (--program FILE: measure this `lockstep` instead of building one)
 cargo xtask size                            weigh the page in dist/ as a browser would load it
 cargo xtask engine FILE                     verify the JavaScript engine, and write it with limits
+cargo xtask translations                    merge the English texts into the catalogues, and report
+                                            each language's coverage
+    (--publish FOLDER: compile the catalogues into a staged page instead; the build does this)
 cargo xtask address                         write into README.md and index.html where Lockstep is
                                             published, as Cargo.toml says it
 cargo xtask pictures                        retake the pictures of README.md";
@@ -144,6 +149,13 @@ fn dispatch(arguments: &[String]) -> Result<()> {
             [file] => engine::write(file.as_ref()),
             _ => bail!("`engine` takes the name of one file"),
         },
+        "translations" => {
+            let page = options.value("--publish")?;
+            options.finish()?;
+            page.map_or_else(translations::update, |page| {
+                translations::publish::write(page.as_ref())
+            })
+        }
         "address" => {
             options.finish()?;
             address::write()

@@ -8,6 +8,7 @@ use crate::engine;
 use crate::estimate::{self, Records};
 use crate::shell::{cargo, command, find, root, run, target_folder, timed};
 use crate::tools::{self, WASM_TARGET};
+use crate::translations;
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -115,6 +116,7 @@ pub(crate) fn trunk(subcommand: &str, variant: Variant) -> Result<Command> {
     let metered = target_folder()?.join("metered-engine.wasm");
     engine::write(&metered)?;
     trunk.env(engine::VARIABLE, metered);
+    trunk.env(translations::publish::VARIABLE, std::env::current_exe()?);
     Ok(trunk)
 }
 

@@ -8,6 +8,7 @@
 //! These loads have a budget:
 //!
 //! - A first visit: index.html and the files that it names, which play the first run.
+//! - Another language, before the first picture: the shell's texts and the first part.
 //! - A link to a story, until it is drawn: the first visit, the viewer, and a lab with its texts.
 //!   A shared run that tells no story adds the laboratory.
 //! - Opening a lab on the whole page: its chunk, and the code that it shares only with other labs.
@@ -26,6 +27,8 @@ use std::path::{Path, PathBuf};
 
 /// The budget for a first visit, with gzip.
 const BUDGET_BYTES: usize = 300_000;
+/// The budget for all that another language adds to a first visit, with gzip.
+const LANGUAGE_BUDGET_BYTES: usize = 30_000;
 /// The budget for a link to a story, with gzip.
 const STORY_BUDGET_BYTES: usize = 962_000;
 /// The budget for a link to a run in the laboratory, with gzip.
@@ -169,9 +172,21 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
         budget_bytes: LAB_BUDGET_BYTES,
         compression: Compression::Brotli,
     }));
+    loads.extend(languages(weights));
     loads.push(writing_code(weights, loader));
     loads.extend(links(weights, loader));
     loads
+}
+
+/// Lists the load that each language adds to a first visit.
+fn languages(weights: &[Weight]) -> impl Iterator<Item = Load> {
+    let folders = weights.iter().filter_map(|weight| weight.name.strip_suffix("/first.txt"));
+    folders.map(|folder| Load {
+        what: format!("a first visit's texts in “{}”", folder.rsplit('/').next().unwrap_or(folder)),
+        files: ["shell.js", "first.txt"].map(|name| format!("{folder}/{name}")).into(),
+        budget_bytes: LANGUAGE_BUDGET_BYTES,
+        compression: Compression::Gzip,
+    })
 }
 
 /// Returns the load of the engine, the editor and their chunks.
@@ -333,6 +348,16 @@ mod tests {
         assert_eq!(verdict(300_000, 150_000), Ok(()));
         assert!(verdict(300_001, 1).unwrap_err().contains("visit is 300001 bytes with gzip"));
         assert!(verdict(1, 150_001).unwrap_err().contains("is 150001 bytes with Brotli"));
+    }
+
+    #[test]
+    fn a_language_has_a_budget_for_its_first_texts_only() {
+        let verdict = |gzip_bytes| {
+            let names = ["texts-1/zh/shell.js", "texts-1/zh/first.txt", "texts-1/zh/rest.txt"];
+            let weights = names.map(|name| Weight { gzip_bytes, ..weight(name, 1) });
+            judge(&weights, &Vec::from_iter(languages(&weights))).is_ok()
+        };
+        assert_eq!((verdict(15_000), verdict(15_001)), (true, false));
     }
 
     #[test]

@@ -5,6 +5,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
+use crate::app::languages;
 use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::author;
@@ -43,7 +44,6 @@ use crate::story;
 use crate::timeline;
 use crate::tour;
 use crate::tuning;
-use crate::words::Language;
 use crate::worker::Answer;
 use crate::write;
 
@@ -154,6 +154,8 @@ pub enum Action {
     Missed(Part),
     /// A part of the program is to be fetched.
     Fetch(Part),
+    /// The tables with the translations for a part of the program have arrived.
+    Texts(String),
 }
 
 /// Another run.
@@ -187,10 +189,8 @@ pub enum Open {
 /// The page itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Page {
-    /// Another language.
-    Language(Language),
-    /// The next language.
-    NextLanguage,
+    /// Something about languages.
+    Language(languages::Action),
     /// The other theme.
     OtherTheme,
     /// The page around this one wants this theme, or leaves it to the person.
@@ -252,7 +252,7 @@ impl Action {
     /// Whether a person may do it in an embedded page: what there is a control for, and looking
     /// around.
     #[must_use]
-    pub const fn is_allowed(&self, embed: Embed) -> bool {
+    pub fn is_allowed(&self, embed: Embed) -> bool {
         match self {
             Self::Play(Play::Start | Play::Stop | Play::Toggle) => embed.has(Control::Play),
             Self::Play(Play::Step(_))
@@ -262,9 +262,8 @@ impl Action {
             Self::Play(Play::Speed(_) | Play::Faster(_)) => embed.has(Control::Speed),
             Self::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge) => true,
             Self::Branch(_) | Self::NextBranch => embed.has(Control::Branch),
-            Self::Page(page) => {
-                matches!(page, Page::Escape | Page::OtherTheme | Page::NextLanguage | Page::Dismiss)
-            }
+            Self::Page(Page::Language(action)) => matches!(action, languages::Action::Next),
+            Self::Page(page) => matches!(page, Page::Escape | Page::OtherTheme | Page::Dismiss),
             Self::Touch(_)
             | Self::Select(_)
             | Self::Light(_)

@@ -99,6 +99,12 @@ pub enum Effect {
     OpenWindow(String),
     /// Fetch a part of the program.
     Fetch(Part),
+    /// Fetch all texts of the published language with this tag.
+    FetchLanguage(String),
+    /// Store the user's choice of the published language with this tag.
+    RememberLanguage(String),
+    /// Read the catalogues that a translator has dropped.
+    ReadCatalogues(Vec<web_sys::File>),
 }
 
 /// A place for a student's work in the browser's storage.

@@ -3,6 +3,7 @@
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Page};
+use crate::app::languages;
 use crate::app::model::Dialog;
 use crate::branches;
 use crate::by_hand;
@@ -119,7 +120,7 @@ pub enum Shortcut {
     Quiz,
     /// The next page of the side panel.
     NextTab,
-    /// The other language.
+    /// The next language.
     Language,
     /// The other theme.
     Theme,
@@ -427,7 +428,7 @@ impl Shortcut {
             Self::NewRun => Action::Page(Page::Dialog(Dialog::NewRun)),
             Self::Quiz => Action::Quiz(quiz::Action::Begin),
             Self::NextTab => Action::Page(Page::NextTab),
-            Self::Language => Action::Page(Page::NextLanguage),
+            Self::Language => Action::Page(Page::Language(languages::Action::Next)),
             Self::Theme => Action::Page(Page::OtherTheme),
             Self::Help => Action::Page(Page::Dialog(Dialog::Keys)),
             Self::Escape => Action::Page(Page::Escape),

@@ -247,6 +247,7 @@ impl LazyUi for WholeLazyUi {
         let is_editing = model.author.stage != author::Stage::Closed && model.find.shown.is_none();
         html! {
             <>
+                { view::language_menu::menu(model, page) }
                 { features::list::bar(model, page) }
                 if is_editing {
                     { author::panel::pencil(&model.author, &page.of(Action::Author)) }

@@ -11,6 +11,7 @@ pub mod effect;
 pub(crate) mod features;
 pub mod keys;
 pub mod laboratory;
+pub mod languages;
 pub mod lazy_ui;
 pub mod model;
 pub mod parts;

@@ -9,6 +9,7 @@ use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::{Cursor, Problem, Scenario};
 use lockstep_core::sim::choice::Ignored;
 
+use crate::app::languages::Languages;
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
@@ -121,6 +122,8 @@ pub struct Model {
     pub labs: Labs,
     /// Language and theme.
     pub preferences: Preferences,
+    /// The languages that the menu offers.
+    pub languages: Languages,
     /// The theme that the page around this one has asked for. It is not remembered.
     pub host_theme: Option<Theme>,
     /// Runs that are saved.
@@ -217,6 +220,10 @@ pub enum Notice {
     Received(Vec<Timed>),
     /// The search for better settings has opened this run.
     Tuning(tuning::Opened),
+    /// The language with this name could not be fetched.
+    NoLanguage(String),
+    /// The report on a catalogue that a translator has dropped.
+    Catalogue(String),
 }
 
 impl Notice {
@@ -231,6 +238,7 @@ impl Notice {
                 | Self::Counting
                 | Self::Received(_)
                 | Self::Tuning(_)
+                | Self::Catalogue(_)
                 | Self::Search(Finding::Stopped(..) | Finding::Searching { .. })
         );
         !self.is_trouble() && !stays
@@ -246,6 +254,7 @@ impl Notice {
             | Self::NotWritten(_)
             | Self::AtLimit(_)
             | Self::Warning { .. }
+            | Self::NoLanguage(_)
             | Self::CannotShare(_) => true,
             Self::Saved(said) => said.is_trouble(),
             Self::LinkCopied { .. }
@@ -258,6 +267,7 @@ impl Notice {
             | Self::Counting
             | Self::Received(_)
             | Self::Tuning(_)
+            | Self::Catalogue(_)
             | Self::Search(_) => false,
         }
     }
@@ -341,6 +351,7 @@ impl Model {
                 map: None,
             },
             story: None,
+            languages: Languages::default(),
             tour: Tour::default(),
             find: Find::default(),
             lists: Lists::default(),
@@ -448,7 +459,7 @@ impl Model {
 
     /// Tells whether this run has a tab.
     pub(crate) fn has_tab(&self, tab: Tab) -> bool {
-        self.tabs(Language::English).iter().any(|(other, _)| *other == tab)
+        self.tabs(Language::ENGLISH).iter().any(|(other, _)| *other == tab)
     }
 
     /// Tells whether the run is led by hand, and only the user's next tap can move it on.

@@ -151,22 +151,22 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
             // That one follows again is told by who leads.
             if before.1 != *state && (was_away || *state != LaneState::Follower) {
                 let state = language.lane_state(*state);
-                said.push(say!(language, "{name}: {state}.", "{name}: {state}."));
+                said.push(say!(language, "{name}: {state}."));
             }
         }
         if told.cuts != now.cuts {
             let cuts = now.cuts;
-            said.push(say!(language, "Cut links: {cuts}.", "Jalur putus: {cuts}."));
+            said.push(say!(language, "Cut links: {cuts}."));
         }
         if told.disks != now.disks {
             said.push(match now.disks.as_str() {
-                "" => say!(language, "All disks work normally.", "Semua disk bekerja normal."),
+                "" => say!(language, "All disks work normally."),
                 disks => disks.to_owned(),
             });
         }
         if told.lies != now.lies {
             said.push(match now.lies.as_str() {
-                "" => say!(language, "No server lies.", "Tidak ada server yang berbohong."),
+                "" => say!(language, "No server lies."),
                 lies => lies.to_owned(),
             });
         }
@@ -197,7 +197,7 @@ mod tests {
 
     fn look(speech: &mut Speech, session: &Session, pace: Pace) -> String {
         let scene = Scene::of(session, Form::Wide.into(), false, false);
-        speech.look(&scene, session.names(), Language::English, pace);
+        speech.look(&scene, session.names(), Language::ENGLISH, pace);
         std::mem::take(&mut speech.text)
     }
 
@@ -210,7 +210,7 @@ mod tests {
         for frame in 0..1_200_u32 {
             let now_ms = f64::from(frame) * 16.0;
             let scene = at(&mut session, u64::from(frame) * 1_600);
-            speech.look(&scene, names, Language::English, Pace::Played(now_ms));
+            speech.look(&scene, names, Language::ENGLISH, Pace::Played(now_ms));
             if !std::mem::take(&mut speech.text).is_empty() {
                 announced.push(now_ms);
             }

@@ -73,7 +73,7 @@ impl Slot {
 pub(crate) fn worded(language: Language, text: impl Fn(Language) -> String) -> Wording {
     match Slot::of(language) {
         Slot::Indonesian => {
-            Wording { english: text(Language::English), indonesian: text(language) }
+            Wording { english: text(Language::ENGLISH), indonesian: text(language) }
         }
         Slot::English | Slot::Both => Wording::one(text(language)),
     }

@@ -5,7 +5,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Question, Wording, Words};
 use lockstep_core::sim::process::NodeId;
 
-use crate::app::action::{Action as PageAction, Open, Page};
+use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, fragment, page, seek, settle};
@@ -66,7 +66,7 @@ fn who_gets_the_link_is_asked_guesses_and_is_told_by_the_run() {
     settle(&mut class);
     let telling = class.story.as_ref().expect("it is told");
     assert_eq!(class.run.scene.moment.time_us, 100_000, "from its beginning");
-    assert_eq!(telling.sentence(&class.run, Language::English), Some("Nobody leads yet."));
+    assert_eq!(telling.sentence(&class.run, Language::ENGLISH), Some("Nobody leads yet."));
     assert_eq!(telling.answered_at_us(&class.run), Some(1_200_000));
     act(&mut class, [PageAction::Touch(NodeId(1))]);
     settle(&mut class);
@@ -109,7 +109,7 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
     let mut model = silent(1_000_000);
     does(&mut model, Action::Write(true));
     says(&mut model, "one");
-    act(&mut model, [PageAction::Page(Page::NextLanguage)]);
+    model.preferences.language = Language::indonesian();
     let shown = |model: &Model| {
         let Caption { english, indonesian, .. } = model.run.captions[0].clone();
         let text = Wording { english, indonesian };
@@ -122,7 +122,7 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
     assert_eq!(shown(&model), ("satu".to_owned(), String::new()));
     says(&mut model, "");
     assert_eq!(said(&model), [(1_000, "one")], "it is as before");
-    act(&mut model, [PageAction::Page(Page::NextLanguage)]);
+    model.preferences.language = Language::ENGLISH;
     assert_eq!(shown(&model), ("one".to_owned(), String::new()));
     says(&mut model, "");
     assert!(said(&model).is_empty(), "it is gone in both");
@@ -134,12 +134,15 @@ fn a_language_without_a_slot_replaces_the_text_in_both() {
         ["en", "id", "zh-Hans"].map(Slot::of_tag),
         [Slot::English, Slot::Indonesian, Slot::Both]
     );
-    let translated = worded(Language::Indonesian, |language| language.tag().to_owned());
+    let translated = worded(Language::indonesian(), |language| language.tag().to_owned());
     assert_eq!((&*translated.english, &*translated.indonesian), ("en", "id"));
     for first in [Slot::English, Slot::Indonesian, Slot::Both] {
         for mut text in [Wording::default(), Wording::one("n1 leads."), translated.clone()] {
             write(&mut text, "n1 崩溃了。".to_owned(), Slot::Both, first);
-            assert_eq!(Language::ALL.map(|language| language.text(&text)), ["n1 崩溃了。"; 2]);
+            assert_eq!(
+                Language::complete().map(|language| language.text(&text)),
+                ["n1 崩溃了。"; 2]
+            );
             write(&mut text, String::new(), Slot::Both, first);
             assert!(text.is_empty());
         }
@@ -196,7 +199,7 @@ fn who_writes_in_a_story_of_the_gallery_has_one_of_their_own() {
     let before = model.run.captions.len();
     says(&mut model, "Look!");
     assert_eq!((model.run.origin, model.run.captions.len()), (Origin::Own, before + 1));
-    assert_eq!(model.run.title.english, Language::English.story_question(story));
+    assert_eq!(model.run.title.english, Language::ENGLISH.story_question(story));
     // It survives a reload, and is told again.
     let place = Place::of(&model.scenario(), model.run.origin);
     assert!(!place.is_mere_story);
@@ -216,7 +219,7 @@ fn the_preview_is_the_story_and_leads_back() {
     says(&mut model, "one");
     does(&mut model, Action::Preview);
     let telling = model.story.as_ref().expect("it is told");
-    assert_eq!(telling.sentence(&model.run, Language::English), Some("one"));
+    assert_eq!(telling.sentence(&model.run, Language::ENGLISH), Some("one"));
     does(&mut model, Action::Write(true));
     does(&mut model, Action::Undo);
     assert!(said(&model).is_empty(), "what was done before can be taken back");
@@ -272,9 +275,9 @@ fn who_changes_a_story_of_the_gallery_says_the_same_in_both_languages() {
     };
     does(&mut model, Action::Type(Field::Title, "Mine".to_owned()));
     assert_eq!(titles(&model), ("Mine".to_owned(), "Mine".to_owned()));
-    act(&mut model, [PageAction::Page(Page::NextLanguage)]);
+    model.preferences.language = Language::indonesian();
     does(&mut model, Action::Type(Field::Title, "Milikku".to_owned()));
-    act(&mut model, [PageAction::Page(Page::NextLanguage)]);
+    model.preferences.language = Language::ENGLISH;
     does(&mut model, Action::Type(Field::Title, "Still mine".to_owned()));
     assert_eq!(titles(&model), ("Still mine".to_owned(), "Milikku".to_owned()));
 }
@@ -318,7 +321,7 @@ fn who_only_wants_to_see_it_is_told_the_answer() {
     settle(&mut model);
     let verdict = model.story.and_then(|telling| telling.verdict).expect("the run has answered");
     assert_eq!((&*verdict.said.english, &*verdict.found.english), ("", "n5"));
-    assert_eq!(Language::English.verdict(Lab::Raft, &verdict), "The answer: n5.");
+    assert_eq!(Language::ENGLISH.verdict(Lab::Raft, &verdict), "The answer: n5.");
 }
 
 fn visited(link: &str) -> Model {
@@ -395,7 +398,7 @@ fn a_fault_becomes_part_of_the_story_and_can_be_undone() {
         act(&mut class, [PageAction::Story(story::Action::To(step))]);
         settle(&mut class);
         let telling = class.story.as_ref().expect("it is told");
-        assert_eq!(telling.sentence(&class.run, Language::English), Some(sentence));
+        assert_eq!(telling.sentence(&class.run, Language::ENGLISH), Some(sentence));
         assert_eq!(
             ["role n1", "role n5"].map(|query| class.run.session.answer(query)),
             ["down"; 2]

@@ -1,6 +1,6 @@
 //! What the page says around a story that is written.
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text around a story that is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,65 +66,51 @@ pub enum AuthorWord {
 impl Language {
     /// A fixed text around a story that is written.
     #[must_use]
-    pub const fn author(self, word: AuthorWord) -> &'static str {
+    pub fn author(self, word: AuthorWord) -> &'static str {
         match word {
-            AuthorWord::Write => choose!(self, "Write", "Tulis", context = "write a story"),
-            AuthorWord::New => choose!(self, "New story", "Cerita baru"),
-            AuthorWord::MakeExercise => choose!(self, "Make an exercise", "Buat latihan"),
-            AuthorWord::FaultHint => choose!(
-                self,
-                "Tap a node to crash it, pause it or cut it off.",
-                "Ketuk node untuk mematikan, menjeda, atau memutuskannya.",
-            ),
-            AuthorWord::AnswersHidden => choose!(
+            AuthorWord::Write => tr!(self, "Write", context = "write a story"),
+            AuthorWord::New => tr!(self, "New story"),
+            AuthorWord::MakeExercise => tr!(self, "Make an exercise"),
+            AuthorWord::FaultHint => tr!(self, "Tap a node to crash it, pause it or cut it off.",),
+            AuthorWord::AnswersHidden => tr!(
                 self,
                 "The answers are hidden, so that you can guess first. Show the answers to edit \
                  the questions.",
-                "Jawaban disembunyikan agar Anda bisa menebak dulu. Tampilkan jawaban untuk \
-                 menyunting pertanyaan.",
             ),
-            AuthorWord::ShowAnswers => choose!(self, "Show the answers", "Tampilkan jawaban"),
-            AuthorWord::WriteOn => choose!(self, "Back to writing", "Kembali menulis"),
-            AuthorWord::Preview => choose!(self, "Preview", "Pratinjau"),
-            AuthorWord::Ask => choose!(self, "Ask the class", "Tanya kelas"),
-            AuthorWord::Done => choose!(self, "Done", "Selesai", context = "close the form"),
-            AuthorWord::Undo => choose!(self, "Undo", "Urungkan"),
-            AuthorWord::Title => choose!(self, "Title", "Judul"),
+            AuthorWord::ShowAnswers => tr!(self, "Show the answers"),
+            AuthorWord::WriteOn => tr!(self, "Back to writing"),
+            AuthorWord::Preview => tr!(self, "Preview"),
+            AuthorWord::Ask => tr!(self, "Ask the class"),
+            AuthorWord::Done => tr!(self, "Done", context = "close the form"),
+            AuthorWord::Undo => tr!(self, "Undo"),
+            AuthorWord::Title => tr!(self, "Title"),
             AuthorWord::Hint => {
-                choose!(self, "Tap a moment to add a caption.", "Ketuk momen untuk menambah teks.")
+                tr!(self, "Tap a moment to add a caption.")
             }
             AuthorWord::Hung => {
-                choose!(self, "Your captions and their times", "Teks Anda dan waktunya")
+                tr!(self, "Your captions and their times")
             }
-            AuthorWord::Look => choose!(self, "Show me", "Tunjukkan"),
+            AuthorWord::Look => tr!(self, "Show me"),
             AuthorWord::LookBack => {
-                choose!(self, "Back", "Kembali", context = "return from the answer")
+                tr!(self, "Back", context = "return from the answer")
             }
-            AuthorWord::AskNot => choose!(self, "Do not ask", "Jangan tanyakan"),
-            AuthorWord::Own => choose!(self, "Write my own question", "Tulis pertanyaan sendiri"),
+            AuthorWord::AskNot => tr!(self, "Do not ask"),
+            AuthorWord::Own => tr!(self, "Write my own question"),
             AuthorWord::OfRun => {
-                choose!(self, "Let the run give the answer", "Biarkan simulasi menjawab")
+                tr!(self, "Let the run give the answer")
             }
-            AuthorWord::Question => choose!(self, "Your question", "Pertanyaan Anda"),
-            AuthorWord::More => choose!(self, "Another answer", "Jawaban lain"),
-            AuthorWord::Right => choose!(self, "This one is right", "Ini yang benar"),
+            AuthorWord::Question => tr!(self, "Your question"),
+            AuthorWord::More => tr!(self, "Another answer"),
+            AuthorWord::Right => tr!(self, "This one is right"),
             AuthorWord::MarkRight => {
-                choose!(self, "Mark the right answer.", "Tandai jawaban yang benar.")
+                tr!(self, "Mark the right answer.")
             }
-            AuthorWord::OnlyYou => choose!(self, "hidden in the story", "tak tampil di cerita"),
-            AuthorWord::When => choose!(self, "When the run answers", "Kapan simulasi menjawab"),
-            AuthorWord::TapsServer => choose!(
-                self,
-                "The class taps a server, or “nobody”.",
-                "Kelas mengetuk sebuah server, atau “tidak ada”.",
-            ),
-            AuthorWord::TapsClient => choose!(
-                self,
-                "The class taps a client, or “nobody”.",
-                "Kelas mengetuk sebuah klien, atau “tidak ada”.",
-            ),
+            AuthorWord::OnlyYou => tr!(self, "hidden in the story"),
+            AuthorWord::When => tr!(self, "When the run answers"),
+            AuthorWord::TapsServer => tr!(self, "The class taps a server, or “nobody”.",),
+            AuthorWord::TapsClient => tr!(self, "The class taps a client, or “nobody”.",),
             AuthorWord::Chooses => {
-                choose!(self, "The class chooses an answer.", "Kelas memilih jawaban.")
+                tr!(self, "The class chooses an answer.")
             }
         }
     }
@@ -133,14 +119,14 @@ impl Language {
     #[must_use]
     pub fn say_at(self, time_us: u64) -> String {
         let time = self.brief(time_us);
-        say!(self, "What to say at {time} s", "Yang disampaikan di {time} s")
+        say!(self, "What to say at {time} s")
     }
 
     /// Above the answers that the run will give.
     #[must_use]
     pub fn answer_at(self, time_us: u64) -> String {
         let time = self.brief(time_us);
-        say!(self, "Answer at {time} s", "Jawaban di {time} s")
+        say!(self, "Answer at {time} s")
     }
 
     /// Since when something has been so.
@@ -148,7 +134,7 @@ impl Language {
     pub fn since(self, time_us: u64) -> String {
         let time = self.brief(time_us);
         // Translators: This stands below an answer, and says since when it has been true.
-        say!(self, "since {time} s.", "sejak {time} s.")
+        say!(self, "since {time} s.")
     }
 
     /// Words a question that says when it is answered. Returns the texts before and after the time.
@@ -156,7 +142,7 @@ impl Language {
     pub fn asked_until(self, question: &str) -> [String; 2] {
         let (question, time) = (question.trim_end_matches(['?', '？']), '\0');
         // Translators: {question} has no question mark. {time} is a menu of times with their unit.
-        let text = say!(self, "{question} at {time}?", "{question} di {time}?");
+        let text = say!(self, "{question} at {time}?");
         let (before, after) = text.split_once(time).unwrap_or((&text, ""));
         [before, after].map(str::to_owned)
     }
@@ -166,13 +152,13 @@ impl Language {
     pub fn stated_at(self, statement: &str, time_us: u64) -> String {
         let time = self.brief(time_us);
         // Translators: {statement} is a clause such as "n3 leads".
-        say!(self, "{statement} at {time} s", "{statement} di {time} s")
+        say!(self, "{statement} at {time} s")
     }
 
     /// A place among answers.
     #[must_use]
     pub fn answer_number(self, nth: usize) -> String {
         let number = nth + 1;
-        say!(self, "Answer {number}", "Jawaban {number}")
+        say!(self, "Answer {number}")
     }
 }

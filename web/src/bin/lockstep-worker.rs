@@ -7,7 +7,7 @@ use std::io::{self, Cursor, Read};
 use lockstep_core::recording::read::Input;
 use lockstep_web::words::Language;
 use lockstep_web::words::number::microseconds as whole;
-use lockstep_web::worker::{carry_out, recording, sent};
+use lockstep_web::worker::{SAME_LANGUAGE, carry_out, recording, sent};
 use wasm_bindgen::prelude::{Closure, JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, File, FileReaderSync, MessageEvent};
 
@@ -20,16 +20,22 @@ fn main() {
     let scope: DedicatedWorkerGlobalScope =
         js_sys::global().dyn_into().expect("this program runs in a web worker");
     let (answering, mut reader) = (scope.clone(), recording::Reader::default());
+    let mut language = Language::ENGLISH;
     let listener = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-        answer(&js_sys::Array::from(&event.data()), &answering, &mut reader);
+        let errand = js_sys::Array::from(&event.data());
+        if let Some(tables) = errand.shift().as_string().filter(|it| it != SAME_LANGUAGE) {
+            language = Language::ENGLISH.with(tables);
+        }
+        answer(&errand, language, &answering, &mut reader);
     });
     // It listens for as long as the worker lives.
     scope.set_onmessage(Some(listener.into_js_value().unchecked_ref()));
 }
 
-/// Answers an errand: a list of texts, the language's tag first, and then a file's bytes or files.
+/// Answers an errand: a list of texts, and then a file's bytes or files.
 fn answer(
     errand: &js_sys::Array,
+    language: Language,
     scope: &DedicatedWorkerGlobalScope,
     reader: &mut recording::Reader,
 ) {
@@ -46,15 +52,12 @@ fn answer(
     let file = errand.iter().find_map(|part| part.dyn_into::<js_sys::Uint8Array>().ok());
     let file = file.map(|bytes| bytes.to_vec()).unwrap_or_default();
     let answer = match texts.as_slice() {
-        [_, "recording", question] => {
+        ["recording", question] => {
             let open =
                 || errand.iter().filter_map(|part| part.dyn_into().ok()).map(input).collect();
             reader.answer(question, &open, &mut give).ok_or_else(String::new)
         }
-        [tag, parts @ ..] => {
-            carry_out(Language::of_tag(tag).unwrap_or_default(), parts, file, &mut give)
-        }
-        [] => Err(String::new()),
+        parts => carry_out(language, parts, file, &mut give),
     };
     match answer {
         Ok(text) => send(sent::DONE, &text, 100),

@@ -72,7 +72,7 @@ fn a_branch_goes_only_when_that_is_confirmed() {
 #[test]
 fn notes_lead_back_to_their_branch_and_moment_and_say_what_was_written() {
     let mut model = branched();
-    let said = |model: &Model| model.run.said(Language::English).map(str::to_owned);
+    let said = |model: &Model| model.run.said(Language::ENGLISH).map(str::to_owned);
     let note = |branch, time_us, text: &str| {
         let said = Caption::new(Moment::before(time_us), text.to_owned(), text.to_owned());
         Caption { branch, ..said }
@@ -110,7 +110,7 @@ fn a_bookmark_of_an_older_link_is_a_note() {
     let mut model = page();
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
     does(&mut model, branches::Action::Next);
-    assert_eq!(model.run.said(Language::Indonesian), Some("tenang"));
+    assert_eq!(model.run.said(Language::indonesian()), Some("tenang"));
 }
 
 #[test]

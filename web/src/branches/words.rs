@@ -4,7 +4,7 @@ use lockstep_core::analysis::compare::Side;
 use lockstep_core::lab::{Event, Names, What};
 use lockstep_core::sim::network::MessageId;
 
-use crate::words::{Language, append_sentence, choose, say, sentences};
+use crate::words::{Language, append_sentence, say, sentences, tr};
 
 /// A fixed text about what an author does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,26 +44,25 @@ pub enum BranchWord {
 impl Language {
     /// A fixed text about what an author does.
     #[must_use]
-    pub const fn branches(self, word: BranchWord) -> &'static str {
+    pub fn branches(self, word: BranchWord) -> &'static str {
         match word {
-            BranchWord::Branches => choose!(self, "Branches", "Cabang"),
-            BranchWord::Rename => choose!(self, "Rename", "Ganti nama"),
-            BranchWord::Name => choose!(self, "Branch name", "Nama cabang"),
-            BranchWord::Delete => choose!(self, "Delete", "Hapus"),
-            BranchWord::Keep => choose!(self, "Keep it", "Biarkan"),
-            BranchWord::Save => choose!(self, "Save", "Simpan"),
-            BranchWord::CompareWith => choose!(self, "Compare with", "Bandingkan dengan"),
-            BranchWord::NoBranch => choose!(self, "none", "tidak ada", context = "no branch"),
-            BranchWord::Comparing => choose!(self, "Comparing…", "Membandingkan…"),
-            BranchWord::GoThere => choose!(self, "Go there", "Ke sana", context = "to an event"),
-            BranchWord::Write => choose!(self, "Write a note", "Tulis catatan"),
-            BranchWord::Edit => choose!(self, "Edit", "Ubah", context = "a note"),
-            BranchWord::Next => choose!(self, "Next note", "Catatan berikutnya"),
-            BranchWord::Previous => choose!(self, "Previous note", "Catatan sebelumnya"),
-            BranchWord::NoNotes => choose!(
+            BranchWord::Branches => tr!(self, "Branches"),
+            BranchWord::Rename => tr!(self, "Rename"),
+            BranchWord::Name => tr!(self, "Branch name"),
+            BranchWord::Delete => tr!(self, "Delete"),
+            BranchWord::Keep => tr!(self, "Keep it"),
+            BranchWord::Save => tr!(self, "Save"),
+            BranchWord::CompareWith => tr!(self, "Compare with"),
+            BranchWord::NoBranch => tr!(self, "none", context = "no branch"),
+            BranchWord::Comparing => tr!(self, "Comparing…"),
+            BranchWord::GoThere => tr!(self, "Go there", context = "to an event"),
+            BranchWord::Write => tr!(self, "Write a note"),
+            BranchWord::Edit => tr!(self, "Edit", context = "a note"),
+            BranchWord::Next => tr!(self, "Next note"),
+            BranchWord::Previous => tr!(self, "Previous note"),
+            BranchWord::NoNotes => tr!(
                 self,
                 "A note bookmarks a moment with your comment. Shared links include notes.",
-                "Catatan menandai momen dengan komentar Anda, dan ikut dalam tautan.",
             ),
         }
     }
@@ -72,7 +71,7 @@ impl Language {
     #[must_use]
     pub fn origin(self, parent: &str, time_us: u64) -> String {
         let time = self.seconds(time_us);
-        say!(self, "from {parent} at {time} s", "dari {parent} di {time} s")
+        say!(self, "from {parent} at {time} s")
     }
 
     /// Asks whether a branch is to be taken away, and says what goes and what stays.
@@ -84,31 +83,13 @@ impl Language {
         notes: usize,
         children: &[&str],
     ) -> String {
-        let mut text = say!(
-            self,
-            "Delete {name}? Interventions to be deleted: {choices}.",
-            "Hapus {name}? Intervensi yang ikut terhapus: {choices}.",
-        );
+        let mut text = say!(self, "Delete {name}? Interventions to be deleted: {choices}.",);
         if notes > 0 {
-            append_sentence(
-                &mut text,
-                &say!(
-                    self,
-                    "Notes to be deleted: {notes}.",
-                    "Catatan yang ikut terhapus: {notes}."
-                ),
-            );
+            append_sentence(&mut text, &say!(self, "Notes to be deleted: {notes}."));
         }
         if !children.is_empty() {
             let stay = children.join(", ");
-            append_sentence(
-                &mut text,
-                &say!(
-                    self,
-                    "Its child branches are kept: {stay}.",
-                    "Cabang turunannya tetap ada: {stay}."
-                ),
-            );
+            append_sentence(&mut text, &say!(self, "Its child branches are kept: {stay}."));
         }
         text
     }
@@ -117,18 +98,14 @@ impl Language {
     #[must_use]
     pub fn alike(self, until_us: u64) -> String {
         let time = self.seconds(until_us);
-        say!(
-            self,
-            "Up to {time} s, the different interventions have had no effect.",
-            "Sampai {time} s, perbedaan intervensi belum berpengaruh.",
-        )
+        say!(self, "Up to {time} s, the different interventions have had no effect.",)
     }
 
     /// When two branches first differ.
     #[must_use]
     pub fn first_difference(self, time_us: u64) -> String {
         let time = self.seconds(time_us);
-        say!(self, "First difference at {time} s.", "Perbedaan pertama di {time} s.")
+        say!(self, "First difference at {time} s.")
     }
 
     /// What happens on each of two branches where they first differ.
@@ -164,9 +141,9 @@ impl Language {
         match ended.and_then(|event| Some((event.time_us, self.event(names, event)?))) {
             Some((time_us, told)) => {
                 let time = self.seconds(time_us);
-                say!(self, "Later, at {time} s: {told}", "Baru di {time} s: {told}")
+                say!(self, "Later, at {time} s: {told}")
             }
-            None => choose!(self, "This does not happen.", "Ini tidak terjadi.").to_owned(),
+            None => tr!(self, "This does not happen.").to_owned(),
         }
     }
 }
@@ -209,7 +186,7 @@ mod tests {
         let mut comparison = session.compare(0, 1, 5_000_000);
         while !session.go_on_comparing(&mut comparison, 1_000) {}
         let Some(Finding::Differ { time_us }) = comparison.finding() else { panic!("alike") };
-        Language::English.difference(session.names(), comparison.sides(), time_us)
+        Language::ENGLISH.difference(session.names(), comparison.sides(), time_us)
     }
 
     /// A moment at which messages are on their way, the name of one, and of its receiver.

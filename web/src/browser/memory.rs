@@ -16,15 +16,14 @@ use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
 use crate::app::model::{Preferences, Theme};
+use crate::browser::texts;
 use crate::find::progress::Progress;
 use crate::labs::page;
 use crate::saved::trail::{Last, MAX_LAST, Place, Step};
 use crate::saved::{Kept, Memory};
-use crate::words::Language;
 
 /// What keys begin with, and what they began with once.
 const PREFIXES: [&str; 2] = ["lockstep/", ""];
-const LANGUAGE: &str = "language";
 const THEME: &str = "theme";
 const VIEW: &str = "view";
 const LABORATORY: &str = "laboratory";
@@ -54,14 +53,12 @@ fn recalled(name: &str) -> impl Iterator<Item = String> {
     PREFIXES.into_iter().filter_map(recall)
 }
 
-/// What is remembered; for the language, else what the browser asks for.
+/// Returns the stored preferences. `web/language.js` has chosen the language.
 #[must_use]
 pub fn recall() -> Preferences {
-    let asked = || web_sys::window()?.navigator().language();
-    let language = recalled(LANGUAGE).next().or_else(asked);
     let is_open = |part| recalled(part).next().is_some_and(|state| state == OPEN);
     Preferences {
-        language: language.and_then(|tag| Language::of_tag(&tag)).unwrap_or_default(),
+        language: texts::first(),
         theme: recalled(THEME).next().and_then(|name| Theme::of_name(&name)),
         laboratory: recalled(VIEW).next().is_some_and(|view| view == LABORATORY),
         details: is_open(DETAILS),
@@ -69,10 +66,10 @@ pub fn recall() -> Preferences {
     }
 }
 
-/// Remembers. Where the browser will not, the page works all the same.
+/// Stores the preferences, but for the language, which follows the browser until the user chooses
+/// one. If the browser refuses, the page works all the same.
 pub fn remember(preferences: Preferences) {
     let Some(storage) = storage() else { return };
-    let _ = storage.set_item(&key(LANGUAGE), preferences.language.tag());
     let view = if preferences.laboratory { LABORATORY } else { "stories" };
     let _ = storage.set_item(&key(VIEW), view);
     for (part, is_open) in [(DETAILS, preferences.details), (LANES, preferences.lanes)] {

@@ -15,6 +15,7 @@ pub mod memory;
 pub mod runner;
 pub(crate) mod script;
 pub mod surroundings;
+pub(crate) mod texts;
 pub mod timeline;
 pub mod visits;
 mod work;

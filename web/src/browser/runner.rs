@@ -14,7 +14,9 @@ use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Fetch;
 use crate::browser::measure::Measure;
 use crate::browser::worker::WebWorker;
-use crate::browser::{camera, chores, files, memory, surroundings, visits, work, worker, writing};
+use crate::browser::{
+    camera, chores, files, memory, surroundings, texts, visits, work, worker, writing,
+};
 use crate::marking;
 use crate::new_run;
 use crate::practice;
@@ -119,8 +121,13 @@ impl Runner {
             Effect::Dress(preferences, theme) => Self::dress(preferences, theme),
             Effect::Fetch(part) => {
                 let (coming, dispatch) = ((self.fetch.0)(part), self.dispatch.clone());
+                let tables = texts::fetch(part);
                 spawn_local(async move {
                     if coming.await {
+                        // Without its translations, the part is shown in English.
+                        if let Some(tables) = tables.await.ok().and_then(|it| it.as_string()) {
+                            dispatch.emit(Action::Texts(tables));
+                        }
                         dispatch.emit(Action::Arrived(part));
                     } else {
                         surroundings::announce("lockstep-missed");
@@ -154,6 +161,9 @@ impl Runner {
             | Effect::Dress(..)
             | Effect::Fetch(_)
             | Effect::ShowSentence => {}
+            Effect::FetchLanguage(tag) => texts::fetch_language(tag, self.dispatch.clone()),
+            Effect::RememberLanguage(tag) => texts::remember(&tag),
+            Effect::ReadCatalogues(files) => texts::read_catalogues(&files, &self.dispatch),
             Effect::ShareLink(fragment) => self.share(&fragment),
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),

@@ -191,6 +191,11 @@ fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventList
     let to_page = dispatch.clone();
     let before = move |event: &Event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+        // A field's own handlers must not take the Enter or Escape that ends a composition. The
+        // editor of code needs these keys, and handles them itself.
+        if is_composing(event) && focus(event) == Focus::Text {
+            return event.stop_propagation();
+        }
         let key = event.key();
         if key == "Tab" {
             clicked.replace(None);
@@ -226,7 +231,7 @@ fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventList
 
 /// Does what a key means. `false`: it means nothing here, or is not for the page.
 fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Action>) -> bool {
-    if event.alt_key() || event.default_prevented() || in_dialog(event) {
+    if is_composing(event) || event.alt_key() || event.default_prevented() || in_dialog(event) {
         return false;
     }
     if chores().is_some_and(|chores| chores.takes(event)) {
@@ -246,6 +251,13 @@ fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Act
         return true;
     }
     false
+}
+
+/// Tells whether a key belongs to an input method. The first key of a composition, and in Safari the
+/// last, show that only by their code.
+fn is_composing(event: &KeyboardEvent) -> bool {
+    const INPUT_METHOD_CODE: u32 = 229;
+    event.is_composing() || event.key_code() == INPUT_METHOD_CODE
 }
 
 fn target(event: &Event) -> Option<Element> {

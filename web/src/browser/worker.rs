@@ -11,7 +11,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::{Action, Open, Page};
+use crate::app::languages;
 use crate::browser::files;
 use crate::comparison;
 use crate::exercise_editor;
@@ -24,7 +25,7 @@ use crate::saved;
 use crate::tuning;
 use crate::words::Language;
 use crate::worker::futures::unpack;
-use crate::worker::{Answer, Errand, recording::FILE_NAME, sent};
+use crate::worker::{Answer, Errand, SAME_LANGUAGE, recording::FILE_NAME, sent};
 use crate::write;
 
 /// Errands that are not answered yet, oldest first, each with the pieces that have come.
@@ -37,6 +38,8 @@ pub struct WebWorker {
     errands: Errands,
     /// Whether it could not be loaded, or has failed: it will answer nothing any more.
     is_lost: Rc<Cell<bool>>,
+    /// The language that the web worker has.
+    language: Cell<Language>,
     _listeners: [EventListener; 2],
 }
 
@@ -75,7 +78,7 @@ impl WebWorker {
                 }
             }),
         ];
-        Ok(Self { worker, errands, is_lost, _listeners: listeners })
+        Ok(Self { worker, errands, is_lost, language: Cell::default(), _listeners: listeners })
     }
 
     /// Whether it will answer nothing any more.
@@ -103,7 +106,13 @@ impl WebWorker {
         let errands = std::mem::take(&mut *self.errands.borrow_mut());
         let left = errands.into_iter().map(|(language, errand, _)| (language, errand));
         let is_left = |errand: &Errand| {
-            matches!(errand, Errand::Read(_) | Errand::Write { .. } | Errand::Marking(_))
+            matches!(
+                errand,
+                Errand::Read(_)
+                    | Errand::Catalogue { .. }
+                    | Errand::Write { .. }
+                    | Errand::Marking(_)
+            )
         };
         left.filter(|(_, errand)| is_left(errand)).collect()
     }
@@ -113,7 +122,10 @@ impl WebWorker {
     /// # Errors
     /// The browser will not pass it on.
     pub fn send(&self, language: Language, errand: Errand) -> Result<(), JsValue> {
-        let texts = [language.tag()].into_iter().chain(errand.parts());
+        // Tables are large, so they are sent only when the language has changed.
+        let is_known = self.language.replace(language) == language;
+        let tables = if is_known { SAME_LANGUAGE.to_owned() } else { language.tables() };
+        let texts = [tables.as_str()].into_iter().chain(errand.parts());
         let message: Array = texts.map(JsValue::from_str).collect();
         if let Some(file) = errand.file() {
             message.push(&Uint8Array::from(file));
@@ -171,6 +183,9 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
 pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Callback<Action>) {
     match (errand, answer) {
         (Errand::Read(_), answer) => page.emit(Action::Open(Open::Read(answer))),
+        (Errand::Catalogue { .. }, answer) => {
+            page.emit(Action::Page(Page::Language(languages::Action::Compiled(answer))));
+        }
         (Errand::Write { name, .. }, Ok(text)) => {
             // A browser that refuses says so itself.
             let _ = files::download(&name, &Array::of1(&text.into()));

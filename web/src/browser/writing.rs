@@ -78,7 +78,7 @@ impl Host {
         }
         let worker = self.workers.iter().min_by_key(|worker| worker.backlog());
         // The replies hold no text for the user, so any language will do.
-        if worker.is_none_or(|worker| worker.send(Language::English, errand.clone()).is_err()) {
+        if worker.is_none_or(|worker| worker.send(Language::ENGLISH, errand.clone()).is_err()) {
             worker::deliver(errand, Err(String::new()), Array::new(), page);
         }
     }

@@ -52,7 +52,7 @@ fn an_inbox_shows_its_newest_messages_and_folds_the_others() {
     assert_eq!(all[1].items.iter().filter_map(term).collect::<Vec<_>>(), [5, 4, 3, 2, 1]);
     assert_eq!(all[1].shown, ROWS);
     let Item::Timer(repeat) = all[0].items[0] else { panic!("a candidate has a second timer") };
-    assert_eq!(super::words::alarm(crate::words::Language::English, repeat), "Ask again");
+    assert_eq!(super::words::alarm(crate::words::Language::ENGLISH, repeat), "Ask again");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::run::{self, Run};
 use crate::ui::Page;
 use crate::ui::icons::{icon, message_icon, paths};
 use crate::ui::kinds::look;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The id of the tray. It takes the focus after a tap, whose button is then gone.
 pub(crate) const TRAY: &str = "tray";
@@ -32,7 +32,7 @@ pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Html {
             onclick={page.click(|| Action::Switch)}
         >
             <i aria-hidden="true" />
-            { choose!(page.language, "By hand", "Manual") }
+            { tr!(page.language, "By hand") }
         </button>
     }
 }
@@ -46,7 +46,7 @@ pub(crate) fn deliver_all(run: &Run, page: &Page<Action>) -> Html {
             aria-disabled={(count == 0).to_string()}
             onclick={page.click(|| Action::DeliverAll)}
         >
-            { choose!(page.language, "Deliver all", "Antar semua") }
+            { tr!(page.language, "Deliver all") }
             if count > 0 {
                 { format!(" {count}") }
             }
@@ -62,13 +62,12 @@ pub(crate) fn tray(
     (says, may_drop): (Says<'_>, bool),
 ) -> Html {
     let view = View { tray, run, page, says, may_drop };
-    let label = choose!(page.language, "Waiting at each node", "Yang menunggu di tiap node");
+    let label = tr!(page.language, "Waiting at each node");
     let inboxes = inboxes(run);
     let hint = inboxes.iter().all(Inbox::is_idle).then(|| {
-        let text = choose!(
+        let text = tr!(
             page.language,
             "Nothing waits. Tap a node in the picture to give it something to do.",
-            "Tidak ada yang menunggu. Ketuk node di gambar untuk memberinya tugas.",
         );
         html! { <p key="hint">{ text }</p> }
     });
@@ -105,14 +104,14 @@ impl View<'_> {
             },
         };
         let unfold = Action::Unfold((!is_unfolded).then_some(inbox.node));
-        let more = say!(language, "+{hidden} at {name}", "+{hidden} di {name}");
+        let more = say!(language, "+{hidden} at {name}");
         let class = classes!("inbox", (!inbox.is_up).then_some("off"));
         html! {
             <div key={name.clone()} {class} role="group" aria-label={name.clone()}>
                 <div class="inbox-head">
                     <button
                         class="inbox-name"
-                        aria-label={say!(language, "{name}: menu", "{name}: menu")}
+                        aria-label={say!(language, "{name}: menu")}
                         onclick={page.act::<MouseEvent>(run::Action::Touch(inbox.node))}
                     >
                         { name.clone() }

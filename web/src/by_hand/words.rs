@@ -5,7 +5,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::participant::Timer;
 
 use crate::by_hand::inbox::Alarm;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// Returns the text on a timer's button.
 pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
@@ -15,43 +15,41 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
     let (layer, timer) = alarm.timer.split();
     let text = match timer {
         Timer::Election | Timer::RequestTimeout | Timer::Silence => {
-            choose!(language, "Time out", "Timeout", context = "fire a timer")
+            tr!(language, "Time out", context = "fire a timer")
         }
         Timer::Heartbeat if alarm.is_candidate && layer == 0 => {
-            choose!(language, "Ask again", "Minta lagi", context = "for votes")
+            tr!(language, "Ask again", context = "for votes")
         }
-        Timer::Heartbeat => choose!(language, "Heartbeat", "Heartbeat"),
-        Timer::Retry => choose!(language, "Retry", "Coba lagi", context = "fire a timer"),
-        Timer::Load => choose!(language, "Next request", "Permintaan baru"),
-        Timer::Duty => choose!(language, "Leader task", "Tugas leader"),
-        Timer::Work => choose!(language, "Go on", "Lanjut", context = "fire a timer"),
-        Timer::Renewal => choose!(language, "Renew", "Perbarui", context = "a lease"),
-        Timer::Retransmission => choose!(language, "Send again", "Kirim ulang"),
-        Timer::Probe | Timer::Lodged(_) => choose!(language, "Probe", "Probe"),
+        Timer::Heartbeat => tr!(language, "Heartbeat"),
+        Timer::Retry => tr!(language, "Retry", context = "fire a timer"),
+        Timer::Load => tr!(language, "Next request"),
+        Timer::Duty => tr!(language, "Leader task"),
+        Timer::Work => tr!(language, "Go on", context = "fire a timer"),
+        Timer::Renewal => tr!(language, "Renew", context = "a lease"),
+        Timer::Retransmission => tr!(language, "Send again"),
+        Timer::Probe | Timer::Lodged(_) => tr!(language, "Probe"),
         Timer::OtherProbe => "Lifeguard",
     };
     match alarm.timer.name().split_once('_').filter(|_| layer > 0) {
         Some((layer, _)) => format!("{text} ({layer})"),
-        None if alarm.is_twin => say!(language, "{text} (copy 2)", "{text} (salinan 2)"),
+        None if alarm.is_twin => say!(language, "{text} (copy 2)"),
         None => text.to_owned(),
     }
 }
 
 /// Returns the whole name of a timer's button, which begins with its text.
 pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
-    let (text, timer) = (
-        alarm(language, it),
-        it.name.map_or(language.timer(it.timer), |_| choose!(language, "timer", "timer")),
-    );
+    let (text, timer) =
+        (alarm(language, it), it.name.map_or(language.timer(it.timer), |_| tr!(language, "timer")));
     // Translators: {text} is a button's label. {timer} is such as "election timer".
-    say!(language, "{text}: {node}'s {timer}", "{text}: {timer} {node}")
+    say!(language, "{text}: {node}'s {timer}")
 }
 
 /// Returns the names of the buttons that deliver and drop a message that says `text`.
 pub(super) fn message_names(language: Language, text: &str, message: &MessageView) -> [String; 2] {
     let MessageView { from, to, .. } = message;
     [
-        say!(language, "Deliver {text} from {from} to {to}", "Antar {text} dari {from} ke {to}"),
-        say!(language, "Drop {text} from {from} to {to}", "Buang {text} dari {from} ke {to}"),
+        say!(language, "Deliver {text} from {from} to {to}"),
+        say!(language, "Drop {text} from {from} to {to}"),
     ]
 }

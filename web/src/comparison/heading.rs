@@ -5,7 +5,7 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
 use crate::comparison::{Kind, words};
-use crate::words::{Language, capitalised, choose, plural, say};
+use crate::words::{Language, capitalised, plural, say, tr};
 
 /// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where
 /// there are none, or the runs differ, it names the events that begin the phase.
@@ -20,7 +20,7 @@ pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize)
     };
     let heading = common(true).or_else(|| common(false)).unwrap_or_else(|| {
         match &events(language, comparison, phase)[..] {
-            [] => say!(language, "no faults", "tanpa gangguan"),
+            [] => say!(language, "no faults"),
             events => events.join(", "),
         }
     });
@@ -59,21 +59,21 @@ fn faults(
     let leader_lies = machines.iter().any(|it| it.is_leader && it.sides.is_some());
     let crashes = count(|it| it.power == Power::Down).map(|(count, number)| {
         if count == 1 && with_roles && leader_crashes {
-            return say!(language, "the leader crashes", "leader crash");
+            return say!(language, "the leader crashes");
         }
         // Translators: the number is a word, such as "two".
-        plural!(language, count, "{number} crash", "{number} crashes", "{number} crash")
+        plural!(language, count, "{number} crash", "{number} crashes")
     });
     let paused = count(|it| it.power == Power::Paused).map(|(_, number)| {
         // Translators: the number is a word, such as "two". It counts servers.
-        say!(language, "{number} paused", "{number} dijeda")
+        say!(language, "{number} paused")
     });
     let liars = count(|it| it.sides.is_some()).map(|(count, number)| {
         if count == 1 && with_roles && leader_lies {
-            return say!(language, "the leader lies", "leader berbohong");
+            return say!(language, "the leader lies");
         }
         // Translators: the number is a word, such as "two".
-        plural!(language, count, "{number} liar", "{number} liars", "{number} pembohong")
+        plural!(language, count, "{number} liar", "{number} liars")
     });
     let parts = [
         crashes,
@@ -86,15 +86,15 @@ fn faults(
 }
 
 /// Writes a number of servers, from one to seven, as a word.
-const fn number_word(language: Language, count: usize) -> &'static str {
+fn number_word(language: Language, count: usize) -> &'static str {
     match count {
-        1 => choose!(language, "one", "satu", context = "number of servers"),
-        2 => choose!(language, "two", "dua", context = "number of servers"),
-        3 => choose!(language, "three", "tiga", context = "number of servers"),
-        4 => choose!(language, "four", "empat", context = "number of servers"),
-        5 => choose!(language, "five", "lima", context = "number of servers"),
-        6 => choose!(language, "six", "enam", context = "number of servers"),
-        _ => choose!(language, "seven", "tujuh", context = "number of servers"),
+        1 => tr!(language, "one", context = "number of servers"),
+        2 => tr!(language, "two", context = "number of servers"),
+        3 => tr!(language, "three", context = "number of servers"),
+        4 => tr!(language, "four", context = "number of servers"),
+        5 => tr!(language, "five", context = "number of servers"),
+        6 => tr!(language, "six", context = "number of servers"),
+        _ => tr!(language, "seven", context = "number of servers"),
     }
 }
 
@@ -114,11 +114,11 @@ fn cuts(language: Language, machines: &[Machine]) -> Option<String> {
     }
     let sizes = groups.iter().map(|group| group.len());
     if groups.len() == 1 || sizes.clone().sum::<u32>() > all.len() {
-        return Some(say!(language, "cut links", "jalur putus"));
+        return Some(say!(language, "cut links"));
     }
     let sizes = sizes.map(|size| size.to_string()).collect::<Vec<_>>().join("\u{a0}:\u{a0}");
     // Translators: a network partition, with the sizes of its groups, such as "2 : 3".
-    Some(say!(language, "split {sizes}", "partisi {sizes}"))
+    Some(say!(language, "split {sizes}"))
 }
 
 /// Names the slow server if there is just one, or says that links are slow.
@@ -132,10 +132,10 @@ fn slowdowns(language: Language, machines: &[Machine], with_roles: bool) -> Opti
     Some(match (slow.next(), slow.next()) {
         (Some(it), None) if with_roles && slow_links(it) >= living().count() => {
             match it.is_leader {
-                true => choose!(language, "slow leader", "leader lambat"),
-                false => choose!(language, "slow follower", "follower lambat"),
+                true => tr!(language, "slow leader"),
+                false => tr!(language, "slow follower"),
             }
         }
-        _ => choose!(language, "slow links", "jalur lambat"),
+        _ => tr!(language, "slow links"),
     })
 }

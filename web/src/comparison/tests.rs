@@ -53,7 +53,7 @@ fn the_bare_address_shows_the_whole_first_story_and_leads_on_to_the_next() {
     let mut model = visited("compare");
     let shown = board(&model);
     assert_eq!(shown.cursor.known_us, shown.script().duration_us);
-    let named = |phase| heading::heading(Language::English, &shown.comparison, phase);
+    let named = |phase| heading::heading(Language::ENGLISH, &shown.comparison, phase);
     let headings = ["No faults", "One crash", "Two crashes", "Restart", "The leader lies"];
     assert_eq!([0, 1, 2, 3, 4].map(named), headings);
     send(&mut model, Action::Next);
@@ -65,7 +65,7 @@ fn a_heading_says_that_the_leader_crashes_only_if_it_does() {
     for (target, expected) in [("leader", "The leader crashes"), ("follower", "One crash")] {
         let mut model = page();
         open_file(&mut model, &SHORT.replace("follower", target));
-        assert_eq!(heading::heading(Language::English, &board(&model).comparison, 1), expected);
+        assert_eq!(heading::heading(Language::ENGLISH, &board(&model).comparison, 1), expected);
     }
 }
 
@@ -159,7 +159,7 @@ fn every_kind_of_fault_can_be_chosen_and_reads_back() {
 #[test]
 fn the_figures_follow_the_picture_and_ignore_an_earlier_script() {
     let mut model = short();
-    let asked = Effect::Ask(Errand::Figures { link: address(&model) }, Language::English);
+    let asked = Effect::Ask(Errand::Figures { link: address(&model) }, Language::ENGLISH);
     assert!(act(&mut model, [Any::Frame(0.0)]).contains(&asked));
     let sample = Action::Sample(pack(&board(&model).comparison.sample()));
     send(&mut model, sample.clone());

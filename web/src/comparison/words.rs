@@ -11,25 +11,25 @@ use lockstep_core::sim::time::{MILLISECOND_US, Window};
 
 use crate::comparison::Kind;
 use crate::comparison::draft::Mistake;
-use crate::words::{Language, choose, plural, say, sentences};
+use crate::words::{Language, plural, say, sentences, tr};
 
 /// Names a verdict.
-pub(super) const fn verdict(language: Language, kind: VerdictKind) -> &'static str {
+pub(super) fn verdict(language: Language, kind: VerdictKind) -> &'static str {
     match kind {
-        VerdictKind::KeepsGoing => choose!(language, "keeps going", "tetap jalan"),
+        VerdictKind::KeepsGoing => tr!(language, "keeps going"),
         VerdictKind::Resumes => {
-            choose!(language, "recovers", "pulih", context = "verdict on a protocol")
+            tr!(language, "recovers", context = "verdict on a protocol")
         }
-        VerdictKind::Intermittent => choose!(language, "stop and go", "tersendat"),
+        VerdictKind::Intermittent => tr!(language, "stop and go"),
         VerdictKind::OnlySome => {
-            choose!(language, "serves some", "sebagian", context = "verdict on a protocol")
+            tr!(language, "serves some", context = "verdict on a protocol")
         }
         VerdictKind::Stops => {
-            choose!(language, "stops", "berhenti", context = "verdict on a protocol")
+            tr!(language, "stops", context = "verdict on a protocol")
         }
-        VerdictKind::TimesOut => choose!(language, "too slow", "terlalu lambat"),
-        VerdictKind::TooShort => choose!(language, "too short", "terlalu singkat"),
-        VerdictKind::Disagrees => choose!(language, "logs disagree", "log berbeda"),
+        VerdictKind::TimesOut => tr!(language, "too slow"),
+        VerdictKind::TooShort => tr!(language, "too short"),
+        VerdictKind::Disagrees => tr!(language, "logs disagree"),
     }
 }
 
@@ -40,27 +40,23 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
         let worst = kinds.filter(|kind| *kind != VerdictKind::TooShort).max();
         let name = run.contender.title;
         match worst.unwrap_or(VerdictKind::TooShort) {
-            VerdictKind::KeepsGoing => say!(language, "{name} keeps going.", "{name} tetap jalan."),
+            VerdictKind::KeepsGoing => say!(language, "{name} keeps going."),
             VerdictKind::Resumes => {
-                say!(language, "{name} recovers after a gap.", "{name} pulih setelah jeda.")
+                say!(language, "{name} recovers after a gap.")
             }
             VerdictKind::Intermittent => {
-                say!(language, "{name} answers with gaps.", "{name} menjawab tersendat-sendat.")
+                say!(language, "{name} answers with gaps.")
             }
-            VerdictKind::OnlySome => say!(
-                language,
-                "{name} leaves a client unanswered.",
-                "{name} tidak menjawab salah satu klien.",
-            ),
-            VerdictKind::Stops => say!(language, "{name} stops.", "{name} berhenti."),
+            VerdictKind::OnlySome => say!(language, "{name} leaves a client unanswered.",),
+            VerdictKind::Stops => say!(language, "{name} stops."),
             VerdictKind::TimesOut => {
-                say!(language, "{name} is too slow.", "{name} terlalu lambat.")
+                say!(language, "{name} is too slow.")
             }
             VerdictKind::TooShort => {
-                say!(language, "{name} has no verdict.", "{name} belum bisa dinilai.")
+                say!(language, "{name} has no verdict.")
             }
             VerdictKind::Disagrees => {
-                say!(language, "In {name}, the logs disagree.", "Di {name}, log berbeda.")
+                say!(language, "In {name}, the logs disagree.")
             }
         }
     });
@@ -71,53 +67,46 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
 pub(super) fn title(language: Language, script: &Script) -> String {
     let machines = script.machines;
     match language.text(&script.question) {
-        "" => say!(
-            language,
-            "{machines} machines, the same faults. Each protocol’s worst phase:",
-            "{machines} mesin, gangguan yang sama. Fase terburuk tiap protokol:",
-        ),
+        "" => say!(language, "{machines} machines, the same faults. Each protocol’s worst phase:",),
         question => question.to_owned(),
     }
 }
 
 /// Warns that the runs are not those of the link's author.
-pub(super) const fn replay(language: Language, replay: Replay) -> Option<&'static str> {
+pub(super) fn replay(language: Language, replay: Replay) -> Option<&'static str> {
     Some(match replay {
         Replay::Verified => return None,
-        Replay::OtherEngine => choose!(
+        Replay::OtherEngine => tr!(
             language,
             "A newer Lockstep made this link. The runs here differ from its author’s.",
-            "Tautan ini dibuat Lockstep yang lebih baru. Simulasi di sini berbeda dari aslinya.",
         ),
-        Replay::Differs => choose!(
-            language,
-            "These runs differ from the ones that the link’s author saw.",
-            "Simulasi ini berbeda dari yang dilihat pembuat tautan.",
-        ),
+        Replay::Differs => {
+            tr!(language, "These runs differ from the ones that the link’s author saw.",)
+        }
     })
 }
 
 /// Names a kind of fault.
-pub(super) const fn kind(language: Language, kind: Kind) -> &'static str {
+pub(super) fn kind(language: Language, kind: Kind) -> &'static str {
     match kind {
-        Kind::Crash => choose!(language, "Crash", "Crash", context = "kind of fault"),
-        Kind::Restart => choose!(language, "Restart", "Hidup lagi", context = "kind of fault"),
-        Kind::Pause => choose!(language, "Pause", "Jeda", context = "kind of fault"),
-        Kind::Resume => choose!(language, "Resume", "Aktif lagi", context = "kind of fault"),
-        Kind::Cut => choose!(language, "Cut link", "Jalur putus", context = "kind of fault"),
-        Kind::Partition => choose!(language, "Partition", "Partisi", context = "kind of fault"),
-        Kind::SlowServer => choose!(language, "Slow server", "Server lambat"),
-        Kind::SlowLink => choose!(language, "Slow link", "Jalur lambat"),
-        Kind::Heal => choose!(language, "Heal links", "Jalur pulih"),
-        Kind::Lie => choose!(language, "Lie", "Berbohong", context = "kind of fault"),
-        Kind::StopLying => choose!(language, "Stop lying", "Jujur lagi"),
+        Kind::Crash => tr!(language, "Crash", context = "kind of fault"),
+        Kind::Restart => tr!(language, "Restart", context = "kind of fault"),
+        Kind::Pause => tr!(language, "Pause", context = "kind of fault"),
+        Kind::Resume => tr!(language, "Resume", context = "kind of fault"),
+        Kind::Cut => tr!(language, "Cut link", context = "kind of fault"),
+        Kind::Partition => tr!(language, "Partition", context = "kind of fault"),
+        Kind::SlowServer => tr!(language, "Slow server"),
+        Kind::SlowLink => tr!(language, "Slow link"),
+        Kind::Heal => tr!(language, "Heal links"),
+        Kind::Lie => tr!(language, "Lie", context = "kind of fault"),
+        Kind::StopLying => tr!(language, "Stop lying", context = "fault in a comparison"),
     }
 }
 
 /// Names a target.
 pub(super) fn target(language: Language, target: Target) -> String {
     match target {
-        Target::All => choose!(language, "all", "semua").to_owned(),
+        Target::All => tr!(language, "all").to_owned(),
         _ => target.to_string(),
     }
 }
@@ -132,27 +121,17 @@ pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -
     let describe = |((_, name), machine): (_, &Machine)| {
         let [cut, slow] = [machine.cut_from, machine.slow_to].map(|peers| nodes(names, peers));
         let facts = [
-            (machine.is_leader, say!(language, "{name} leads.", "{name} memimpin.")),
-            (machine.power == Power::Down, say!(language, "{name} is down.", "{name} mati.")),
-            (machine.power == Power::Paused, say!(language, "{name} is paused.", "{name} dijeda.")),
-            (machine.sides.is_some(), say!(language, "{name} lies.", "{name} berbohong.")),
-            (
-                !cut.is_empty(),
-                say!(language, "{name} is cut off from {cut}.", "{name} terputus dari {cut}."),
-            ),
-            (
-                !slow.is_empty(),
-                say!(language, "{name} is slow towards {slow}.", "{name} lambat ke {slow}."),
-            ),
+            (machine.is_leader, say!(language, "{name} leads.")),
+            (machine.power == Power::Down, say!(language, "{name} is down.")),
+            (machine.power == Power::Paused, say!(language, "{name} is paused.")),
+            (machine.sides.is_some(), say!(language, "{name} lies.")),
+            (!cut.is_empty(), say!(language, "{name} is cut off from {cut}.")),
+            (!slow.is_empty(), say!(language, "{name} is slow towards {slow}.")),
         ];
         facts.into_iter().filter_map(|(holds, fact)| holds.then_some(fact))
     };
     let facts: Vec<String> = names.nodes().zip(machines).flat_map(describe).collect();
-    if facts.is_empty() {
-        say!(language, "No server leads.", "Tidak ada leader.")
-    } else {
-        sentences(facts)
-    }
+    if facts.is_empty() { say!(language, "No server leads.") } else { sentences(facts) }
 }
 
 /// Describes the servers at the beginning of a phase: once, or for each run if they differ.
@@ -165,7 +144,7 @@ pub(super) fn machines_of_all(language: Language, comparison: &Comparison, phase
     }
     let lines = runs.iter().map(|run| {
         let (protocol, servers) = (run.contender.title, describe(run));
-        say!(language, "{protocol}: {servers}", "{protocol}: {servers}")
+        say!(language, "{protocol}: {servers}")
     });
     lines.collect::<Vec<_>>().join("\n")
 }
@@ -185,13 +164,7 @@ pub(super) fn duration(language: Language, time_us: u64) -> String {
 /// Gives the messages and the latency of a write.
 pub(super) fn cost(language: Language, cost: Cost) -> String {
     let (messages, latency) = (cost.messages, duration(language, cost.latency_us));
-    plural!(
-        language,
-        messages,
-        "{messages} message, {latency}",
-        "{messages} messages, {latency}",
-        "{messages} pesan, {latency}"
-    )
+    plural!(language, messages, "{messages} message, {latency}", "{messages} messages, {latency}")
 }
 
 /// Names the command that a server has applied.
@@ -208,31 +181,19 @@ pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
     match mistake {
         Mistake::Duration => {
             let [low, high] = [DURATION_US.low, DURATION_US.high].map(|it| language.brief(it));
-            say!(
-                language,
-                "The duration must be a number from {low} to {high} seconds.",
-                "Durasi harus berupa angka dari {low} sampai {high} detik.",
-            )
+            say!(language, "The duration must be a number from {low} to {high} seconds.",)
         }
         Mistake::At(_, end_us) => {
             let end = language.brief(*end_us);
-            say!(
-                language,
-                "The time must be a number of seconds before the end at {end} s.",
-                "Waktu harus berupa angka detik sebelum akhir pada {end} s.",
-            )
+            say!(language, "The time must be a number of seconds before the end at {end} s.",)
         }
         Mistake::By(_) => {
             let [low, high] = [SLOWDOWN_US.low, SLOWDOWN_US.high].map(|it| it / MILLISECOND_US);
-            say!(
-                language,
-                "The extra delay must be a number from {low} to {high} ms.",
-                "Tambahan delay harus berupa angka dari {low} sampai {high} ms.",
-            )
+            say!(language, "The extra delay must be a number from {low} to {high} ms.",)
         }
         Mistake::Refused(_, problem) => {
             let wrong = language.wrong(&problem.wrong);
-            say!(language, "Not possible: {wrong}.", "Tidak bisa: {wrong}.")
+            say!(language, "Not possible: {wrong}.")
         }
     }
 }
@@ -246,8 +207,6 @@ pub(super) fn conditions_in_brief(language: Language, script: &Script) -> String
         language,
         "Above: seed {seed}, {clients} clients, {low}–{high} ms per message, {leader} ms leader \
          timeout.",
-        "Di atas: seed {seed}, {clients} klien, {low}–{high} ms per pesan, timeout leader \
-         {leader} ms.",
     )
 }
 
@@ -274,14 +233,5 @@ pub(super) fn conditions(language: Language, script: &Script) -> String {
          that it waits for, one after the other. Heartbeats are not counted. Logs disagree once \
          honest servers have applied different commands at one position; unapplied entries do not \
          count.",
-        "Kondisi yang sama: {machines} server; {clients} klien, yang masing-masing menulis tiap \
-         {interval} kecuali masih menunggu, dan menyerah setelah {request}; pesan butuh {low} \
-         sampai {high}; sync disk {sync}; timeout leader {leader}. Backup PBFT baru mencurigai \
-         primary setelah klien melakukan retry. Jeda berarti menunggu lebih dari {request}; tiap \
-         fase menghitung bagiannya sendiri. Jeda mencakup timeout klien sendiri, jadi waktu dari \
-         gangguan sampai ada leader baru dicantumkan terpisah. Delay adalah pesan berturut-turut \
-         yang ditunggu satu penulisan. Heartbeat tidak dihitung. Log berbeda jika server jujur \
-         sudah menerapkan perintah berbeda pada posisi yang sama; entri yang belum diterapkan \
-         tidak dihitung.",
     )
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::exercise::words;
 use crate::labs::register::doors::emblem;
 use crate::quiz::QuizWord;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 const PREFIX: &str = "exercise=";
 
@@ -63,7 +63,7 @@ impl Entry {
                 <a class="exercise-card" href={format!("#{}", self.fragment())}>
                     <b>{ language.text(&self.title) }{ tick(is_solved, language) }</b>
                     <span>{ language.text(&self.task) }</span>
-                    <small>{ say!(language, "Up to {moves}", "Maksimal {moves}") }</small>
+                    <small>{ say!(language, "Up to {moves}") }</small>
                 </a>
             </li>
         }
@@ -74,14 +74,14 @@ impl Entry {
 pub(crate) fn tick(is_solved: bool, language: Language) -> Html {
     html! {
         if is_solved {
-            <span class="seen-mark">{ choose!(language, "✓ solved", "✓ selesai") }</span>
+            <span class="seen-mark">{ tr!(language, "✓ solved") }</span>
         }
     }
 }
 
 /// Returns the heading of the exercises.
-pub(crate) const fn heading(language: Language) -> &'static str {
-    choose!(language, "Exercises", "Latihan")
+pub(crate) fn heading(language: Language) -> &'static str {
+    tr!(language, "Exercises")
 }
 
 /// Draws the exercises of every lab. `find_bug` starts a lab's search for a planted bug.
@@ -91,13 +91,9 @@ pub(crate) fn by_lab(
     find_bug: &Callback<Lab>,
 ) -> Html {
     let entries = entries();
-    let hunt = choose!(
-        language,
-        "One rule of the protocol is broken. Make a check fail, then name the rule.",
-        "Satu aturan protokol dirusak. Buat sebuah uji dilanggar, lalu sebutkan aturannya."
-    );
-    let any_moves =
-        choose!(language, "Any moves; for practice only", "Langkah bebas; hanya untuk berlatih");
+    let hunt =
+        tr!(language, "One rule of the protocol is broken. Make a check fail, then name the rule.");
+    let any_moves = tr!(language, "Any moves; for practice only");
     let section = |lab: Lab| {
         let of_lab = entries.iter().filter(|entry| entry.built_in.lab == lab);
         let cards = of_lab.map(|entry| entry.card(is_solved(entry.built_in.name), language));
@@ -120,12 +116,10 @@ pub(crate) fn by_lab(
     };
     let solved = entries.iter().filter(|entry| is_solved(entry.built_in.name)).count();
     let all = entries.len();
-    let intro = choose!(
+    let intro = tr!(
         language,
         "Reach a goal with a few moves. Your student number gives you your own variant, and you \
          hand it in as a link.",
-        "Capai tujuan dengan beberapa langkah. NIM memberi Anda varian sendiri, yang dikumpulkan \
-         sebagai tautan.",
     );
     html! {
         <div class="exercise-list">
@@ -136,7 +130,6 @@ pub(crate) fn by_lab(
                         { say!(
                             language,
                             "{solved} of {all} solved in this browser",
-                            "{solved} dari {all} selesai di browser ini",
                         ) }
                     </b>
                 }

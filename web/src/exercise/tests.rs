@@ -238,7 +238,7 @@ fn a_node_and_a_place_make_a_move_that_is_worded_in_both_languages() {
     form.pick(NodeId(1), config);
     assert_eq!(form.choice(config), None);
     let choice = MoveForm { text, ..form }.choice(config).expect("the form is complete");
-    let languages = [Language::English, Language::Indonesian];
+    let languages = [Language::ENGLISH, Language::indonesian()];
     let sentences = languages.map(|language| language.choice(config.names(), &choice));
     assert_eq!(sentences, ["n2 moves to Singapore.", "n2 pindah ke Singapura."]);
 }
@@ -298,7 +298,7 @@ fn a_goal_about_participants_in_doubt_is_a_sentence() {
     let config = LabConfig::usual(Lab::Commit);
     let sentence = |text| {
         let line = GoalLine::read(text, &config, &[]).unwrap();
-        words::condition(Language::English, &config, &line)
+        words::condition(Language::ENGLISH, &config, &line)
     };
     let expected = "At the end, the number of participants in doubt is at least 3.";
     assert_eq!(sentence("doubters at least 3"), expected);
@@ -316,7 +316,7 @@ fn a_nodes_menu_has_only_the_allowed_moves() {
     act(&mut model, [Any::Touch(node)]);
     assert_eq!(model.interventions.node_menu, Some(node));
 
-    let verbs = crate::app::features::interventions::verbs(&model.run, Language::English, node);
+    let verbs = crate::app::features::interventions::verbs(&model.run, Language::ENGLISH, node);
     let offers = menu::offers(solving(&model), &model.run, node, &verbs);
     assert!(offers.iter().all(|offer| allow.moves.iter().any(|it| it.kind == *offer.kind)));
     let Some(menu::Offer { action: read @ Action::Make(_), .. }) = offers.into_iter().next() else {

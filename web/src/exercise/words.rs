@@ -9,7 +9,7 @@ use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 
-use crate::words::{Language, Word, capitalised, choose, plural, say, words};
+use crate::words::{Language, Word, capitalised, plural, say, tr, words};
 
 /// Returns the name of a kind of move, as on its button.
 pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
@@ -17,24 +17,24 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::Crash => language.word(Word::Crash),
         MoveKind::Restart => language.word(Word::Restart),
         MoveKind::Pause => language.word(Word::PauseNode),
-        MoveKind::Resume => choose!(language, "Resume", "Lanjutkan", context = "a paused node"),
+        MoveKind::Resume => tr!(language, "Resume", context = "a paused node"),
         MoveKind::Timeout => language.word(Word::TimeOut),
         MoveKind::Cut => language.word(Word::CutLink),
         MoveKind::Heal => language.word(Word::Heal),
         MoveKind::Partition => language.word(Word::Partition),
-        MoveKind::Lose => choose!(language, "Lose a message", "Hilangkan pesan"),
-        MoveKind::Duplicate => choose!(language, "Duplicate a message", "Gandakan pesan"),
-        MoveKind::Delay => choose!(language, "Delay a message", "Tunda pesan"),
-        MoveKind::Clock => choose!(language, "Clock rate", "Laju jam"),
-        MoveKind::DestroyDisk => choose!(language, "Destroy a disk", "Hancurkan disk"),
-        MoveKind::Disk => choose!(language, "Disk speed", "Kecepatan disk"),
-        MoveKind::Twin => choose!(language, "Split into twins", "Pecah jadi kembaran"),
+        MoveKind::Lose => tr!(language, "Lose a message"),
+        MoveKind::Duplicate => tr!(language, "Duplicate a message"),
+        MoveKind::Delay => tr!(language, "Delay a message"),
+        MoveKind::Clock => tr!(language, "Clock rate"),
+        MoveKind::DestroyDisk => tr!(language, "Destroy a disk"),
+        MoveKind::Disk => tr!(language, "Disk speed"),
+        MoveKind::Twin => tr!(language, "Split into twins"),
         MoveKind::StopLying => language.lie_button(true),
-        MoveKind::AtPlace(CutOff) => choose!(language, "Cut off a place", "Putus sebuah tempat"),
-        MoveKind::AtPlace(Reconnect) => choose!(language, "Reconnect a place", "Sambung tempat"),
-        MoveKind::AtPlace(PowerOff) => choose!(language, "Cut the power", "Matikan listrik"),
-        MoveKind::AtPlace(PowerOn) => choose!(language, "Restore the power", "Hidupkan listrik"),
-        MoveKind::Locate => choose!(language, "Move a node", "Pindahkan node"),
+        MoveKind::AtPlace(CutOff) => tr!(language, "Cut off a place"),
+        MoveKind::AtPlace(Reconnect) => tr!(language, "Reconnect a place"),
+        MoveKind::AtPlace(PowerOff) => tr!(language, "Cut the power"),
+        MoveKind::AtPlace(PowerOn) => tr!(language, "Restore the power"),
+        MoveKind::Locate => tr!(language, "Move a node"),
         MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),
         MoveKind::Set(setting) => language.setting(*setting),
     };
@@ -46,18 +46,18 @@ pub(crate) fn a_move(language: Language, names: Names, (at, choice): &Timed) -> 
     let sentence = match choice {
         Choice::ClockRate { node, rate_ppm } => {
             let (node, rate) = (names.name(*node), language.decimal(&unscaled(*rate_ppm, 6)));
-            say!(language, "{node}'s clock runs at {rate}×.", "Jam {node} berjalan {rate}×.")
+            say!(language, "{node}'s clock runs at {rate}×.")
         }
         _ => language.choice(names, choice),
     };
     let time = language.seconds(at.time_us);
-    say!(language, "{time} s: {sentence}", "{time} s: {sentence}")
+    say!(language, "{time} s: {sentence}")
 }
 
 /// Names a setting with a value: "PreVote: on".
 pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -> String {
     let (name, value) = (language.setting(setting), language.setting_value(setting, value));
-    say!(language, "{name}: {value}", "{name}: {value}")
+    say!(language, "{name}: {value}")
 }
 
 /// Returns line `index` of a goal: the author's words, or else its condition as a sentence.
@@ -85,24 +85,20 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
     let what = language.condition(config.lab(), config.names(), &line.outcome.condition());
     let sentence = match (&line.outcome, line.is_never) {
         (Outcome::Fails(None), true) => {
-            say!(language, "No check fails.", "Tidak ada uji yang dilanggar.")
+            say!(language, "No check fails.")
         }
         // Translators: {what} is a clause such as "n3 leads".
-        (Outcome::Ends(_), _) => say!(language, "At the end, {what}.", "Pada akhirnya, {what}."),
-        (_, true) => say!(language, "At no time: {what}.", "Tidak pernah terjadi: {what}."),
-        (_, false) => say!(language, "At some time: {what}.", "Pada suatu saat: {what}."),
+        (Outcome::Ends(_), _) => say!(language, "At the end, {what}."),
+        (_, true) => say!(language, "At no time: {what}."),
+        (_, false) => say!(language, "At some time: {what}."),
     };
     let changed = match line.replay {
         Replay::None => return sentence,
         Replay::With(name, value) => setting(language, (name, value)),
-        Replay::WithYours => say!(language, "your setting", "setelan pilihan Anda"),
+        Replay::WithYours => say!(language, "your setting"),
     };
     // Translators: {changed} is "your setting", or a setting such as "PreVote: on".
-    say!(
-        language,
-        "{sentence} (Replayed with {changed}.)",
-        "{sentence} (Diulang dengan {changed}.)"
-    )
+    say!(language, "{sentence} (Replayed with {changed}.)")
 }
 
 /// Says what the run showed for a goal line, without saying how to change it.
@@ -116,40 +112,36 @@ pub(crate) fn finding(
         (Outcome::Ends(fact), Some(answer), _) => {
             let found = language.statement(config.lab(), &fact.query, answer);
             // Translators: {found} is a clause such as "n3 leads".
-            say!(language, "In this run, {found}.", "Dalam simulasi ini, {found}.")
+            say!(language, "In this run, {found}.")
         }
         // Only a replay without its setting has no answer.
         (Outcome::Ends(_), None, _) => {
-            say!(language, "No setting is named.", "Belum ada setelan yang dipilih.")
+            say!(language, "No setting is named.")
         }
         (_, _, Some(at)) if line.is_never => {
             let time = language.seconds(at.time_us);
-            say!(language, "This is broken at {time} s.", "Ini dilanggar pada {time} s.")
+            say!(language, "This is broken at {time} s.")
         }
         (_, _, Some(at)) => {
             let time = language.seconds(at.time_us);
-            say!(language, "Met at {time} s.", "Terpenuhi pada {time} s.")
+            say!(language, "Met at {time} s.")
         }
         _ if finding.is_met => {
-            say!(language, "True for the whole run.", "Berlaku sepanjang simulasi.")
+            say!(language, "True for the whole run.")
         }
         _ if line.is_never => {
-            say!(language, "No setting is named.", "Belum ada setelan yang dipilih.")
+            say!(language, "No setting is named.")
         }
-        _ => say!(
-            language,
-            "It does not happen in this run.",
-            "Dalam simulasi ini, itu tidak terjadi."
-        ),
+        _ => say!(language, "It does not happen in this run."),
     }
 }
 
 /// Counts moves: "1 move", "2 moves".
 pub(crate) fn moves(language: Language, count: usize) -> String {
-    plural!(language, count, "{count} move", "{count} moves", "{count} langkah")
+    plural!(language, count, "{count} move", "{count} moves")
 }
 
 /// Labels the step after a solved exercise that is handed in with a list.
-pub(super) const fn go_on(language: Language) -> &'static str {
-    choose!(language, "Explain and go on", "Jelaskan, lalu lanjut")
+pub(super) fn go_on(language: Language) -> &'static str {
+    tr!(language, "Explain and go on")
 }

@@ -6,7 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::Page;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The longest title, in characters.
 const LONGEST_TITLE: usize = 500;
@@ -87,8 +87,8 @@ impl Format {
 }
 
 /// Returns the text of the buttons that open the dialog.
-pub(crate) const fn label(language: Language) -> &'static str {
-    choose!(language, "Save picture…", "Simpan gambar…")
+pub(crate) fn label(language: Language) -> &'static str {
+    tr!(language, "Save picture…")
 }
 
 /// Draws the contents of the dialog.
@@ -110,24 +110,22 @@ pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
         let onclick = page.on::<MouseEvent>(Action::Save(format));
         html! { <button type="button" class="button" {onclick}>{ text }</button> }
     };
-    let hint = choose!(
+    let hint = tr!(
         language,
         "SVG stays sharp at any size, and its text can be edited. PNG opens in every program.",
-        "SVG tetap tajam pada ukuran apa pun, dan teksnya bisa diubah. PNG bisa dibuka di semua \
-         program.",
     );
-    let this_run = choose!(language, "This run only", "Hanya simulasi ini");
-    let failure = choose!(language, "The picture could not be made.", "Gambar gagal dibuat.");
+    let this_run = tr!(language, "This run only");
+    let failure = tr!(language, "The picture could not be made.");
     html! {
         <section class="still-form">
             if let Some(comparison) = still.comparison {
                 <div class="dialog-tools">
-                    { option(comparison, choose!(language, "The comparison", "Perbandingan")) }
+                    { option(comparison, tr!(language, "The comparison")) }
                     { option(Subject::Stage, this_run) }
                 </div>
             }
             <label class="title">
-                { choose!(language, "Title (optional)", "Judul (opsional)") }
+                { tr!(language, "Title (optional)") }
                 <input
                     class="field"
                     maxlength={LONGEST_TITLE.to_string()}
@@ -136,8 +134,8 @@ pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
                 />
             </label>
             <div class="dialog-tools">
-                { save(Format::Svg, choose!(language, "Save as SVG", "Simpan sebagai SVG")) }
-                { save(Format::Png, choose!(language, "Save as PNG", "Simpan sebagai PNG")) }
+                { save(Format::Svg, tr!(language, "Save as SVG")) }
+                { save(Format::Png, tr!(language, "Save as PNG")) }
             </div>
             <p class="hint">{ hint }</p>
             <p class="trouble" role="alert">{ for still.has_failed.then_some(failure) }</p>

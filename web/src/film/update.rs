@@ -15,7 +15,7 @@ pub(crate) fn update(film: &mut Film, run: &mut Run, action: Action) -> Option<R
     match action {
         Action::Show => {
             run.player.playing = false;
-            film.ends = proposed(run).map(|time_us| Language::English.seconds(time_us));
+            film.ends = proposed(run).map(|time_us| Language::ENGLISH.seconds(time_us));
             film.failed = None;
             return Some(Request::Show);
         }

@@ -1,6 +1,6 @@
 //! The film in words.
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A fixed text about the film.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,38 +32,28 @@ pub enum FilmWord {
 impl Language {
     /// A fixed text about the film.
     #[must_use]
-    pub const fn film(self, word: FilmWord) -> &'static str {
+    pub fn film(self, word: FilmWord) -> &'static str {
         match word {
-            FilmWord::Button => choose!(self, "Export video…", "Ekspor video…"),
-            FilmWord::About => choose!(
-                self,
-                "Record the stage between two moments of the run, for chats and slides.",
-                "Rekam panggung di antara dua momen simulasi, untuk chat dan slide.",
-            ),
-            FilmWord::From => choose!(self, "From second", "Dari detik"),
-            FilmWord::To => choose!(self, "to second", "sampai detik"),
-            FilmWord::Gif => choose!(self, "Make a GIF", "Buat GIF"),
-            FilmWord::Video => choose!(self, "Make a video", "Buat video"),
-            FilmWord::Hint => choose!(
-                self,
-                "A GIF plays in any chat or slide. A video is smoother and smaller.",
-                "GIF bisa diputar di chat dan slide mana pun. Video lebih halus dan lebih kecil.",
-            ),
-            FilmWord::Stop => choose!(self, "Stop", "Hentikan"),
-            FilmWord::NoTimes => choose!(
-                self,
-                "Enter two times in seconds, the earlier one first.",
-                "Isi dua waktu dalam detik, mulai dari yang lebih awal.",
-            ),
-            FilmWord::NoVideo => choose!(
+            FilmWord::Button => tr!(self, "Export video…"),
+            FilmWord::About => {
+                tr!(self, "Record the stage between two moments of the run, for chats and slides.",)
+            }
+            FilmWord::From => tr!(self, "From second"),
+            FilmWord::To => tr!(self, "to second"),
+            FilmWord::Gif => tr!(self, "Make a GIF"),
+            FilmWord::Video => tr!(self, "Make a video"),
+            FilmWord::Hint => {
+                tr!(self, "A GIF plays in any chat or slide. A video is smoother and smaller.",)
+            }
+            FilmWord::Stop => tr!(self, "Stop"),
+            FilmWord::NoTimes => tr!(self, "Enter two times in seconds, the earlier one first.",),
+            FilmWord::NoVideo => tr!(
                 self,
                 "The video could not be made. It needs HTTPS and a browser with a video encoder. \
                  Try a GIF.",
-                "Video tidak dapat dibuat. Diperlukan HTTPS dan peramban dengan encoder video. \
-                 Cobalah GIF.",
             ),
             FilmWord::NoGif => {
-                choose!(self, "The GIF could not be made.", "GIF tidak dapat dibuat.")
+                tr!(self, "The GIF could not be made.")
             }
         }
     }

@@ -109,11 +109,7 @@ impl Group {
     /// The terms that find all its stories.
     pub(super) fn terms(self) -> Text {
         // Translators: Search terms, separated by commas. Add or drop any.
-        let of_bugs = text!(
-            "planted bugs, bugs, rules, broken rules",
-            "bug yang ditanam, bug, aturan, aturan yang dilanggar",
-            context = "search terms"
-        );
+        let of_bugs = text!("planted bugs, bugs, rules, broken rules", context = "search terms");
         self.topic().map_or(of_bugs, |topic| topic.terms)
     }
 

@@ -17,7 +17,7 @@ use crate::write;
 /// The words that find every exercise.
 const EXERCISE_TERMS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
-    text!("exercise, homework, assignment", "latihan, tugas", context = "search terms");
+    text!("exercise, homework, assignment", context = "search terms");
 
 /// One line of the catalogue.
 #[derive(Clone, Copy, Debug)]
@@ -109,7 +109,7 @@ impl Entry {
             Self::Exercise(exercise) => exercise.lab == lab,
             Self::Comparison(_) => comparisons::LABS.contains(&lab),
             Self::Challenge(_) => {
-                let english = Language::English;
+                let english = Language::ENGLISH;
                 Query::of(english, english.lab(lab)).is_in(&self.words(english))
             }
             Self::Story(_) => false,

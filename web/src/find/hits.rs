@@ -26,30 +26,15 @@ const MAX_NEAREST: usize = 4;
 
 /// The headings of earlier releases, each with today's. Shared `#find=` addresses contain them.
 pub(super) const FORMER_HEADINGS: [(Text, &str); 9] = [
-    (text!("All questions", "Semua pertanyaan", context = "former heading"), "All stories"),
-    (
-        text!("Servers come and go", "Server masuk dan keluar", context = "former heading"),
-        "Membership changes",
-    ),
-    (
-        text!("Lease and fencing", "Lease dan fencing", context = "former heading"),
-        "Leases and fencing",
-    ),
-    (text!("Waiting time", "Lama menunggu", context = "former heading"), "Waiting time"),
-    (text!("A node fails", "Node yang gagal", context = "former heading"), "Node failures"),
-    (
-        text!("Done more than once", "Dikerjakan berulang", context = "former heading"),
-        "Duplicate processing",
-    ),
-    (
-        text!("Start and election", "Mulai dan pemilihan", context = "former heading"),
-        "Startup and election",
-    ),
-    (
-        text!("Failures and figures", "Kegagalan dan angka", context = "former heading"),
-        "Failures and metrics",
-    ),
-    (text!("It has happened", "Ini pernah terjadi", context = "former heading"), "Real outages"),
+    (text!("All questions", context = "former heading"), "All stories"),
+    (text!("Servers come and go", context = "former heading"), "Membership changes"),
+    (text!("Lease and fencing", context = "former heading"), "Leases and fencing"),
+    (text!("Waiting time", context = "former heading"), "Waiting time"),
+    (text!("A node fails", context = "former heading"), "Node failures"),
+    (text!("Done more than once", context = "former heading"), "Duplicate processing"),
+    (text!("Start and election", context = "former heading"), "Startup and election"),
+    (text!("Failures and figures", context = "former heading"), "Failures and metrics"),
+    (text!("It has happened", context = "former heading"), "Real outages"),
 ];
 
 /// How well a story fits a search, the best first.

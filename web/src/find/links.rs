@@ -11,7 +11,6 @@ const LOG_TERMS: Text =
     text!(
         "own logs, trace, recording, history, etcd, Jepsen, Maelstrom, Porcupine, import, upload, \
          journalctl, kubectl",
-        "log sendiri, rekaman, riwayat",
         context = "search terms"
     );
 
@@ -48,11 +47,11 @@ mod tests {
     fn the_editor_finds_own_code_by_what_one_does_in_it() {
         let english = ["implement raft", "test my code", "javascript", "maelstrom"];
         for text in english.into_iter().chain(["implementasi raft", "uji kode saya"]) {
-            assert!(finds_own_code(&Query::of(Language::Indonesian, text)), "{text}");
+            assert!(finds_own_code(&Query::of(Language::indonesian(), text)), "{text}");
         }
         assert!(
-            !finds_own_code(&Query::of(Language::Indonesian, "raft"))
-                && !finds_own_code(&Query::of(Language::Indonesian, "leader election"))
+            !finds_own_code(&Query::of(Language::indonesian(), "raft"))
+                && !finds_own_code(&Query::of(Language::indonesian(), "leader election"))
         );
     }
 }

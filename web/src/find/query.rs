@@ -17,19 +17,13 @@ const FILLERS: Text =
     text!(
         "a, an, and, are, at, do, does, how, in, is, of, or, the, to, what, why, after, algorithm, \
          my, problem, vs, when, with",
-        "adalah, apa, atau, bagaimana, dan, di, itu, kenapa, mengapa, pada, yang, cara, algoritma, \
-         contoh, ketika, masalah, saat, setelah, untuk",
     );
 
 /// Words that textbooks and outage reports have, each with the one that stories have for it.
 const SYNONYMS: Text =
     // Translators: Pairs of single words in small letters, separated by commas: a word that people
     // search for, "=", and the word that your translation uses. List your language's own.
-    text!(
-        "coordinator=leader, master=leader",
-        "antrian=antrean, koordinator=leader, pemimpin=leader, penguncian=lock, peladen=server, \
-         simpul=node, tembolok=cache",
-    );
+    text!("coordinator=leader, master=leader",);
 
 /// Of a longer word only so many letters count: "idempotency" finds "idempotent".
 const ROOT_LETTERS: usize = 7;
@@ -38,7 +32,7 @@ const CHARACTERS_PER_SINGLE: usize = 3;
 
 /// Lists the languages that a search covers on a page in `language`.
 pub(super) fn searched(language: Language) -> impl Iterator<Item = Language> {
-    [Language::English].into_iter().chain((language != Language::English).then_some(language))
+    [Language::ENGLISH].into_iter().chain((language != Language::ENGLISH).then_some(language))
 }
 
 /// Lists a text in each language that a search covers.
@@ -269,11 +263,11 @@ mod tests {
     use super::*;
 
     fn words(text: &str) -> Words {
-        Words::of(Language::English, text)
+        Words::of(Language::ENGLISH, text)
     }
 
     fn finds(typed: &str, text: &str) -> bool {
-        Query::of(Language::English, typed).is_in(&words(text))
+        Query::of(Language::ENGLISH, typed).is_in(&words(text))
     }
 
     #[test]
@@ -310,7 +304,7 @@ mod tests {
 
     #[test]
     fn only_the_typed_characters_of_a_wide_word_are_marked() {
-        let parts = Query::of(Language::English, "raft领导者崩溃").marked("Raft 的领导者已崩溃。");
+        let parts = Query::of(Language::ENGLISH, "raft领导者崩溃").marked("Raft 的领导者已崩溃。");
         let shown = |(part, is_marked)| if is_marked { format!("[{part}]") } else { part };
         assert_eq!(String::from_iter(parts.into_iter().map(shown)), "[Raft] 的[领导者]已[崩溃]。");
     }

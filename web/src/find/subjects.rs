@@ -33,7 +33,7 @@ impl SubjectName {
 
     /// Returns the English name, which identifies the subject in a stored round.
     pub(crate) fn english(self) -> String {
-        self.text(Language::English)
+        self.text(Language::ENGLISH)
     }
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn subjects() -> Vec<Subject> {
             subjects.push(Subject::new(name, |story| topic.has(story) || is_added(story)));
         }
     }
-    let bugs = SubjectName::Other(text!("Planted bugs", "Bug yang ditanam"));
+    let bugs = SubjectName::Other(text!("Planted bugs"));
     subjects.push(Subject::new(bugs, shows_bug));
     subjects
 }

@@ -21,11 +21,13 @@ use crate::story;
 use crate::words::Language;
 use crate::words::stories::shows_bug;
 
-/// The language of a page whose search covers both English and Indonesian.
-const BILINGUAL: Language = Language::Indonesian;
+/// Returns the language of a page whose search covers both English and Indonesian.
+fn bilingual() -> Language {
+    Language::indonesian()
+}
 
 fn hits_of(text: &str) -> Hits {
-    Hits::of(BILINGUAL, text)
+    Hits::of(bilingual(), text)
 }
 
 fn visited(fragment: &str) -> Model {
@@ -50,7 +52,7 @@ fn a_list_address_without_a_list_shows_the_catalogue() {
 
 #[test]
 fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
-    for language in Language::ALL {
+    for language in Language::all() {
         let pressed = |group| Hits::of(language, &language.group(group)).best.swap_remove(0).1;
         let listed = Group::all().flat_map(pressed);
         assert_eq!(sorted(listed), sorted(Story::ALL), "see find/register/topics.rs");
@@ -60,7 +62,7 @@ fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
 #[test]
 fn every_story_is_found_by_its_question_and_by_its_name() {
     for story in Story::ALL {
-        let questions = Language::ALL.map(|language| language.story_question(story));
+        let questions = Language::complete().map(|language| language.story_question(story));
         for text in questions.iter().map(String::as_str).chain([story.name()]) {
             let Hits { best, mentions, bugs, .. } = hits_of(text);
             let mut found = [best, mentions, bugs].into_iter().flatten().flat_map(|(_, all)| all);
@@ -171,7 +173,7 @@ fn the_words_of_testing_and_exams_find_their_story_first() {
 fn the_letters_of_a_formula_match_only_whole_words() {
     for text in ["R + W > N", "r+w>n"] {
         let hits = hits_of(text);
-        let topics: Vec<_> = hits.best.iter().map(|(it, _)| Language::English.group(*it)).collect();
+        let topics: Vec<_> = hits.best.iter().map(|(it, _)| Language::ENGLISH.group(*it)).collect();
         assert_eq!(topics, ["N, R and W"], "{text}");
         assert_eq!(hits.first().map(Story::name), Some("quorums-meet"), "{text}");
         assert!(hits.query.marks("W") && !hits.query.marks("write"), "{text}");
@@ -188,7 +190,7 @@ fn a_heading_of_an_earlier_release_finds_the_stories_under_todays() {
     assert!(stories("all questions").len() > 50);
     for (former, heading) in FORMER_HEADINGS {
         assert!(!stories(heading).is_empty(), "{heading}");
-        for language in Language::ALL {
+        for language in Language::all() {
             assert_eq!(stories(language.translate(former)), stories(heading), "{heading}");
         }
     }
@@ -217,7 +219,7 @@ fn where_nothing_is_found_other_searches_are_offered() {
         ("?!", vec![]),
     ] {
         assert_eq!(hits_of(text).first(), None, "{text}");
-        assert_eq!(hints(BILINGUAL, text), offered);
+        assert_eq!(hints(bilingual(), text), offered);
     }
 }
 
@@ -231,22 +233,25 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
         ("pemegang lock mati", "lock-paused-client"),
     ] {
         let found = hits_of(text).best.into_iter().flat_map(|(_, stories)| stories);
-        let near = super::hits::nearest(BILINGUAL, text).into_iter().map(|(_, story)| story);
+        let near = super::hits::nearest(bilingual(), text).into_iter().map(|(_, story)| story);
         let offered: Vec<_> = found.chain(near).map(Story::name).take(4).collect();
         assert!(offered.contains(&name), "{text}: {offered:?}");
     }
-    assert!(super::hits::nearest(BILINGUAL, "xyzzy").is_empty());
+    assert!(super::hits::nearest(bilingual(), "xyzzy").is_empty());
 }
 
 #[test]
 fn a_search_covers_english_and_the_language_of_the_page() {
     let first = |language, text| Hits::of(language, text).first();
-    let deadlock = first(Language::English, "deadlock");
+    let deadlock = first(Language::ENGLISH, "deadlock");
     assert!(deadlock.is_some());
-    assert_eq!(["deadlock", "kebuntuan"].map(|it| first(Language::Indonesian, it)), [deadlock; 2]);
+    assert_eq!(
+        ["deadlock", "kebuntuan"].map(|it| first(Language::indonesian(), it)),
+        [deadlock; 2]
+    );
     let mut model = visited("find=kebuntuan");
     assert_eq!(model.find.chosen, None);
-    model.preferences.language = Language::Indonesian;
+    model.preferences.language = Language::indonesian();
     act(&mut model, [Action::Page(Page::OtherTheme)]);
     assert_eq!(model.find.chosen, deadlock, "the search is repeated in the new language");
 }
@@ -354,7 +359,7 @@ fn every_exercise_has_a_topic_and_is_found_by_its_name() {
 
 #[test]
 fn exercises_comparisons_and_challenges_are_found_by_title_by_term_and_by_lab() {
-    for (entry, language) in Entry::others().flat_map(|it| Language::ALL.map(|l| (it, l))) {
+    for (entry, language) in Entry::others().flat_map(|it| Language::complete().map(|l| (it, l))) {
         assert!(others(&entry.title(language)).contains(&entry.fragment()), "{entry:?}");
     }
     let comparison = Entry::comparisons().next().expect("there are comparisons").fragment();
@@ -384,7 +389,7 @@ fn a_subject_that_no_story_covers_is_named_instead_of_another_meaning_of_its_wor
     ] {
         for text in searches.split("; ") {
             let hits = hits_of(text);
-            let absent = hits.absent.map(|it| Language::English.translate(it.name));
+            let absent = hits.absent.map(|it| Language::ENGLISH.translate(it.name));
             assert_eq!((absent, hits.count()), (Some(name), 0), "{text}");
         }
     }
@@ -398,12 +403,12 @@ fn a_subject_that_no_story_covers_is_named_instead_of_another_meaning_of_its_wor
 fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
     for subject in ABSENT {
         assert!(!subject.nearest.is_empty(), "{:?}", subject.name);
-        for sentence in versions(BILINGUAL, subject.difference) {
+        for sentence in versions(bilingual(), subject.difference) {
             assert!(sentence.ends_with('.') && !sentence.contains(". "), "{sentence}");
         }
-        for term in items(BILINGUAL, subject.terms) {
+        for term in items(bilingual(), subject.terms) {
             assert_eq!(
-                Absent::named(BILINGUAL, term).map(|it| it.name),
+                Absent::named(bilingual(), term).map(|it| it.name),
                 Some(subject.name),
                 "{term}"
             );
@@ -411,9 +416,9 @@ fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
     }
     for group in Group::all() {
         let own = group.stories().into_iter().map(|story| group.terms_of(story));
-        for term in own.chain([group.terms()]).flat_map(|terms| items(BILINGUAL, terms)) {
+        for term in own.chain([group.terms()]).flat_map(|terms| items(bilingual(), terms)) {
             assert!(
-                Absent::named(BILINGUAL, term).is_none(),
+                Absent::named(bilingual(), term).is_none(),
                 "remove “{term}” from register/absent.rs"
             );
         }
@@ -423,8 +428,8 @@ fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
 #[test]
 fn the_story_of_a_planted_bug_is_titled_as_one_and_never_as_advice() {
     let forms = [
-        (Language::English, "Planted bug: ", &["Do not ", "Never ", "What "][..]),
-        (Language::Indonesian, "Bug yang ditanam: ", &["Jangan ", "Bagaimana "]),
+        (Language::ENGLISH, "Planted bug: ", &["Do not ", "Never ", "What "][..]),
+        (Language::indonesian(), "Bug yang ditanam: ", &["Jangan ", "Bagaimana "]),
     ];
     for story in Story::ALL.into_iter().filter(|story| shows_bug(*story)) {
         for (language, prefix, openings) in forms {

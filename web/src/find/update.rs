@@ -97,7 +97,7 @@ fn fragment(story: Story) -> Option<String> {
 
 /// Repeats the search that is shown if it did not cover `language`. Every search covers English.
 pub(crate) fn cover(find: &mut Find, language: Language) {
-    let is_covered = [Language::English, find.hits.language].contains(&language);
+    let is_covered = [Language::ENGLISH, find.hits.language].contains(&language);
     if !is_covered && let Some(shown @ Shown::Search(_)) = find.shown.clone() {
         show(find, language, shown);
     }

@@ -7,7 +7,7 @@ use crate::find::progress::Score;
 use crate::find::register::INCIDENTS;
 use crate::paper::words::PaperWord;
 use crate::saved::link::is_local;
-use crate::words::{Language, Text, choose, plural, say, sentences};
+use crate::words::{Language, Text, plural, say, sentences, tr};
 
 /// A fixed text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,8 +22,6 @@ pub(super) enum FindWord {
     All,
     /// The name of the catalogue's index.
     Contents,
-    /// The planted bugs of all labs.
-    Bugs,
     /// The heading of the code lab's challenges.
     Challenges,
     /// Below the heading of the comparisons.
@@ -73,67 +71,52 @@ pub(super) enum FindWord {
 }
 
 impl Language {
-    pub(super) const fn find(self, word: FindWord) -> &'static str {
+    pub(super) fn find(self, word: FindWord) -> &'static str {
         match word {
-            FindWord::Ask => choose!(self, "What do you want to see?", "Mau melihat apa?"),
+            FindWord::Ask => tr!(self, "What do you want to see?"),
             FindWord::Examples => {
                 // Translators: Each example must find a story in your language.
-                choose!(
-                    self,
-                    "Search: deadlock, twice, split brain …",
-                    "Cari: deadlock, dua kali, MESI …"
-                )
+                tr!(self, "Search: deadlock, twice, split brain …")
             }
-            FindWord::Clear => choose!(self, "Clear the search", "Hapus pencarian"),
-            FindWord::All => choose!(self, "All stories", "Semua cerita"),
+            FindWord::Clear => tr!(self, "Clear the search"),
+            FindWord::All => tr!(self, "All stories"),
             FindWord::Contents => {
-                choose!(self, "Contents", "Daftar isi", context = "table of contents")
+                tr!(self, "Contents", context = "table of contents")
             }
-            FindWord::Bugs => choose!(self, "Planted bugs", "Bug yang ditanam"),
-            FindWord::Challenges => choose!(self, "Challenges", "Tantangan"),
-            FindWord::Compared => choose!(
-                self,
-                "The same faults under Raft, Multi-Paxos and PBFT",
-                "Gangguan yang sama pada Raft, Multi-Paxos, dan PBFT",
-            ),
-            FindWord::Logs => choose!(self, "Open your own logs", "Buka log Anda sendiri"),
-            FindWord::Nearest => choose!(self, "Nearest in Lockstep", "Yang terdekat di Lockstep"),
-            FindWord::ForCourse => choose!(self, "For a course", "Untuk kuliah"),
-            FindWord::Reports => choose!(
-                self,
-                "Simulated from public reports, with what would have helped",
-                "Disimulasikan dari laporan publik, beserta cara mencegahnya",
-            ),
-            FindWord::Play => choose!(self, "Play", "Putar", context = "start a story"),
-            FindWord::CopyLink => choose!(self, "Copy link", "Salin tautan"),
-            FindWord::CopyLinks => choose!(self, "Copy all links", "Salin semua tautan"),
+            FindWord::Challenges => tr!(self, "Challenges"),
+            FindWord::Compared => tr!(self, "The same faults under Raft, Multi-Paxos and PBFT",),
+            FindWord::Logs => tr!(self, "Open your own logs"),
+            FindWord::Nearest => tr!(self, "Nearest in Lockstep"),
+            FindWord::ForCourse => tr!(self, "For a course"),
+            FindWord::Reports => {
+                tr!(self, "Simulated from public reports, with what would have helped",)
+            }
+            FindWord::Play => tr!(self, "Play", context = "start a story"),
+            FindWord::CopyLink => tr!(self, "Copy link"),
+            FindWord::CopyLinks => tr!(self, "Copy all links"),
             FindWord::Print => self.paper(PaperWord::Print),
             FindWord::PrintHandout => self.paper(PaperWord::PrintHandout),
-            FindWord::Preview => choose!(self, "Preview", "Pratinjau"),
-            FindWord::TryInstead => choose!(self, "Try instead:", "Coba cari:"),
-            FindWord::Browse => choose!(self, "Browse all stories", "Jelajahi semua cerita"),
+            FindWord::Preview => tr!(self, "Preview"),
+            FindWord::TryInstead => tr!(self, "Try instead:"),
+            FindWord::Browse => tr!(self, "Browse all stories"),
             FindWord::Course => {
-                choose!(self, "A course in distributed systems", "Kuliah sistem terdistribusi")
+                tr!(self, "A course in distributed systems")
             }
-            FindWord::Write => choose!(self, "New story", "Cerita baru"),
+            FindWord::Write => tr!(self, "New story"),
             FindWord::TourFinished => {
-                choose!(self, "✓ You have finished the tour.", "✓ Anda telah menyelesaikan tur.")
+                tr!(self, "✓ You have finished the tour.")
             }
-            FindWord::Forget => choose!(self, "Clear my progress", "Hapus kemajuan saya"),
-            FindWord::WeekIsList => choose!(
+            FindWord::Forget => tr!(self, "Clear my progress"),
+            FindWord::WeekIsList => tr!(
                 self,
                 "Each week is a list to start from. Change it as you like, and hand out one link.",
-                "Tiap minggu bisa menjadi awal daftar Anda. Ubah sesukanya, lalu bagikan satu \
-                 tautan.",
             ),
-            FindWord::Week => choose!(self, "Week", "Minggu", context = "of a course"),
-            FindWord::Topic => choose!(self, "Topic", "Topik"),
-            FindWord::Questions => choose!(self, "Stories", "Cerita"),
-            FindWord::Books => choose!(
-                self,
-                "The numbers are each week's chapters and sections in these books:",
-                "Angka menunjukkan bab dan subbab bacaan tiap minggu dalam buku ini:",
-            ),
+            FindWord::Week => tr!(self, "Week", context = "of a course"),
+            FindWord::Topic => tr!(self, "Topic"),
+            FindWord::Questions => tr!(self, "Stories"),
+            FindWord::Books => {
+                tr!(self, "The numbers are each week's chapters and sections in these books:",)
+            }
         }
     }
 
@@ -145,7 +128,7 @@ impl Language {
             Group::Lab(lab) => self.lab_subject(lab).to_owned(),
             Group::Bugs(lab) => {
                 let lab = self.lab(lab);
-                say!(self, "{lab}: planted bugs", "{lab}: bug yang ditanam")
+                say!(self, "{lab}: planted bugs")
             }
         }
     }
@@ -161,24 +144,24 @@ impl Language {
     /// Names a topic together with its lab.
     pub(super) fn topic_heading(self, lab: Lab, topic: Text) -> String {
         let (lab, topic) = (self.lab(lab), self.translate(topic));
-        say!(self, "{lab}: {topic}", "{lab}: {topic}")
+        say!(self, "{lab}: {topic}")
     }
 
     /// Says how many results a search shows at once.
     pub(super) fn found(self, results: usize) -> String {
         match results {
-            0 => choose!(self, "No results", "Tidak ada hasil").to_owned(),
-            _ => plural!(self, results, "{results} result", "{results} results", "{results} hasil"),
+            0 => tr!(self, "No results").to_owned(),
+            _ => plural!(self, results, "{results} result", "{results} results"),
         }
     }
 
     /// Says that no story covers a subject.
     pub(super) fn lacks(self, subject: &str) -> String {
-        say!(self, "Lockstep does not cover {subject}.", "Lockstep tidak membahas {subject}.")
+        say!(self, "Lockstep does not cover {subject}.")
     }
 
     pub(super) fn nothing_on(self, text: &str) -> String {
-        say!(self, "No exact match for “{text}”.", "Tidak ada hasil yang persis untuk “{text}”.")
+        say!(self, "No exact match for “{text}”.")
     }
 
     pub(super) fn more_mentions(self, stories: usize) -> String {
@@ -186,13 +169,12 @@ impl Language {
             self,
             stories,
             "{stories} other story mentions it",
-            "{stories} other stories mention it",
-            "{stories} cerita lain menyebutnya"
+            "{stories} other stories mention it"
         )
     }
 
     pub(super) fn planted_bugs(self, bugs: usize) -> String {
-        plural!(self, bugs, "{bugs} planted bug", "{bugs} planted bugs", "{bugs} bug yang ditanam")
+        plural!(self, bugs, "{bugs} planted bug", "{bugs} planted bugs")
     }
 
     /// On paper: how the short links below the questions are used.
@@ -202,52 +184,38 @@ impl Language {
                 self,
                 "To play a story, open Lockstep's address followed by the text below its question. \
                  This copy's address, {address}, works only on the computer that serves it.",
-                "Untuk memutar cerita, buka alamat Lockstep diikuti teks di bawah pertanyaannya. \
-                 Alamat salinan ini, {address}, hanya berfungsi di komputer yang menyajikannya.",
             );
         }
-        say!(
-            self,
-            "To play a story, open {address} followed by the text below its question.",
-            "Untuk memutar cerita, buka {address} diikuti teks di bawah pertanyaannya.",
-        )
+        say!(self, "To play a story, open {address} followed by the text below its question.",)
     }
 
     /// Names a week of the course as a list.
     pub(super) fn week(self, number: usize, name: &str) -> String {
-        say!(self, "Week {number}: {name}", "Minggu {number}: {name}")
+        say!(self, "Week {number}: {name}")
     }
 
     pub(super) fn and_more(self, stories: usize) -> String {
-        say!(self, "and {stories} more", "dan {stories} lagi")
+        say!(self, "and {stories} more")
     }
 
     /// Says briefly whether a story was seen, and how the guesses in it went.
     pub(super) fn seen_mark(self, Score { seen, guesses, right }: Score) -> String {
         let state = if seen > 0 {
-            choose!(self, "✓ seen", "✓ sudah dilihat", context = "mark of a story in the catalogue")
+            tr!(self, "✓ seen", context = "mark of a story in the catalogue")
         } else {
-            choose!(self, "started", "sudah dimulai", context = "a story was begun")
+            tr!(self, "started", context = "a story was begun")
         };
         match guesses {
             0 => state.to_owned(),
             // Translators: {state} is "✓ seen" or "started". The numbers count guesses.
-            _ => say!(
-                self,
-                "{state}, {right} of {guesses} right",
-                "{state}, {right} dari {guesses} benar"
-            ),
+            _ => say!(self, "{state}, {right} of {guesses} right"),
         }
     }
 
     /// Says how many of `all` stories were seen, and how the guesses went.
     pub(super) fn seen_stories(self, score: Score, all: usize) -> String {
         let seen = score.seen;
-        let result = say!(
-            self,
-            "You have seen {seen} of {all} stories.",
-            "Anda sudah melihat {seen} dari {all} cerita."
-        );
+        let result = say!(self, "You have seen {seen} of {all} stories.");
         sentences([result, self.right_guesses(score)])
     }
 
@@ -257,11 +225,7 @@ impl Language {
         let result = if seen == parts {
             self.find(FindWord::TourFinished).to_owned()
         } else {
-            say!(
-                self,
-                "The tour ends here. You have seen {seen} of its {parts} parts.",
-                "Tur berakhir di sini. Anda sudah melihat {seen} dari {parts} bagiannya.",
-            )
+            say!(self, "The tour ends here. You have seen {seen} of its {parts} parts.",)
         };
         sentences([result, self.right_guesses(score)])
     }
@@ -270,27 +234,17 @@ impl Language {
     fn right_guesses(self, Score { guesses, right, .. }: Score) -> String {
         match guesses {
             0 => String::new(),
-            _ => say!(
-                self,
-                "Right guesses: {right} of {guesses}.",
-                "Tebakan benar: {right} dari {guesses}."
-            ),
+            _ => say!(self, "Right guesses: {right} of {guesses}."),
         }
     }
 
     /// How long a story is, and how often its reader is asked to guess.
     pub(super) fn extent(self, steps: usize, guesses: usize) -> String {
-        let steps = plural!(self, steps, "{steps} step", "{steps} steps", "{steps} langkah");
+        let steps = plural!(self, steps, "{steps} step", "{steps} steps");
         if guesses == 0 {
             return steps;
         }
         // Translators: {steps} is a phrase such as "5 steps".
-        plural!(
-            self,
-            guesses,
-            "{steps}, {guesses} guess",
-            "{steps}, {guesses} guesses",
-            "{steps}, {guesses} tebakan"
-        )
+        plural!(self, guesses, "{steps}, {guesses} guess", "{steps}, {guesses} guesses")
     }
 }

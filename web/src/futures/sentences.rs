@@ -15,7 +15,7 @@ use crate::futures::{Asked, Progress};
 use crate::run::Run;
 use crate::stage::drawn::shortened;
 use crate::words::number::grouped;
-use crate::words::{Language, choose, plural, say, sentences};
+use crate::words::{Language, plural, say, sentences, tr};
 use crate::worker::futures::{Course, Finding, Question, Shape};
 
 /// A guess is right if it is off by less than such a part of the run.
@@ -29,7 +29,7 @@ impl Language {
         let goal = self.condition(session.config().lab(), session.names(), &outcome.condition());
         match outcome.is_fact_at_any_time() {
             // Translators: {goal} is a clause such as "n3 leads".
-            true => say!(self, "{goal}, at any time", "{goal}, kapan pun"),
+            true => say!(self, "{goal}, at any time"),
             false => goal,
         }
     }
@@ -41,29 +41,15 @@ impl Language {
         match &asked.question {
             Question::CanHappen { query, .. } => {
                 let question = self.question(session.config().lab(), query);
-                say!(
-                    self,
-                    "{question} At {end} s, reseeded from {at} s.",
-                    "{question} Pada {end} s, dengan seed lain sejak {at} s.",
-                )
+                say!(self, "{question} At {end} s, reseeded from {at} s.",)
             }
             Question::GoWrong { .. } => {
-                say!(
-                    self,
-                    "Failure to search for, from {at} s: {goal}",
-                    "Kegagalan yang dicari sejak {at} s: {goal}"
-                )
+                say!(self, "Failure to search for, from {at} s: {goal}")
             }
-            _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => say!(
-                self,
-                "In how many futures, with random faults: {goal}?",
-                "Dalam berapa masa depan, dengan gangguan acak: {goal}?",
-            ),
-            _ => say!(
-                self,
-                "In how many futures, by {end} s: {goal}?",
-                "Dalam berapa masa depan, sampai {end} s: {goal}?",
-            ),
+            _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => {
+                say!(self, "In how many futures, with random faults: {goal}?",)
+            }
+            _ => say!(self, "In how many futures, by {end} s: {goal}?",),
         }
     }
 
@@ -92,18 +78,13 @@ impl Language {
                 count,
                 "Not found in {tried} future with these faults.",
                 "Not found in {tried} futures with these faults.",
-                "Tidak ditemukan dalam {tried} masa depan dengan gangguan ini.",
             ),
-            Some((time, true)) => say!(
-                self,
-                "No fault is needed: it happens in your own run by {time} s.",
-                "Tak perlu gangguan: ini terjadi dalam simulasi Anda sendiri, hingga {time} s.",
-            ),
-            Some((time, false)) => say!(
-                self,
-                "It can happen by {time} s (future no. {tried}). Steps to reproduce:",
-                "Bisa terjadi paling lambat di {time} s (masa depan ke-{tried}). Langkahnya:",
-            ),
+            Some((time, true)) => {
+                say!(self, "No fault is needed: it happens in your own run by {time} s.",)
+            }
+            Some((time, false)) => {
+                say!(self, "It can happen by {time} s (future no. {tried}). Steps to reproduce:",)
+            }
         }
     }
 
@@ -119,27 +100,19 @@ impl Language {
             (Shape::Flat, Kind::Luck) => say!(
                 self,
                 "Luck played no part: from every moment, all {all} futures end like this run.",
-                "Bukan kebetulan: dari tiap momen, semua {all} masa depan berakhir seperti ini.",
             ),
             (Shape::Flat, Kind::Faults) => say!(
                 self,
                 "Random faults change nothing: from every moment, all {all} futures end the same.",
-                "Gangguan acak tak berpengaruh: dari tiap momen, semua {all} masa depan berakhir \
-                 sama.",
             ),
             // Translators: {first} is a phrase such as "81 of 100".
             (Shape::Gradual, _) => say!(
                 self,
                 "No single moment decided it. From the start, {first} futures end like this run.",
-                "Tak ada satu momen penentu. Dari awal, {first} masa depan berakhir seperti ini.",
             ),
         };
         Some(match course.is_beyond_luck {
-            true => say!(
-                self,
-                "Other seeds change nothing, so random faults were added. {said}",
-                "Seed lain tak mengubah apa pun, jadi gangguan acak ditambahkan. {said}",
-            ),
+            true => say!(self, "Other seeds change nothing, so random faults were added. {said}",),
             false => said,
         })
     }
@@ -149,7 +122,7 @@ impl Language {
         let time = self.seconds(jump.time_us);
         let what = events.iter().find_map(|event| self.event(names, event));
         let what = what.filter(|_| jump.step > 0);
-        let what = what.unwrap_or_else(|| say!(self, "The nodes start.", "Semua node mulai."));
+        let what = what.unwrap_or_else(|| say!(self, "The nodes start."));
         let [before, after] = [jump.before, jump.after].map(|it| it.ending(course.in_the_run));
         let (before, after) = (self.share(before), after.hits);
         if jump.is_certain {
@@ -158,8 +131,6 @@ impl Language {
                 self,
                 "Settled at {time} s: {what} From then on, all {after} futures end like this run; \
                  before that, {before} do.",
-                "Pasti sejak {time} s: {what} Sejak itu semua {after} masa depan berakhir seperti \
-                 ini; sebelumnya {before}.",
             );
         }
         // Translators: {what} is a sentence. {before} is a phrase such as "81 of 100".
@@ -167,8 +138,6 @@ impl Language {
             self,
             "At {time} s: {what} Before that, {before} futures end like this run; after it, \
              {after} do.",
-            "Pada {time} s: {what} Sebelumnya {before} masa depan berakhir seperti ini; \
-             sesudahnya {after}.",
         )
     }
 
@@ -184,38 +153,22 @@ impl Language {
         let (what, time) = (self.chance(names, decider.chance, events), self.seconds(jump.time_us));
         let drawn = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
             // Translators: {what} is a phrase such as "n1's message to n2".
-            (_, None) => say!(
-                self,
-                "{what} was sent at {time} s and lost.",
-                "{what} dikirim pada {time} s dan hilang."
-            ),
-            (Chance::Message(_), Some(length)) => say!(
-                self,
-                "{what} was sent at {time} s and took {length}.",
-                "{what} dikirim pada {time} s dan butuh {length}."
-            ),
+            (_, None) => say!(self, "{what} was sent at {time} s and lost."),
+            (Chance::Message(_), Some(length)) => {
+                say!(self, "{what} was sent at {time} s and took {length}.")
+            }
             // Translators: {what} is a phrase such as "n1's election timer".
-            (Chance::Timer(..), Some(length)) => say!(
-                self,
-                "{what} was set to {length} at {time} s.",
-                "{what} disetel {length} pada {time} s."
-            ),
+            (Chance::Timer(..), Some(length)) => {
+                say!(self, "{what} was set to {length} at {time} s.")
+            }
         };
         let other = decider.other_side().ending(!course.in_the_run);
         let is_clear =
             other.is_nearly_all() && jump.after.ending(course.in_the_run).is_nearly_all();
-        let besides = if is_clear {
-            ""
-        } else {
-            choose!(self, "Other random events mattered too.", "Kejadian acak lain juga berperan.")
-        };
+        let besides = if is_clear { "" } else { tr!(self, "Other random events mattered too.") };
         let (had, other) = (self.other_side(decider), self.share(other));
         // Translators: {had} is a clause such as "If it is lost". {other} is such as "81 of 100".
-        let otherwise = say!(
-            self,
-            "{had}, the run ends differently in {other} futures.",
-            "{had}, hasilnya berbeda dalam {other} masa depan."
-        );
+        let otherwise = say!(self, "{had}, the run ends differently in {other} futures.");
         sentences([&drawn, &otherwise, besides])
     }
 
@@ -225,11 +178,11 @@ impl Language {
             Chance::Message(id) => id,
             Chance::Timer(node, _) if names.has_named_timers => {
                 let node = names.name(node);
-                return say!(self, "A timer of {node}", "Sebuah timer {node}");
+                return say!(self, "A timer of {node}");
             }
             Chance::Timer(node, timer) => {
                 let (node, timer) = (names.name(node), self.timer(timer));
-                return say!(self, "{node}'s {timer}", "{timer} {node}");
+                return say!(self, "{node}'s {timer}");
             }
         };
         let [from, to] = [wanted.from, wanted.to].map(|node| names.name(node));
@@ -243,29 +196,24 @@ impl Language {
         });
         let says = says.map(|says| format!(" ({says})")).unwrap_or_default();
         // Translators: {says} is empty, or a space and the content in brackets.
-        say!(self, "{from}'s message to {to}{says}", "Pesan {from} ke {to}{says}")
+        say!(self, "{from}'s message to {to}{says}")
     }
 
     /// How a draw would have had to be.
     fn other_side(self, decider: Decider) -> String {
         match (decider.limit_us.map(|time_us| precise(self, time_us)), decider.was_shorter()) {
-            (Some(limit), true) => say!(self, "If over {limit}", "Jika di atas {limit}"),
-            (Some(limit), false) => say!(self, "If under {limit}", "Jika di bawah {limit}"),
-            (None, true) => say!(self, "If it is lost", "Jika hilang"),
-            (None, false) => say!(self, "If it arrives", "Jika sampai"),
+            (Some(limit), true) => say!(self, "If over {limit}"),
+            (Some(limit), false) => say!(self, "If under {limit}"),
+            (None, true) => say!(self, "If it is lost"),
+            (None, false) => say!(self, "If it arrives"),
         }
     }
 
     /// What stands at the two ends of a curve that forks: at this run's, and at the other one.
     pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
         let (own, (had, other)) = match jump.decider {
-            Some(it) => {
-                (choose!(self, "This run", "Simulasi ini"), (self.other_side(it), it.other_side()))
-            }
-            None => (
-                choose!(self, "After it", "Sesudahnya"),
-                (say!(self, "Before it", "Sebelumnya"), jump.before),
-            ),
+            Some(it) => (tr!(self, "This run"), (self.other_side(it), it.other_side())),
+            None => (tr!(self, "After it"), (say!(self, "Before it"), jump.before)),
         };
         [format!("{own}: {}", self.share(jump.after)), format!("{had}: {}", self.share(other))]
     }
@@ -275,14 +223,14 @@ impl Language {
         match asked.decision().and_then(|jump| jump.decider).map(|it| it.chance) {
             Some(Chance::Message(id)) => {
                 let [from, to] = [id.from, id.to].map(|node| names.name(node));
-                say!(self, "decided: {from} → {to}", "penentu: {from} → {to}")
+                say!(self, "decided: {from} → {to}")
             }
             Some(Chance::Timer(node, _)) => {
                 let node = names.name(node);
-                say!(self, "decided: timer {node}", "penentu: timer {node}")
+                say!(self, "decided: timer {node}")
             }
             None => {
-                say!(self, "decided", "penentu", context = "the moment that decided the outcome")
+                say!(self, "decided", context = "the moment that decided the outcome")
             }
         }
     }
@@ -298,8 +246,6 @@ impl Language {
             self,
             "At step {step} the curve jumps from {before} to {after}. The brackets and the pale \
              band show 95 % confidence intervals.",
-            "Pada langkah {step} kurva melompat dari {before} ke {after}. Kurung dan pita pucat \
-             menunjukkan selang kepercayaan 95 %.",
         )
     }
 
@@ -309,12 +255,12 @@ impl Language {
         let off_us = tapped_us.abs_diff(decided_us);
         let by = self.duration(off_us);
         Some(if off_us * NEAR <= asked.at.time_us {
-            say!(self, "✓ Right.", "✓ Tepat.")
+            say!(self, "✓ Right.")
         } else if tapped_us > decided_us {
             // Translators: {by} is a duration.
-            say!(self, "{by} earlier than you thought.", "{by} lebih awal dari dugaan Anda.")
+            say!(self, "{by} earlier than you thought.")
         } else {
-            say!(self, "{by} later than you thought.", "{by} lebih lambat dari dugaan Anda.")
+            say!(self, "{by} later than you thought.")
         })
     }
 
@@ -327,13 +273,8 @@ impl Language {
         };
         let answers = tally.answers.iter().map(|one| &one.answer);
         let (all, count) = (list(answers.collect())?, tally.futures());
-        let mut said = vec![plural!(
-            self,
-            count,
-            "In {count} future: {all}.",
-            "In {count} futures: {all}.",
-            "Dalam {count} masa depan: {all}."
-        )];
+        let mut said =
+            vec![plural!(self, count, "In {count} future: {all}.", "In {count} futures: {all}.")];
         let votes = |(node, name)| Some((name, support(asked, run, node)?));
         let unelected: Vec<_> = candidates(asked, run).into_iter().filter_map(votes).collect();
         if !asked.marked.is_empty() {
@@ -346,10 +287,10 @@ impl Language {
             let wrong = list(asked.marked.iter().filter(|name| !can_be(name)).collect());
             let missed = list(missed.map(|one| &one.answer).collect());
             if wrong.is_none() && missed.is_none() {
-                said.insert(0, say!(self, "✓ Right.", "✓ Tepat."));
+                said.insert(0, say!(self, "✓ Right."));
             }
-            said.extend(missed.map(|it| say!(self, "You missed {it}.", "Anda melewatkan {it}.")));
-            said.extend(wrong.map(|it| say!(self, "Not {it}.", "Bukan {it}.")));
+            said.extend(missed.map(|it| say!(self, "You missed {it}.")));
+            said.extend(wrong.map(|it| say!(self, "Not {it}.")));
         }
         said.extend(unelected.iter().map(|(name, votes)| self.support(name, *votes)));
         Some(sentences(said))
@@ -362,16 +303,8 @@ impl Language {
         Support { votes, voters, is_enough }: Support,
     ) -> String {
         match is_enough {
-            true => say!(
-                self,
-                "{name} could also win with its log.",
-                "Dengan log-nya, {name} juga bisa menang."
-            ),
-            false => say!(
-                self,
-                "{name}'s log gets at most {votes} of {voters} votes.",
-                "Log {name} paling banyak meraih {votes} dari {voters} suara.",
-            ),
+            true => say!(self, "{name} could also win with its log."),
+            false => say!(self, "{name}'s log gets at most {votes} of {voters} votes.",),
         }
     }
 
@@ -385,44 +318,24 @@ impl Language {
                 let limit = decider.limit_us.map(|time_us| precise(self, time_us));
                 match (limit, decider.was_shorter()) {
                     // Translators: {what} is a phrase such as "n1's message to n2".
-                    (Some(limit), true) => say!(
-                        self,
-                        "This time {what} takes over {limit}.",
-                        "{what} kali ini lebih dari {limit}."
-                    ),
-                    (Some(limit), false) => say!(
-                        self,
-                        "This time {what} takes under {limit}.",
-                        "{what} kali ini kurang dari {limit}."
-                    ),
+                    (Some(limit), true) => say!(self, "This time {what} takes over {limit}."),
+                    (Some(limit), false) => say!(self, "This time {what} takes under {limit}."),
                     (None, true) => {
-                        say!(self, "This time {what} is lost.", "{what} kali ini hilang.")
+                        say!(self, "This time {what} is lost.")
                     }
                     (None, false) => {
-                        say!(self, "This time {what} arrives.", "{what} kali ini sampai.")
+                        say!(self, "This time {what} arrives.")
                     }
                 }
             }
             None if let Some(choice) = left_out(session, asked) => {
                 let what = self.choice(names, choice);
-                say!(
-                    self,
-                    "This time, this is left out: {what}",
-                    "Kali ini tanpa kejadian ini: {what}"
-                )
+                say!(self, "This time, this is left out: {what}")
             }
             None if session.seed() != asked.run.seed => {
-                say!(
-                    self,
-                    "The same start, with a different seed.",
-                    "Awal yang sama, dengan seed lain."
-                )
+                say!(self, "The same start, with a different seed.")
             }
-            None => say!(
-                self,
-                "The same run up to {time} s, then a different future.",
-                "Simulasi yang sama sampai {time} s, lalu masa depan yang lain.",
-            ),
+            None => say!(self, "The same run up to {time} s, then a different future.",),
         };
         let state = |query: &str| self.statement(lab, query, &session.answer(query));
         let end = match &asked.outcome {
@@ -436,21 +349,21 @@ impl Language {
                 let goal = self.goal(session, outcome);
                 match outcome.condition().occasion {
                     Occasion::Fact(_) => {
-                        say!(self, "it was never true that {goal}", "tak pernah {goal}")
+                        say!(self, "it was never true that {goal}")
                     }
                     // Translators: {goal} is the name of an event, such as "commit".
-                    Occasion::Happening(_) => say!(self, "no {goal}", "tidak ada {goal}"),
+                    Occasion::Happening(_) => say!(self, "no {goal}"),
                 }
             }
             Some(outcome) => self.goal(session, outcome),
         };
         // Translators: {end} is a clause such as "n3 leads".
-        sentences([differs, say!(self, "In the end: {end}.", "Akhirnya: {end}.")])
+        sentences([differs, say!(self, "In the end: {end}.")])
     }
 
     /// "81 of 100".
     pub(crate) fn share(self, Share { hits, of }: Share) -> String {
-        say!(self, "{hits} of {of}", "{hits} dari {of}", context = "share of futures")
+        say!(self, "{hits} of {of}", context = "share of futures")
     }
 }
 

@@ -57,7 +57,7 @@ fn asked(model: &Model) -> &Asked {
 }
 
 fn said(model: &Model) -> String {
-    Language::English.finding_of_futures(&model.run.session, asked(model))
+    Language::ENGLISH.finding_of_futures(&model.run.session, asked(model))
 }
 
 fn goal(model: &Model, text: &str) -> Outcome {
@@ -82,7 +82,7 @@ fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
         let (at, digest, own) =
             (step(&model), model.run.scene.digest, model.run.session.answer(query));
         asks(&mut model, [Action::Tap(290_000)]);
-        let guessed = Language::English.tapped(asked(&model)).expect("a verdict");
+        let guessed = Language::ENGLISH.tapped(asked(&model)).expect("a verdict");
         assert!(guessed.ends_with("ms earlier than you thought."), "{guessed}");
         does(&mut model, PageAction::Story(Tell::Next));
         assert_eq!(telling(&model).detour, Detour::Taken, "{name}");
@@ -112,7 +112,7 @@ fn who_marks_servers_is_told_whom_they_missed_and_whose_log_forbids_it() {
         does(&mut model, PageAction::Touch(NodeId(node)));
     }
     does(&mut model, PageAction::Story(Tell::Next));
-    let verdict = Language::English.marked(asked(&model), &model.run).expect("a verdict");
+    let verdict = Language::ENGLISH.marked(asked(&model), &model.run).expect("a verdict");
     assert!(verdict.contains("You missed n2. Not n3. n3's log gets at most 2 of 5"), "{verdict}");
     does(&mut model, PageAction::Touch(NodeId(4)));
     assert_eq!(model.run.session.answer("leader"), "n5");

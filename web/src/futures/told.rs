@@ -184,8 +184,8 @@ fn tap(asked: &Asked, end_us: u64, page: &Page<Action>) -> Html {
             tabindex="0"
             aria-label={page.language.futures(FutureWord::WhenDecided)}
             aria-valuemin="0"
-            aria-valuemax={Language::English.brief(last_us)}
-            aria-valuenow={Language::English.brief(now_us)}
+            aria-valuemax={Language::ENGLISH.brief(last_us)}
+            aria-valuenow={Language::ENGLISH.brief(now_us)}
             onclick={move |event| _ = onclick.emit(event)}
             onkeydown={move |event| _ = onkeydown.emit(event)}
         />

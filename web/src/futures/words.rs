@@ -4,7 +4,7 @@ use lockstep_core::analysis::futures::Kind;
 use lockstep_core::lab::faults::Family;
 
 use crate::futures::Mode;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text about futures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,136 +77,110 @@ pub(crate) enum FutureWord {
 
 impl Language {
     /// A fixed text about futures.
-    pub(crate) const fn futures(self, word: FutureWord) -> &'static str {
+    pub(crate) fn futures(self, word: FutureWord) -> &'static str {
         match word {
-            FutureWord::Futures => choose!(self, "Futures", "Masa depan"),
-            FutureWord::FromWhenOn => choose!(self, "When did it go wrong?", "Kapan mulai salah?"),
+            FutureWord::Futures => tr!(self, "Futures"),
+            FutureWord::FromWhenOn => tr!(self, "When did it go wrong?"),
             FutureWord::WhenDecided => {
-                choose!(self, "When was it decided?", "Kapan ini ditentukan?")
+                tr!(self, "When was it decided?")
             }
-            FutureWord::FromWhenIntro => choose!(
+            FutureWord::FromWhenIntro => tr!(
                 self,
                 "Choose an outcome of this run. Lockstep simulates 100 futures from each earlier \
-                 moment to find when it was decided.",
-                "Pilih satu hasil simulasi ini. Lockstep menjalankan 100 masa depan dari tiap \
-                 momen sebelumnya untuk mencari kapan hasil itu ditentukan."
+                 moment to find when it was decided."
             ),
-            FutureWord::PlayFirst => choose!(
+            FutureWord::PlayFirst => tr!(
                 self,
-                "Nothing has happened yet. Play the run up to what you want to ask about.",
-                "Belum ada yang terjadi. Putar simulasi sampai hal yang ingin Anda tanyakan."
+                "Nothing has happened yet. Play the run up to what you want to ask about."
             ),
-            FutureWord::CanHappenIntro => choose!(
+            FutureWord::CanHappenIntro => tr!(
                 self,
-                "Lockstep continues the run from here many times, each with a different seed.",
-                "Simulasi dilanjutkan dari sini berkali-kali, masing-masing dengan seed lain."
+                "Lockstep continues the run from here many times, each with a different seed."
             ),
-            FutureWord::GoWrongIntro => choose!(
-                self,
-                "Choose a failure to search for, and the faults to inject.",
-                "Pilih kegagalan yang dicari dan gangguan yang boleh terjadi."
-            ),
+            FutureWord::GoWrongIntro => {
+                tr!(self, "Choose a failure to search for, and the faults to inject.")
+            }
             FutureWord::AnyTime => {
-                choose!(self, "at any time, not only at the end", "kapan pun, bukan hanya di akhir")
+                tr!(self, "at any time, not only at the end")
             }
             FutureWord::Question => {
-                choose!(self, "Question to ask each future", "Pertanyaan untuk tiap masa depan")
+                tr!(self, "Question to ask each future")
             }
             FutureWord::AnsweredWhen => {
-                choose!(self, "When to check the answer", "Kapan jawaban diperiksa")
+                tr!(self, "When to check the answer")
             }
-            FutureWord::Feared => choose!(self, "Failure to search for", "Kegagalan yang dicari"),
-            FutureWord::OtherFear => choose!(self, "Something else", "Hal lain"),
+            FutureWord::Feared => tr!(self, "Failure to search for"),
+            FutureWord::OtherFear => tr!(self, "Something else"),
             FutureWord::Allowed => {
-                choose!(self, "Allowed faults", "Gangguan yang diizinkan")
+                tr!(self, "Allowed faults")
             }
-            FutureWord::Play => choose!(self, "Play the futures", "Jalankan masa depan"),
-            FutureWord::Search => choose!(self, "Look for it", "Cari"),
-            FutureWord::SearchOn => choose!(self, "Keep looking", "Cari terus"),
-            FutureWord::FindAnother => choose!(self, "Find another", "Cari yang lain"),
-            FutureWord::Counting => choose!(self, "Playing futures…", "Menjalankan masa depan…"),
-            FutureWord::Stop => choose!(self, "Stop", "Hentikan"),
-            FutureWord::Stopped => choose!(
-                self,
-                "Stopped before there was an answer.",
-                "Dihentikan sebelum ada jawaban."
-            ),
-            FutureWord::Failed => choose!(
-                self,
-                "The futures of this run could not be played.",
-                "Masa depan simulasi ini gagal dijalankan."
-            ),
-            FutureWord::Outdated => choose!(
-                self,
-                "The run has changed since you asked.",
-                "Simulasi sudah berubah sejak Anda bertanya."
-            ),
-            FutureWord::AskAgain => choose!(self, "Ask again", "Tanya lagi"),
-            FutureWord::AskOther => choose!(self, "Change the question", "Ubah pertanyaan"),
+            FutureWord::Play => tr!(self, "Play the futures"),
+            FutureWord::Search => tr!(self, "Look for it"),
+            FutureWord::SearchOn => tr!(self, "Keep looking"),
+            FutureWord::FindAnother => tr!(self, "Find another"),
+            FutureWord::Counting => tr!(self, "Playing futures…"),
+            FutureWord::Stop => tr!(self, "Stop"),
+            FutureWord::Stopped => tr!(self, "Stopped before there was an answer."),
+            FutureWord::Failed => tr!(self, "The futures of this run could not be played."),
+            FutureWord::Outdated => tr!(self, "The run has changed since you asked."),
+            FutureWord::AskAgain => tr!(self, "Ask again"),
+            FutureWord::AskOther => tr!(self, "Change the question"),
             FutureWord::GoThere => {
-                choose!(self, "Go there", "Ke saat itu", context = "to a moment")
+                tr!(self, "Go there", context = "to a moment")
             }
             FutureWord::ShowOther => {
-                choose!(self, "Show the other outcome", "Tampilkan hasil lain")
+                tr!(self, "Show the other outcome")
             }
-            FutureWord::ShowFound => choose!(self, "Show me", "Tunjukkan"),
-            FutureWord::Link => choose!(self, "Copy link", "Salin tautan"),
-            FutureWord::SeeOne => choose!(
-                self,
-                "Choose an answer to see a future that ends that way:",
-                "Pilih jawaban untuk melihat masa depannya:"
-            ),
-            FutureWord::Return => choose!(self, "Back to your run", "Kembali ke simulasi Anda"),
-            FutureWord::YourTap => choose!(self, "your guess", "tebakan Anda"),
-            FutureWord::Honest => choose!(
-                self,
-                "Counts from this model, not real odds or a proof.",
-                "Hitungan model ini, bukan peluang nyata atau bukti."
-            ),
+            FutureWord::ShowFound => tr!(self, "Show me"),
+            FutureWord::Link => tr!(self, "Copy link"),
+            FutureWord::SeeOne => tr!(self, "Choose an answer to see a future that ends that way:"),
+            FutureWord::Return => tr!(self, "Back to your run"),
+            FutureWord::YourTap => tr!(self, "your guess"),
+            FutureWord::Honest => tr!(self, "Counts from this model, not real odds or a proof."),
         }
     }
 
     /// Names one of the three questions. Only a failure is said to go wrong.
-    pub(crate) const fn future_mode(self, mode: Mode, is_failure: bool) -> &'static str {
+    pub(crate) fn future_mode(self, mode: Mode, is_failure: bool) -> &'static str {
         match mode {
             Mode::FromWhen if is_failure => self.futures(FutureWord::FromWhenOn),
             Mode::FromWhen => self.futures(FutureWord::WhenDecided),
-            Mode::CanHappen => choose!(self, "What can happen?", "Apa yang bisa terjadi?"),
-            Mode::GoWrong => choose!(self, "What could go wrong?", "Apa yang bisa gagal?"),
+            Mode::CanHappen => tr!(self, "What can happen?"),
+            Mode::GoWrong => tr!(self, "What could go wrong?"),
         }
     }
 
     /// What a curve asks.
-    pub(crate) const fn future_kind(self, kind: Kind) -> &'static str {
+    pub(crate) fn future_kind(self, kind: Kind) -> &'static str {
         match kind {
-            Kind::Luck => choose!(self, "Was it bad luck?", "Apakah hanya kebetulan?"),
-            Kind::Faults => choose!(self, "When did it become fragile?", "Sejak kapan rapuh?"),
+            Kind::Luck => tr!(self, "Was it bad luck?"),
+            Kind::Faults => tr!(self, "When did it become fragile?"),
         }
     }
 
     /// A family of faults.
-    pub(crate) const fn family(self, family: Family) -> &'static str {
+    pub(crate) fn family(self, family: Family) -> &'static str {
         match family {
-            Family::Crashes => choose!(self, "crashes", "node mati", context = "kind of fault"),
-            Family::Pauses => choose!(self, "pauses", "node dijeda", context = "kind of fault"),
-            Family::Cuts => choose!(self, "cut links", "jalur putus"),
-            Family::Messages => choose!(self, "loss and delay", "hilang dan telat"),
-            Family::Clocks => choose!(self, "clock skew", "jam melenceng"),
-            Family::Members => choose!(self, "member changes", "anggota berganti"),
-            Family::Requests => choose!(self, "extra requests", "permintaan baru"),
-            Family::Disks => choose!(self, "lost disks", "disk hilang"),
-            Family::SlowDisks => choose!(self, "slow disks", "disk lambat"),
+            Family::Crashes => tr!(self, "crashes", context = "kind of fault"),
+            Family::Pauses => tr!(self, "pauses", context = "kind of fault"),
+            Family::Cuts => tr!(self, "cut links"),
+            Family::Messages => tr!(self, "loss and delay"),
+            Family::Clocks => tr!(self, "clock skew"),
+            Family::Members => tr!(self, "member changes"),
+            Family::Requests => tr!(self, "extra requests"),
+            Family::Disks => tr!(self, "lost disks"),
+            Family::SlowDisks => tr!(self, "slow disks"),
         }
     }
 
     /// When futures answer.
     pub(crate) fn later(self, later_us: u64) -> String {
         let time = self.brief(later_us);
-        say!(self, "{time} s from now", "{time} s dari sekarang")
+        say!(self, "{time} s from now")
     }
 
     /// A question about what the run says, put to its futures.
     pub(crate) fn possible(self, question: &str) -> String {
-        say!(self, "What can happen? {question}", "Apa yang bisa terjadi? {question}")
+        say!(self, "What can happen? {question}")
     }
 }

@@ -19,7 +19,7 @@ use crate::search::Search;
 use crate::search::view::stop_when_fails;
 use crate::ui::Page;
 use crate::words::liars::failure_by_liars;
-use crate::words::{Language, Word, choose, words};
+use crate::words::{Language, Word, tr, words};
 
 /// The class of a check that fails.
 const FAILS: &str = "fails";
@@ -138,7 +138,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
         return None;
     }
     if stale_read(run).is_some() {
-        let word = choose!(page.language, "stale read", "bacaan usang");
+        let word = tr!(page.language, "stale read");
         return Some((STALE_READ, mark(EMPTY_SET), word));
     }
     let mut like = Verdict::NotReached;
@@ -152,7 +152,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
         };
         if let Some(Linearizability::NotLinearizable(_)) = judged {
             if unpromised(run).is_some() {
-                let word = choose!(page.language, "not promised", "tidak dijanjikan");
+                let word = tr!(page.language, "not promised");
                 return Some((STALE_READ, mark(EMPTY_SET), word));
             }
             return Some((FAILS, mark(CROSS), word));

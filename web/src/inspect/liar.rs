@@ -11,7 +11,7 @@ use crate::stage::liars::declared_copies;
 use crate::stage::server::{command, state};
 use crate::ui::Page;
 use crate::words::liars::{COPIES, copy_name};
-use crate::words::{Language, Word, choose, say, words};
+use crate::words::{Language, Word, say, tr, words};
 
 /// The number of entries that are shown of the end of a Raft log.
 const LAST_ENTRIES: usize = 3;
@@ -30,7 +30,7 @@ pub(crate) fn section(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html {
     html! {
         <section class="lie">
             <header>
-                <h3>{ say!(language, "{name} is lying", "{name} sedang berbohong") }</h3>
+                <h3>{ say!(language, "{name} is lying") }</h3>
                 <button class="button small" onclick={stop}>{ language.lie_button(true) }</button>
             </header>
             if let Some(sides) = &liar.sides {
@@ -58,8 +58,6 @@ fn explanation(language: Language, liar: NodeName) -> String {
     say!(
         language,
         "Each copy follows the protocol and calls itself {liar}. The details below are {first}'s.",
-        "Tiap kembaran mengikuti protokol dan mengaku sebagai {liar}. Rincian di bawah milik \
-         {first}.",
     )
 }
 
@@ -89,7 +87,7 @@ fn comparison(run: &Run, language: Language, liar: &LiarView, sides: &[Vec<NodeN
         labels.filter(|label| [&first, &second].iter().any(|it| value(it, label) != NO_VALUE));
     let rows = labels.map(|label| row(label, &value(&first, label), &value(&second, label)));
     let peers = sides.each_ref().map(|side| language.side(side));
-    let peers = row(choose!(language, "talks to", "bicara dengan"), &peers[0], &peers[1]);
+    let peers = row(tr!(language, "talks to"), &peers[0], &peers[1]);
     let title = |copy: usize| {
         html! { <th scope="col" data-copy={COPIES[copy]}>{ copy_name(liar.name, copy) }</th> }
     };
@@ -115,7 +113,7 @@ fn raft_facts(run: &Run, language: Language, liar: &LiarView) -> Option<[Facts; 
             false => lines.join("\n"),
         };
         vec![
-            (choose!(language, "role", "peran"), language.lane_state(state(server)).to_owned()),
+            (tr!(language, "role"), language.lane_state(state(server)).to_owned()),
             ("currentTerm", server.current_term.to_string()),
             ("votedFor", server.voted_for.map_or(NO_VALUE.to_owned(), |name| name.to_string())),
             ("log", lines(entries.collect())),
@@ -133,6 +131,6 @@ fn declared_facts(run: &Run, language: Language, liar: &LiarView) -> Option<[Fac
         let fields = copy.fields.texts(run.session.names()).into_iter().map(|(name, value)| {
             (words.term(language, name), words.translated(language, &value).to_owned())
         });
-        [(choose!(language, "state", "status"), state)].into_iter().chain(fields).collect()
+        [(tr!(language, "state"), state)].into_iter().chain(fields).collect()
     }))
 }

@@ -11,7 +11,7 @@ use crate::run::narration::Rule;
 use crate::search;
 use crate::search::words::SearchWord;
 use crate::ui::Page;
-use crate::words::{Language, choose, words};
+use crate::words::{Language, tr, words};
 
 /// Draws the rules of the last step, which stay in view, and below them all rules in their groups.
 pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
@@ -21,7 +21,7 @@ pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
         html! { <p><b>{ name(*node) }</b>{ " " }{ rule.text(language) }</p> }
     });
     let now: Vec<Html> = now.collect();
-    let none = choose!(language, "No rule fires in this step.", "Tak ada aturan di langkah ini.");
+    let none = tr!(language, "No rule fires in this step.");
     let group = |(heading, rules): (&'static str, Vec<Rule>)| {
         let item = |rule: Rule| {
             let node = fired.iter().find(|(other, _)| *other == rule);

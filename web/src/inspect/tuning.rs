@@ -6,7 +6,7 @@ use lockstep_core::raft::tuning::Measured;
 use yew::prelude::*;
 
 use crate::run::Run;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// The height of a row's chart, in pixels.
 const HEIGHT: u64 = 24;
@@ -33,7 +33,7 @@ pub(crate) fn round_trips(run: &Run, language: Language, server: &ServerView) ->
             </tr>
         }
     };
-    let title = choose!(language, "Round trips and timeouts", "Round trip dan timeout");
+    let title = tr!(language, "Round trips and timeouts");
     html! {
         <div class="round-trips">
             <h3 class="section">{ title }</h3>
@@ -47,12 +47,10 @@ pub(crate) fn round_trips(run: &Run, language: Language, server: &ServerView) ->
                     </tr>
                 </tbody>
             </table>
-            <p>{ choose!(
+            <p>{ tr!(
                 language,
                 "Dots: the latest round trips. Line: the timeout, their mean plus two standard \
                  deviations. Band: the range of the election timer.",
-                "Titik: round trip terbaru. Garis: timeout, yaitu rata-ratanya ditambah dua \
-                 simpangan baku. Pita: rentang timer pemilihan.",
             ) }</p>
         </div>
     }
@@ -104,7 +102,6 @@ fn summary(language: Language, Sums { count, sent, total_us, .. }: Sums) -> Stri
         sent,
         "{count} of {sent} heartbeat answered, in {mean} on average",
         "{count} of {sent} heartbeats answered, in {mean} on average",
-        "{count} dari {sent} heartbeat dijawab, rata-rata dalam {mean}",
     )
 }
 
@@ -114,8 +111,8 @@ fn result(language: Language, measured: &Measured, Sums { count, .. }: Sums) -> 
         language.duration(measured.timeout_us)
     } else if count < MIN_SAMPLES {
         let needed = MIN_SAMPLES;
-        say!(language, "{count} of {needed}", "{count} dari {needed}", context = "samples so far")
+        say!(language, "{count} of {needed}", context = "samples so far")
     } else {
-        choose!(language, "too slow", "terlalu lambat").to_owned()
+        tr!(language, "too slow").to_owned()
     }
 }

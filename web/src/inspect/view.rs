@@ -189,7 +189,7 @@ fn standing(language: Language, server: &ServerView) -> String {
         return role.to_owned();
     }
     let since = language.seconds(server.role_since_us);
-    say!(language, "{role} since {since} s", "{role} sejak {since} s")
+    say!(language, "{role} since {since} s")
 }
 
 /// The timers that run on a node: what is left of each, and a button that makes it run out.

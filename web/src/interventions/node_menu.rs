@@ -49,7 +49,7 @@ impl Entry {
     ) -> Self {
         let change = change.map(|(arguments, onclick)| {
             // Translators: {arguments} are those of a request, such as "x = 1".
-            let name = say!(language, "Change {arguments}", "Ubah {arguments}");
+            let name = say!(language, "Change {arguments}");
             html! {
                 <button class="button change" title={name.clone()} aria-label={name} {onclick}>
                     <span>{ arguments }</span>

@@ -11,7 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::interventions::lie::free_clients;
 use crate::interventions::{OperationForm, OperationKind, Tool};
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The key that the verbs of the store use.
 const KEY: &str = "x";
@@ -83,13 +83,10 @@ pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb>
     let Some(client) = client else { return Vec::new() };
     let server = Some(node).filter(|_| is_server && run.session.can_connect(client));
     let [write, read] = match server {
-        Some(_) => [
-            choose!(language, "Write here", "Tulis di sini"),
-            choose!(language, "Read here", "Baca di sini"),
-        ],
+        Some(_) => [tr!(language, "Write here"), tr!(language, "Read here")],
         None => [
-            choose!(language, "Write", "Tulis", context = "verb: a key"),
-            choose!(language, "Read", "Baca", context = "verb: a key"),
+            tr!(language, "Write", context = "verb: a key"),
+            tr!(language, "Read", context = "verb: a key"),
         ],
     };
     let value = next_value(run).to_string();

@@ -21,7 +21,7 @@ fn in_lab(lab: Lab) -> Model {
 }
 
 fn offered(model: &Model, node: u8) -> Vec<Verb> {
-    verbs(&model.run, Language::English, NodeId(node))
+    verbs(&model.run, Language::ENGLISH, NodeId(node))
 }
 
 /// Taps a verb, and returns the text of its arguments.

@@ -20,7 +20,7 @@ use crate::table::Own;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::{ENTER, ESCAPE, Page};
 use crate::words::number::tenths;
-use crate::words::{Word, choose, say};
+use crate::words::{Word, say, tr};
 
 /// An intervention as it is offered now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -218,16 +218,8 @@ fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clo
     };
     let arrow = if both_ways { "↔" } else { "→" };
     let ask = match clogs {
-        true => say!(
-            page.language,
-            "Slow down {name} {arrow} … Choose the other end.",
-            "Perlambat {name} {arrow} … Pilih ujung lainnya."
-        ),
-        false => say!(
-            page.language,
-            "Cut {name} {arrow} … Choose the other end.",
-            "Putus {name} {arrow} … Pilih ujung lainnya."
-        ),
+        true => say!(page.language, "Slow down {name} {arrow} … Choose the other end."),
+        false => say!(page.language, "Cut {name} {arrow} … Choose the other end."),
     };
     html! {
         <div class="tools asking" role="group" aria-label={page.word(Word::CutLink)}>
@@ -256,10 +248,10 @@ fn all_links(page: &Page<Action>, node: NodeId, name: NodeName) -> Html {
         html! { <button class="button" {onclick}>{ label }</button> }
     };
     html! {
-        <Dropdown class="all-links upwards" label={choose!(language, "All links", "Semua jalur")}>
-            { item(Way::Both, say!(language, "To and from {name}", "Ke dan dari {name}")) }
-            { item(Way::In, say!(language, "To {name} only", "Hanya ke {name}")) }
-            { item(Way::Out, say!(language, "From {name} only", "Hanya dari {name}")) }
+        <Dropdown class="all-links upwards" label={tr!(language, "All links")}>
+            { item(Way::Both, say!(language, "To and from {name}")) }
+            { item(Way::In, say!(language, "To {name} only")) }
+            { item(Way::Out, say!(language, "From {name} only")) }
         </Dropdown>
     }
 }
@@ -336,7 +328,6 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
                     { say!(
                         page.language,
                         "Choose the servers on one side: click them, or press their numbers.",
-                        "Pilih server di satu sisi: klik, atau tekan nomornya.",
                     ) }
                 }
             </p>
@@ -396,7 +387,7 @@ fn servers(page: &Page<Action>, names: Names, form: &OperationForm, server: Node
         .dispatch
         .reform(move |id| Action::Form(OperationForm { server: Some(NodeId(id)), ..form.clone() }));
     let options = (0..names.servers).map(|id| (id, names.name(NodeId(id)).to_string()));
-    asking::choice(choose!(page.language, "at server", "di server"), server.0, options, choose)
+    asking::choice(tr!(page.language, "at server"), server.0, options, choose)
 }
 
 /// Draws the choice among the operations that the lab has.

@@ -9,12 +9,12 @@ use lockstep_core::sim::process::NodeId;
 use crate::interventions::Command;
 use crate::interventions::drag::Aim;
 use crate::ui::form::{Blank, Fault, Measure};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, say, tr};
 
 impl Language {
     /// What a button of an intervention says.
     #[must_use]
-    pub const fn command(self, command: Command) -> &'static str {
+    pub fn command(self, command: Command) -> &'static str {
         self.word(match command {
             Command::Crash => Word::Crash,
             Command::Restart => Word::Restart,
@@ -26,109 +26,89 @@ impl Language {
             Command::Lose => Word::Lose,
             Command::Duplicate => Word::Duplicate,
             Command::Operate => Word::Operate,
-            Command::Delay => return choose!(self, "Delay", "Tunda", context = "verb: a message"),
-            Command::Hold => return choose!(self, "Hold", "Tahan", context = "verb: a message"),
-            Command::Deliver => return choose!(self, "Deliver", "Antarkan"),
-            Command::Network => return choose!(self, "Delay and loss", "Tunda dan hilang"),
-            Command::Luck => return choose!(self, "Reseed", "Ganti seed"),
-            Command::Clock => return choose!(self, "Clock", "Jam"),
-            Command::Disk => return choose!(self, "Disk", "Disk"),
-            Command::Settings => return choose!(self, "Settings", "Setelan"),
-            Command::Transfer => return choose!(self, "Transfer leadership", "Alihkan leader"),
-            Command::Members => return choose!(self, "Members", "Anggota"),
+            Command::Delay => return tr!(self, "Delay", context = "verb: a message"),
+            Command::Hold => return tr!(self, "Hold", context = "verb: a message"),
+            Command::Deliver => return tr!(self, "Deliver"),
+            Command::Network => return tr!(self, "Delay and loss"),
+            Command::Luck => return tr!(self, "Reseed"),
+            Command::Clock => return tr!(self, "Clock"),
+            Command::Disk => return tr!(self, "Disk"),
+            Command::Settings => return tr!(self, "Settings"),
+            Command::Transfer => return tr!(self, "Transfer leadership"),
+            Command::Members => return tr!(self, "Members"),
             Command::Lie => return self.lie_button(false),
         })
     }
 
     /// Returns the label of the menu of the network's faults.
-    pub(crate) const fn network_menu(self) -> &'static str {
-        choose!(self, "Network", "Jaringan")
+    pub(crate) fn network_menu(self) -> &'static str {
+        tr!(self, "Network")
     }
 
     /// Returns the hint at the faults that are not in that menu.
-    pub(crate) const fn other_faults(self) -> &'static str {
-        choose!(
+    pub(crate) fn other_faults(self) -> &'static str {
+        tr!(
             self,
             "Select a node to crash it, pause it or cut its links. Select a message to drop it.",
-            "Pilih node untuk mematikan, menjeda, atau memutus jalurnya. Pilih pesan untuk \
-             menghilangkannya.",
         )
     }
 
     /// What an intervention does, in a few words.
     #[must_use]
-    pub const fn command_meaning(self, command: Command) -> &'static str {
+    pub fn command_meaning(self, command: Command) -> &'static str {
         match command {
-            Command::Crash => choose!(self, "Crash the selected node", "Matikan node terpilih"),
-            Command::Restart => choose!(self, "Restart it", "Hidupkan kembali"),
-            Command::Pause => choose!(self, "Pause or resume it", "Jeda atau lanjutkan node itu"),
+            Command::Crash => tr!(self, "Crash the selected node"),
+            Command::Restart => tr!(self, "Restart it"),
+            Command::Pause => tr!(self, "Pause or resume it"),
             Command::TimeOut => {
-                choose!(self, "Make its timer expire now", "Habiskan timer-nya sekarang")
+                tr!(self, "Make its timer expire now")
             }
             Command::CutLink => {
-                choose!(self, "Cut a link of the selected node", "Putus jalur node terpilih")
+                tr!(self, "Cut a link of the selected node")
             }
-            Command::Partition => choose!(self, "Partition the network", "Partisi jaringan"),
-            Command::Heal => choose!(self, "Heal all links", "Pulihkan semua jalur"),
-            Command::Lose => choose!(self, "Drop the selected message", "Hilangkan pesan terpilih"),
-            Command::Duplicate => choose!(self, "Duplicate it", "Gandakan pesan itu"),
+            Command::Partition => tr!(self, "Partition the network"),
+            Command::Heal => tr!(self, "Heal all links"),
+            Command::Lose => tr!(self, "Drop the selected message"),
+            Command::Duplicate => tr!(self, "Duplicate it"),
             Command::Operate => {
-                choose!(self, "Send a request from a client", "Kirim permintaan dari klien")
+                tr!(self, "Send a request from a client")
             }
-            Command::Delay => choose!(self, "Delay the selected message", "Tunda pesan terpilih"),
-            Command::Hold => choose!(self, "Hold or release it", "Tahan, atau lepaskan"),
-            Command::Deliver => choose!(self, "Deliver it now", "Antarkan sekarang"),
+            Command::Delay => tr!(self, "Delay the selected message"),
+            Command::Hold => tr!(self, "Hold or release it"),
+            Command::Deliver => tr!(self, "Deliver it now"),
             Command::Network => {
-                choose!(self, "Change how all links behave", "Ubah perilaku semua jalur")
+                tr!(self, "Change how all links behave")
             }
-            Command::Luck => choose!(
-                self,
-                "Continue with a new seed: different delays, losses and timeouts",
-                "Lanjutkan dengan seed baru: latensi, pesan hilang, dan timeout berbeda",
-            ),
+            Command::Luck => {
+                tr!(self, "Continue with a new seed: different delays, losses and timeouts",)
+            }
             Command::Clock => {
-                choose!(self, "Change the selected node's clock", "Ubah jam node terpilih")
+                tr!(self, "Change the selected node's clock")
             }
-            Command::Disk => choose!(
-                self,
-                "Slow down or hang the selected node's disk",
-                "Perlambat atau macetkan disk node terpilih",
-            ),
-            Command::Settings => choose!(
-                self,
-                "Toggle a feature, or compare the run with and without it",
-                "Ubah fitur, atau bandingkan simulasi dengan dan tanpa fitur itu",
-            ),
+            Command::Disk => tr!(self, "Slow down or hang the selected node's disk",),
+            Command::Settings => {
+                tr!(self, "Toggle a feature, or compare the run with and without it",)
+            }
             Command::Transfer => {
-                choose!(
-                    self,
-                    "Transfer leadership to another server",
-                    "Alihkan peran leader ke server lain"
-                )
+                tr!(self, "Transfer leadership to another server")
             }
-            Command::Lie => choose!(
-                self,
-                "Split the selected server into two copies that lie, or stop its lie",
-                "Belah server terpilih menjadi dua kembaran yang berbohong, atau hentikan",
-            ),
-            Command::Members => choose!(
-                self,
-                "Add, remove, promote or demote servers",
-                "Tambah, keluarkan, naikkan, atau turunkan server",
-            ),
+            Command::Lie => {
+                tr!(self, "Split the selected server into two copies that lie, or stop its lie",)
+            }
+            Command::Members => tr!(self, "Add, remove, promote or demote servers",),
         }
     }
 
     /// Lets a held message go.
     #[must_use]
-    pub const fn release(self) -> &'static str {
-        choose!(self, "Release", "Lepaskan", context = "a held message")
+    pub fn release(self) -> &'static str {
+        tr!(self, "Release", context = "a held message")
     }
 
     /// Makes a timer run out now.
     #[must_use]
-    pub const fn fire(self) -> &'static str {
-        choose!(self, "Fire now", "Habiskan")
+    pub fn fire(self) -> &'static str {
+        tr!(self, "Fire now")
     }
 
     /// What letting go of what is dragged would come to.
@@ -139,80 +119,66 @@ impl Language {
             self.list(&nodes)
         };
         match aim {
-            Aim::Nothing => {
-                choose!(self, "Release here to cancel.", "Lepas di sini untuk batal.").to_owned()
-            }
+            Aim::Nothing => tr!(self, "Release here to cancel.").to_owned(),
             Aim::Cut { from, to, both_ways } => {
                 let arrow = if *both_ways { "↔" } else { "→" };
                 let (from, to) = (names.name(*from), names.name(*to));
-                say!(
-                    self,
-                    "Release to cut {from} {arrow} {to}. Shift: one way.",
-                    "Lepas untuk memutus {from} {arrow} {to}. Shift: satu arah.",
-                )
+                say!(self, "Release to cut {from} {arrow} {to}. Shift: one way.",)
             }
             Aim::Part(one, other) => {
                 let (one, other) = (side(one), side(other));
                 // Translators: {one} and {other} are lists of nodes.
-                say!(
-                    self,
-                    "Release to partition {one} from {other}.",
-                    "Lepas untuk memisahkan {one} dari {other}.",
-                )
+                say!(self, "Release to partition {one} from {other}.",)
             }
             Aim::Deliver(message) => {
                 let message = names.message(*message);
-                say!(self, "Release to deliver {message}.", "Lepas untuk mengantarkan {message}.")
+                say!(self, "Release to deliver {message}.")
             }
             Aim::Delay(message, by_us) => {
                 let (message, by) = (names.message(*message), self.duration(*by_us));
-                say!(
-                    self,
-                    "Release to delay {message} by {by}.",
-                    "Lepas untuk menunda {message} selama {by}.",
-                )
+                say!(self, "Release to delay {message} by {by}.",)
             }
         }
     }
 
     /// Does what was filled in.
     #[must_use]
-    pub const fn apply(self) -> &'static str {
-        choose!(self, "Apply", "Terapkan")
+    pub fn apply(self) -> &'static str {
+        tr!(self, "Apply")
     }
 
     /// How members are chosen.
     #[must_use]
-    pub const fn members_hint(self) -> &'static str {
-        choose!(self, "click to change", "klik untuk mengubah")
+    pub fn members_hint(self) -> &'static str {
+        tr!(self, "click to change")
     }
 
     /// What the network tool is about.
     #[must_use]
-    pub const fn all_links(self) -> &'static str {
-        choose!(self, "All links, from now on", "Semua jalur, mulai sekarang")
+    pub fn all_links(self) -> &'static str {
+        tr!(self, "All links, from now on")
     }
 
     /// The name of a timer.
     #[must_use]
     pub fn running_timer(self, timer: Timer) -> &'static str {
         match timer {
-            Timer::Election => choose!(self, "election timer", "timer pemilihan"),
-            Timer::Heartbeat => choose!(self, "next heartbeat", "heartbeat berikutnya"),
-            Timer::RequestTimeout => choose!(self, "request timeout", "timeout permintaan"),
-            Timer::Retry => choose!(self, "retry", "coba lagi", context = "name of a timer"),
-            Timer::Load => choose!(self, "next operation", "operasi berikutnya"),
-            Timer::Duty => choose!(self, "lease check", "cek lease"),
-            Timer::Work => choose!(self, "next step", "langkah berikutnya"),
+            Timer::Election => tr!(self, "election timer"),
+            Timer::Heartbeat => tr!(self, "next heartbeat"),
+            Timer::RequestTimeout => tr!(self, "request timeout"),
+            Timer::Retry => tr!(self, "retry", context = "name of a timer"),
+            Timer::Load => tr!(self, "next operation"),
+            Timer::Duty => tr!(self, "lease check"),
+            Timer::Work => tr!(self, "next step"),
             Timer::Renewal => {
-                choose!(self, "lease renewal", "perpanjangan lease", context = "name of a timer")
+                tr!(self, "lease renewal", context = "name of a timer")
             }
             Timer::Retransmission => {
-                choose!(self, "resend", "kirim ulang", context = "name of a timer")
+                tr!(self, "resend", context = "name of a timer")
             }
-            Timer::Silence => choose!(self, "detector timeout", "timeout detektor"),
-            Timer::Probe => choose!(self, "SWIM timer", "timer SWIM"),
-            Timer::OtherProbe => choose!(self, "Lifeguard timer", "timer Lifeguard"),
+            Timer::Silence => tr!(self, "detector timeout"),
+            Timer::Probe => tr!(self, "SWIM timer"),
+            Timer::OtherProbe => tr!(self, "Lifeguard timer"),
             Timer::Lodged(_) => self.running_timer(timer.split().1),
         }
     }
@@ -226,37 +192,37 @@ impl Language {
             Blank::Voters => self.voters()[0],
             // It stands in a row that says what it is.
             Blank::Own(_) => "",
-            Blank::DelayBy => choose!(self, "delay by", "tunda selama"),
-            Blank::DiskSync => choose!(self, "or each sync takes", "atau tiap sync butuh"),
+            Blank::DelayBy => tr!(self, "delay by"),
+            Blank::DiskSync => tr!(self, "or each sync takes"),
             Blank::ClockRate => {
-                choose!(self, "runs at", "berjalan pada", context = "rate of a clock")
+                tr!(self, "runs at", context = "rate of a clock")
             }
-            Blank::ClockJump => choose!(self, "jumps by", "melompat"),
+            Blank::ClockJump => tr!(self, "jumps by"),
         }
     }
 
     /// The name of a number of the configuration.
     #[must_use]
-    pub const fn field(self, field: Field) -> &'static str {
+    pub fn field(self, field: Field) -> &'static str {
         match field {
-            Field::Servers => choose!(self, "servers", "server"),
-            Field::Clients => choose!(self, "clients", "klien"),
-            Field::ElectionMin => choose!(self, "min election timeout", "timeout pemilihan min"),
-            Field::ElectionMax => choose!(self, "max election timeout", "timeout pemilihan maks"),
-            Field::Heartbeat => choose!(self, "heartbeat interval", "interval heartbeat"),
-            Field::MostEntries => choose!(self, "entries per message", "entri per pesan"),
-            Field::DelayMin => choose!(self, "min delay", "latensi min"),
-            Field::DelayMax => choose!(self, "max delay", "latensi maks"),
-            Field::Loss => choose!(self, "lost", "hilang", context = "share of messages"),
+            Field::Servers => tr!(self, "servers"),
+            Field::Clients => tr!(self, "clients"),
+            Field::ElectionMin => tr!(self, "min election timeout"),
+            Field::ElectionMax => tr!(self, "max election timeout"),
+            Field::Heartbeat => tr!(self, "heartbeat interval"),
+            Field::MostEntries => tr!(self, "entries per message"),
+            Field::DelayMin => tr!(self, "min delay"),
+            Field::DelayMax => tr!(self, "max delay"),
+            Field::Loss => tr!(self, "lost", context = "share of messages"),
             Field::Duplicate => {
-                choose!(self, "duplicated", "terduplikasi", context = "share of messages")
+                tr!(self, "duplicated", context = "share of messages")
             }
-            Field::Reorder => choose!(self, "reordered", "tertukar", context = "share of messages"),
-            Field::SyncMin => choose!(self, "min disk sync", "sinkronisasi disk min"),
-            Field::SyncMax => choose!(self, "max disk sync", "sinkronisasi disk maks"),
-            Field::RequestTimeout => choose!(self, "client timeout", "timeout klien"),
-            Field::Retry => choose!(self, "client retry delay", "klien mencoba lagi setelah"),
-            Field::Load => choose!(self, "request interval", "interval permintaan"),
+            Field::Reorder => tr!(self, "reordered", context = "share of messages"),
+            Field::SyncMin => tr!(self, "min disk sync"),
+            Field::SyncMax => tr!(self, "max disk sync"),
+            Field::RequestTimeout => tr!(self, "client timeout"),
+            Field::Retry => tr!(self, "client retry delay"),
+            Field::Load => tr!(self, "request interval"),
         }
     }
 
@@ -264,21 +230,16 @@ impl Language {
     #[must_use]
     pub fn fault(self, fault: Fault, measure: Measure) -> String {
         match fault {
-            Fault::NotANumber => choose!(self, "Not a number.", "Bukan angka.").to_owned(),
+            Fault::NotANumber => tr!(self, "Not a number.").to_owned(),
             Fault::OutOfBounds(low, high) => {
                 let bounds = self.bounds(measure, low, high);
                 // Translators: {bounds} is a range such as "1–9".
-                say!(self, "Must be {bounds}.", "Harus {bounds}.")
+                say!(self, "Must be {bounds}.")
             }
-            Fault::BelowItsLower => {
-                choose!(self, "Must be at least the minimum.", "Tidak boleh di bawah minimum.")
-                    .to_owned()
+            Fault::BelowItsLower => tr!(self, "Must be at least the minimum.").to_owned(),
+            Fault::NotDealtOut(groups) => {
+                say!(self, "Must be divisible by {groups}, the number of groups.",)
             }
-            Fault::NotDealtOut(groups) => say!(
-                self,
-                "Must be divisible by {groups}, the number of groups.",
-                "Harus habis dibagi {groups}, jumlah kelompok.",
-            ),
         }
     }
 }

@@ -6,25 +6,25 @@ use lockstep_core::scenario::{Problem, Wrong};
 
 use crate::exercise;
 use crate::saved::link::LONGEST_LINK;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 use crate::write;
 
-pub(super) const fn my_list(language: Language) -> &'static str {
-    choose!(language, "My list", "Daftar saya")
+pub(super) fn my_list(language: Language) -> &'static str {
+    tr!(language, "My list")
 }
 
-pub(super) const fn leave(language: Language) -> &'static str {
-    choose!(language, "Leave the list", "Tinggalkan daftar")
+pub(super) fn leave(language: Language) -> &'static str {
+    tr!(language, "Leave the list")
 }
 
 /// Returns a list's name, or a word in its place.
 pub(crate) fn name(language: Language, name: &str) -> &str {
-    if name.trim().is_empty() { choose!(language, "List", "Daftar") } else { name }
+    if name.trim().is_empty() { tr!(language, "List") } else { name }
 }
 
 pub(super) fn count(language: Language, list: &List) -> String {
     let count = list.items.len();
-    plural!(language, count, "{count} item", "{count} items", "{count} butir")
+    plural!(language, count, "{count} item", "{count} items")
 }
 
 /// Returns the lecturer's name for an item, or else its target's title.
@@ -50,26 +50,26 @@ pub(crate) fn title(language: Language, target: &Target) -> String {
         }
         Target::Scenario(scenario) => language.text(&scenario.title).to_owned(),
         Target::Script(_, script) => language.text(&script.question).to_owned(),
-        Target::Unknown(..) => say!(language, "Unknown item", "Butir tak dikenal"),
+        Target::Unknown(..) => say!(language, "Unknown item"),
     };
-    if title.is_empty() { say!(language, "Untitled", "Tanpa judul") } else { title }
+    if title.is_empty() { say!(language, "Untitled") } else { title }
 }
 
 /// Names a target's lab and kind, or says why it does not open.
 pub(super) fn kind(language: Language, target: &Target) -> String {
-    let exercise = choose!(language, "exercise", "latihan");
-    let story = choose!(language, "story", "cerita");
-    let run = choose!(language, "run", "simulasi", context = "noun");
-    let hand_in = choose!(language, "hand-in", "tugas", context = "noun");
+    let exercise = tr!(language, "exercise");
+    let story = tr!(language, "story");
+    let run = tr!(language, "run", context = "noun");
+    let hand_in = tr!(language, "hand-in", context = "noun");
     let (lab, kind) = match target {
         Target::Story(story) => return language.lab(story.section().lab()).to_owned(),
         Target::Exercise(built_in) => (built_in.lab, exercise),
         Target::Scenario(it) if it.hand_in.is_some() => (it.config.lab(), hand_in),
         Target::Scenario(it) if it.exercise.is_some() => (it.config.lab(), exercise),
         Target::Scenario(it) => (it.config.lab(), if it.captions.is_empty() { run } else { story }),
-        Target::Challenge(_) => return say!(language, "Code challenge", "Tantangan kode"),
+        Target::Challenge(_) => return say!(language, "Code challenge"),
         Target::Comparison(_) | Target::Script(..) => {
-            return say!(language, "Comparison", "Perbandingan");
+            return say!(language, "Comparison");
         }
         Target::Unknown(_, problem) => return unknown(language, problem),
     };
@@ -78,16 +78,10 @@ pub(super) fn kind(language: Language, target: &Target) -> String {
 
 fn unknown(language: Language, problem: &Problem) -> String {
     match &problem.wrong {
-        Wrong::NoSuchName(name) => say!(
-            language,
-            "This version of Lockstep has no “{name}”. A newer one may have it.",
-            "Versi Lockstep ini tidak punya “{name}”. Versi yang lebih baru mungkin punya.",
-        ),
-        _ => say!(
-            language,
-            "This item needs a newer version of Lockstep.",
-            "Butir ini memerlukan versi Lockstep yang lebih baru.",
-        ),
+        Wrong::NoSuchName(name) => {
+            say!(language, "This version of Lockstep has no “{name}”. A newer one may have it.",)
+        }
+        _ => say!(language, "This item needs a newer version of Lockstep.",),
     }
 }
 
@@ -97,30 +91,19 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
         Refusal::NoLockstepLink => say!(
             language,
             "Only a Lockstep link to a run, story, exercise, challenge or comparison can be added.",
-            "Hanya tautan Lockstep ke simulasi, cerita, latihan, tantangan, atau perbandingan yang \
-             bisa ditambahkan.",
         ),
         Refusal::Link(problem) => {
             let problem = language.problem(problem);
-            say!(language, "This cannot be added: {problem}.", "Tidak bisa ditambahkan: {problem}.")
+            say!(language, "This cannot be added: {problem}.")
         }
-        Refusal::Nested => say!(
-            language,
-            "A list cannot hold another list.",
-            "Sebuah daftar tidak bisa memuat daftar lain.",
-        ),
+        Refusal::Nested => say!(language, "A list cannot hold another list.",),
         Refusal::Solution => say!(
             language,
             "This link holds a solution. Add the link that the exercise editor gives for students.",
-            "Tautan ini memuat solusi. Tambahkan tautan untuk mahasiswa dari editor latihan.",
         ),
         Refusal::Repeated(index) => {
             let number = index + 1;
-            say!(
-                language,
-                "This is item {number} already.",
-                "Ini sudah ada sebagai butir {number}."
-            )
+            say!(language, "This is item {number} already.")
         }
         Refusal::SameWording(index) => {
             let number = index + 1;
@@ -128,25 +111,13 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
                 language,
                 "Item {number} has the same title and task. Give this exercise another title, so \
                  that marking can tell them apart.",
-                "Judul dan soal butir {number} sama. Beri latihan ini judul lain agar keduanya \
-                 bisa dibedakan saat dinilai.",
             )
         }
-        Refusal::TooManyItems => say!(
-            language,
-            "A list holds at most {MAX_ITEMS} items.",
-            "Sebuah daftar memuat paling banyak {MAX_ITEMS} butir.",
-        ),
-        Refusal::TooManyTasks => say!(
-            language,
-            "A list holds at most {MAX_TASKS} exercises and challenges.",
-            "Sebuah daftar memuat paling banyak {MAX_TASKS} latihan dan tantangan.",
-        ),
-        Refusal::TooLong => say!(
-            language,
-            "With this item, the list's link would be too long.",
-            "Dengan butir ini, tautan daftar menjadi terlalu panjang.",
-        ),
+        Refusal::TooManyItems => say!(language, "A list holds at most {MAX_ITEMS} items.",),
+        Refusal::TooManyTasks => {
+            say!(language, "A list holds at most {MAX_TASKS} exercises and challenges.",)
+        }
+        Refusal::TooLong => say!(language, "With this item, the list's link would be too long.",),
     }
 }
 
@@ -154,10 +125,6 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
 pub(super) fn length_warning(language: Language, link: &str) -> Option<String> {
     let count = link.len();
     (count > LONGEST_LINK).then(|| {
-        say!(
-            language,
-            "The link has {count} characters. Some chats and forms cut such links.",
-            "Tautan ini {count} karakter. Sebagian aplikasi chat dan formulir memotongnya.",
-        )
+        say!(language, "The link has {count} characters. Some chats and forms cut such links.",)
     })
 }

@@ -270,7 +270,7 @@ fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
 /// Returns the width of a place's name and its menu's icon. The layout is the same in every
 /// language: a translated name is about as wide as the English one.
 fn title_width(place: Option<Place>) -> f64 {
-    let name = place.map_or(NO_PLACE_WIDTH, |place| width(&Language::English.place(place)));
+    let name = place.map_or(NO_PLACE_WIDTH, |place| width(&Language::ENGLISH.place(place)));
     1.16 * name + 30.0
 }
 

@@ -150,8 +150,8 @@ fn each_protocol_names_the_legs_and_parts_of_a_write_in_its_own_words() {
         open_file(&mut model, &file);
         seek(&mut model, 4_000_000);
         let (lab, write) = (model.run.scene.lab, Map::of(&model.run).write.expect(lab));
-        let names = write.legs.iter().filter_map(|leg| Language::English.leg(lab, leg));
+        let names = write.legs.iter().filter_map(|leg| Language::ENGLISH.leg(lab, leg));
         assert_eq!(names.collect::<Vec<_>>().join(" "), legs);
-        assert_eq!(Language::English.write_parts(lab)[1], servers);
+        assert_eq!(Language::ENGLISH.write_parts(lab)[1], servers);
     }
 }

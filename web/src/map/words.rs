@@ -4,52 +4,52 @@ use lockstep_core::analysis::write_path::{Leg, LegKind};
 use lockstep_core::lab::Lab;
 use lockstep_core::sim::place::{Place, PlaceAction};
 
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, say, tr, words};
 
 impl Language {
     /// Returns the name of a place, or says that there is none.
     pub(crate) fn place_title(self, place: Option<Place>) -> String {
-        place.map_or_else(|| say!(self, "no place", "tanpa tempat"), |place| self.place(place))
+        place.map_or_else(|| say!(self, "no place"), |place| self.place(place))
     }
 
     /// Returns the label of the switch between the map and the lab's own picture.
-    pub(super) const fn map(self) -> &'static str {
-        choose!(self, "Map", "Peta", context = "of the world")
+    pub(super) fn map(self) -> &'static str {
+        tr!(self, "Map", context = "of the world")
     }
 
     /// Returns the label of an item in a place's menu.
-    pub(super) const fn place_item(self, action: PlaceAction) -> &'static str {
+    pub(super) fn place_item(self, action: PlaceAction) -> &'static str {
         match action {
             PlaceAction::CutOff => {
-                choose!(self, "Cut off", "Putuskan jaringan", context = "a place")
+                tr!(self, "Cut off", context = "a place")
             }
-            PlaceAction::Reconnect => choose!(self, "Reconnect", "Sambungkan lagi"),
-            PlaceAction::PowerOff => choose!(self, "Cut the power", "Matikan listrik"),
-            PlaceAction::PowerOn => choose!(self, "Restore the power", "Hidupkan listrik"),
+            PlaceAction::Reconnect => tr!(self, "Reconnect"),
+            PlaceAction::PowerOff => tr!(self, "Cut the power"),
+            PlaceAction::PowerOn => tr!(self, "Restore the power"),
         }
     }
 
     /// Returns the label of the item that measures the leader costs from a place.
-    pub(super) const fn measure_from_here(self) -> &'static str {
-        choose!(self, "Time writes from here", "Ukur write dari sini")
+    pub(super) fn measure_from_here(self) -> &'static str {
+        tr!(self, "Time writes from here")
     }
 
     /// Says how long a round trip between two places takes.
     pub(super) fn round_trip_between(self, [one, other]: [Place; 2], time_us: u64) -> String {
         let (one, other, time) = (self.place(one), self.place(other), self.duration(time_us));
-        say!(self, "{one} to {other} and back: {time}", "{one} ke {other} dan kembali: {time}")
+        say!(self, "{one} to {other} and back: {time}")
     }
 
     /// Names a leg of a write that is drawn as an arrow. Returns `None` for any other leg. A lab
     /// without Raft names its own messages.
     pub(super) fn leg(self, lab: Lab, leg: &Leg) -> Option<&'static str> {
         let name = match leg.kind {
-            LegKind::Request => choose!(self, "request", "permintaan", context = "step of a write"),
-            LegKind::Replicate => choose!(self, "copy", "salin", context = "step of a write"),
+            LegKind::Request => tr!(self, "request", context = "step of a write"),
+            LegKind::Replicate => tr!(self, "copy", context = "step of a write"),
             LegKind::Acknowledge => {
-                choose!(self, "stored", "tersimpan", context = "step of a write")
+                tr!(self, "stored", context = "step of a write")
             }
-            LegKind::Answer => choose!(self, "answer", "jawaban", context = "step of a write"),
+            LegKind::Answer => tr!(self, "answer", context = "step of a write"),
             LegKind::Detour | LegKind::Sync | LegKind::Wait => return None,
         };
         Some(leg.message.and_then(|kind| words(lab).message_kind(self, kind)).unwrap_or(name))
@@ -60,18 +60,11 @@ impl Language {
     fn parts(self, lab: Lab) -> [[&'static str; 2]; 3] {
         let own = |name| words(lab).own_term(self, name);
         [
-            own("write by the client").unwrap_or([
-                choose!(self, "to the leader and back", "ke leader dan kembali"),
-                choose!(self, "to leader", "ke leader"),
-            ]),
-            own("write among servers").unwrap_or([
-                choose!(self, "to a majority and back", "ke mayoritas dan kembali"),
-                choose!(self, "to majority", "ke mayoritas"),
-            ]),
-            [
-                choose!(self, "other delays", "jeda lain"),
-                choose!(self, "other", "lain", context = "other delays"),
-            ],
+            own("write by the client")
+                .unwrap_or([tr!(self, "to the leader and back"), tr!(self, "to leader")]),
+            own("write among servers")
+                .unwrap_or([tr!(self, "to a majority and back"), tr!(self, "to majority")]),
+            [tr!(self, "other delays"), tr!(self, "other", context = "other delays")],
         ]
     }
 
@@ -88,38 +81,30 @@ impl Language {
     /// Returns the title of the bars of leader costs, in fewer words unless the panel is broad.
     pub(super) fn costs_title(self, lab: Lab, origin: Option<Place>, is_broad: bool) -> String {
         let own = words(lab).own_term(self, "leader of writes");
-        let leader = own.map_or(choose!(self, "leader", "leader"), |[it, _]| it);
+        let leader = own.map_or(tr!(self, "leader"), |[it, _]| it);
         if origin.is_none() {
             // Translators: {leader} is a role such as "leader". A list of places follows.
-            return say!(self, "One write, with the {leader} in …", "Satu write, {leader} di …");
+            return say!(self, "One write, with the {leader} in …");
         }
         let origin = self.place_title(origin);
         if !is_broad {
-            return say!(
-                self,
-                "Write from {origin}, {leader} in …",
-                "Write dari {origin}, {leader} di …"
-            );
+            return say!(self, "Write from {origin}, {leader} in …");
         }
-        say!(
-            self,
-            "One write from {origin}, with the {leader} in …",
-            "Satu write dari {origin}, dengan {leader} di …",
-        )
+        say!(self, "One write from {origin}, with the {leader} in …",)
     }
 
     /// Returns the label of the latest write's bar.
-    pub(super) const fn latest_write(self) -> &'static str {
-        choose!(self, "Latest write", "Write terakhir")
+    pub(super) fn latest_write(self) -> &'static str {
+        tr!(self, "Latest write")
     }
 
     /// Says that no write has been answered yet.
-    pub(super) const fn no_write_yet(self) -> &'static str {
-        choose!(self, "none answered yet", "belum ada yang dijawab")
+    pub(super) fn no_write_yet(self) -> &'static str {
+        tr!(self, "none answered yet")
     }
 
     /// Says that a leader in some place answered no write.
-    pub(super) const fn never_answered(self) -> &'static str {
-        choose!(self, "no answer", "tidak dijawab")
+    pub(super) fn never_answered(self) -> &'static str {
+        tr!(self, "no answer")
     }
 }

@@ -247,7 +247,7 @@ fn the_english_of_a_row_is_that_of_the_csv() {
     let mut model = page();
     finish(&mut model, choose());
     finish(&mut model, list(1));
-    let (language, assignment) = (Language::English, exercise().assignment());
+    let (language, assignment) = (Language::ENGLISH, exercise().assignment());
     let mut row = state(&model).table.rows[0].clone();
     let crash = Move { time_us: 1_250_000, kind: "crash".to_owned(), text: "crash n1".to_owned() };
     row.judgement.as_mut().unwrap().moves = Some(vec![crash; 2]);

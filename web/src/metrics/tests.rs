@@ -102,7 +102,7 @@ fn a_comparison_lists_the_totals_that_differ_at_the_cursor() {
     act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
     settle(&mut model);
     let rows = |model: &Model| {
-        differences(&model.metrics, &model.run, 0, Language::English).expect("both are measured")
+        differences(&model.metrics, &model.run, 0, Language::ENGLISH).expect("both are measured")
     };
     let crashes = ("Crashes".to_owned(), ["1", "0"].map(str::to_owned));
     assert!(rows(&model).contains(&crashes), "{:?}", rows(&model));
@@ -124,7 +124,7 @@ fn a_comparison_puts_outcomes_before_traffic_and_shows_each_new_term() {
     seek(&mut model, 2_000_000);
     act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
     settle(&mut model);
-    let rows = differences(&model.metrics, &model.run, 0, Language::English).expect("measured");
+    let rows = differences(&model.metrics, &model.run, 0, Language::ENGLISH).expect("measured");
     let place = |label| rows.iter().position(|(it, _)| it == label).expect(label);
     assert!(place("Term") < place("Messages sent"), "{rows:?}");
     let terms = |branch| {
@@ -148,9 +148,9 @@ fn read(lab: Lab, time_us: u64, name: &str) -> [String; 2] {
     let (record, _) = model.metrics.measured(session, 0).expect("it is measured");
     let series = record.series().iter().find(|it| it.metric().name == name).expect(name);
     let values = at(record, series, model.timeline.window_us(&model.run), time_us);
-    let readings = readings(Language::English, session, series, &values, None);
+    let readings = readings(Language::ENGLISH, session, series, &values, None);
     let texts: Vec<_> = readings.iter().map(|it| format!("{} {}", it.name, it.text)).collect();
-    [texts.join(", "), total(record, series, time_us, lab, Language::English).remove(0).1]
+    [texts.join(", "), total(record, series, time_us, lab, Language::ENGLISH).remove(0).1]
 }
 
 #[test]

@@ -18,8 +18,8 @@ use crate::timeline::Frame;
 use crate::timeline::frame::RULER;
 use crate::ui::Page;
 use crate::words::Language;
-use crate::words::choose;
 use crate::words::number::{fraction, tenths};
+use crate::words::tr;
 
 /// The button that opens it.
 pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
@@ -78,10 +78,9 @@ pub(crate) fn charts(
             aria-label={page.language.metrics(MetricWord::Metrics)}
         >
             if run.session.was_manual() {
-                <li class="led-by-hand">{ choose!(
+                <li class="led-by-hand">{ tr!(
                     page.language,
                     "This run was led by hand: latencies and rates include the waits for a tap.",
-                    "Simulasi ini dijalankan manual: latensi dan laju mencakup waktu menunggu.",
                 ) }</li>
             }
             <>{ for (0..own.record.series().len()).map(figure) }</>

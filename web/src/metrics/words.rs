@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::metrics::{Kind, Metric};
 
 use crate::words::number::{grouped, microseconds, tenths};
-use crate::words::{Language, choose, words};
+use crate::words::{Language, tr, words};
 
 /// A fixed text about metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,19 +28,15 @@ pub enum MetricWord {
 impl Language {
     /// A fixed text about metrics.
     #[must_use]
-    pub const fn metrics(self, word: MetricWord) -> &'static str {
+    pub fn metrics(self, word: MetricWord) -> &'static str {
         match word {
-            MetricWord::Metrics => choose!(self, "Metrics", "Metrik"),
-            MetricWord::Opens => choose!(
-                self,
-                "Show charts of this run instead of the stage",
-                "Tampilkan grafik simulasi ini sebagai ganti panggung",
-            ),
-            MetricWord::Measuring => choose!(self, "Measuring the run …", "Mengukur simulasi …"),
-            MetricWord::All => choose!(self, "all", "semua", context = "sum over nodes"),
-            MetricWord::Each => choose!(self, "each", "masing-masing", context = "per node"),
-            MetricWord::DiffersSoFar => choose!(self, "Differences so far", "Beda sejauh ini"),
-            MetricWord::FailedChecks => choose!(self, "Failed checks", "Uji yang dilanggar"),
+            MetricWord::Metrics => tr!(self, "Metrics"),
+            MetricWord::Opens => tr!(self, "Show charts of this run instead of the stage",),
+            MetricWord::Measuring => tr!(self, "Measuring the run …"),
+            MetricWord::All => tr!(self, "all", context = "sum over nodes"),
+            MetricWord::Each => tr!(self, "each", context = "per node"),
+            MetricWord::DiffersSoFar => tr!(self, "Differences so far"),
+            MetricWord::FailedChecks => tr!(self, "Failed checks"),
         }
     }
 
@@ -65,28 +61,28 @@ impl Language {
     /// The same; nothing where there are no words for it.
     fn known_metric(self, lab: Lab, name: &str) -> &'static str {
         match name {
-            "messages_sent" => choose!(self, "Messages sent", "Pesan terkirim"),
-            "messages_lost" => choose!(self, "Messages lost", "Pesan hilang"),
-            "disk_writes" => choose!(self, "Disk writes", "Penulisan ke disk"),
-            "crashes" => choose!(self, "Crashes", "Crash", context = "metric"),
-            "commit_latency" => choose!(self, "Commit latency", "Latensi commit"),
-            "commit_index" => choose!(self, "Commit index", "Indeks commit"),
-            "leaderless_time" => choose!(self, "Time without a leader", "Waktu tanpa leader"),
-            "elections" => choose!(self, "Elections won", "Pemilihan dimenangi"),
-            "election_duration" => choose!(self, "Election time", "Lama pemilihan"),
-            "term" => choose!(self, "Term", "Term", context = "Raft term"),
-            "request_latency" => choose!(self, "Request latency", "Latensi klien"),
-            "requests" => choose!(self, "Requests", "Permintaan"),
-            "answered" => choose!(self, "answered", "dijawab"),
+            "messages_sent" => tr!(self, "Messages sent"),
+            "messages_lost" => tr!(self, "Messages lost"),
+            "disk_writes" => tr!(self, "Disk writes"),
+            "crashes" => tr!(self, "Crashes", context = "metric"),
+            "commit_latency" => tr!(self, "Commit latency"),
+            "commit_index" => tr!(self, "Commit index"),
+            "leaderless_time" => tr!(self, "Time without a leader"),
+            "elections" => tr!(self, "Elections won"),
+            "election_duration" => tr!(self, "Election time"),
+            "term" => tr!(self, "Term", context = "Raft term"),
+            "request_latency" => tr!(self, "Request latency"),
+            "requests" => tr!(self, "Requests"),
+            "answered" => tr!(self, "answered"),
             "unknown" => {
-                choose!(self, "unknown", "tak diketahui", context = "outcome of a request")
+                tr!(self, "unknown", context = "outcome of a request")
             }
             // Why messages were lost.
-            "chance" => choose!(self, "at random", "acak"),
-            "cut" => choose!(self, "link cut", "jalur putus"),
-            "choice" => choose!(self, "by hand", "oleh Anda", context = "why a message was lost"),
-            "down" => choose!(self, "node down", "node mati"),
-            "disconnected" => choose!(self, "disconnected", "koneksi tertutup"),
+            "chance" => tr!(self, "at random"),
+            "cut" => tr!(self, "link cut"),
+            "choice" => tr!(self, "by hand", context = "why a message was lost"),
+            "down" => tr!(self, "node down"),
+            "disconnected" => tr!(self, "disconnected"),
             _ => words(lab).metric(self, name),
         }
     }
@@ -119,7 +115,7 @@ mod tests {
         for lab in Lab::with_protocol() {
             let survey = Survey::new(&first_story(lab).scenario().open());
             let series = survey.record().series();
-            for language in Language::ALL {
+            for language in Language::all() {
                 let name = |name| {
                     let said = language.known_metric(lab, name);
                     assert!(!said.is_empty(), "{name} has no words in {language:?}");

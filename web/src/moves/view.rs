@@ -14,7 +14,7 @@ use crate::ui::Page;
 use crate::ui::icons::{icon, icon_button, paths};
 use crate::ui::scale::{ems, view_box};
 use crate::words::number::{real, tenths};
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 const REDO: &str =
     "M12 3.5v3.2H7.8a4.9 4.9 0 0 0 0 9.8H13v-1.6H7.8a3.3 3.3 0 0 1 0-6.6H12v3.2l5.2-4z";
@@ -38,14 +38,14 @@ pub(crate) fn undo(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
             onclick={page.click(|| Action::Undo)}
         >
             { icon(paths::UNDO) }
-            <span>{ choose!(page.language, "Undo", "Urungkan") }</span>
+            <span>{ tr!(page.language, "Undo") }</span>
         </button>
     }
 }
 
 /// Draws Undo and Redo.
 pub(crate) fn buttons(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
-    let redo = choose!(page.language, "Redo", "Ulangi");
+    let redo = tr!(page.language, "Redo");
     html! {
         <div class="undoing">
             { undo(moves, run, page) }
@@ -85,11 +85,9 @@ pub(crate) fn strip(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
         <div class="move-strip">
             <ol aria-label={title(page)}>{ for listed.map(item) }</ol>
             if made.len() < HINTED_MOVES {
-                <p>{ choose!(
+                <p>{ tr!(
                     page.language,
                     "Tap a message to deliver it, or its × to drop it. Tap a timer to fire it.",
-                    "Ketuk pesan untuk mengantarnya, atau ×-nya untuk membuangnya. Ketuk timer \
-                     untuk memicunya.",
                 ) }</p>
             }
         </div>
@@ -107,11 +105,11 @@ fn kind(made: &Move) -> Option<&'static str> {
 }
 
 fn title(page: &Page<Action>) -> &'static str {
-    choose!(page.language, "Your moves", "Langkah Anda")
+    tr!(page.language, "Your moves")
 }
 
 fn remove_label(page: &Page<Action>) -> &'static str {
-    choose!(page.language, "Remove this move", "Hapus langkah ini")
+    tr!(page.language, "Remove this move")
 }
 
 /// Draws the moves as marks over the timeline's ruler. The script's choices keep their plain lines.
@@ -168,19 +166,15 @@ impl Marks<'_> {
         let whole_px = width + if is_selected { CROSS_PX } else { 0.0 };
         let left = frame.x(time_us).min(f64::from(frame.width) - whole_px).max(0.0);
         let time = page.language.seconds(time_us);
-        let name = say!(page.language, "{label} at {time} s", "{label} pada {time} s");
-        let hint = choose!(
-            page.language,
-            "Drag to move. With keys: ← → and Enter, or Delete.",
-            "Seret untuk memindahkan. Dengan tombol: ← → lalu Enter, atau Delete.",
-        );
+        let name = say!(page.language, "{label} at {time} s");
+        let hint = tr!(page.language, "Drag to move. With keys: ← → and Enter, or Delete.",);
         html! {
             <g
                 key={index}
                 class={classes!("move", kind(&made[index]), is_open.then_some("open"))}
                 transform={format!("translate({} 0)", tenths(left))}
             >
-                <title>{ say!(page.language, "{name}. {hint}", "{name}. {hint}") }</title>
+                <title>{ say!(page.language, "{name}. {hint}") }</title>
                 <g
                     role="button"
                     tabindex="0"

@@ -10,7 +10,7 @@ pub(crate) fn label(language: Language, names: Names, choices: &[Choice]) -> Str
     let Some(choice) = operation.or(choices.first()) else { return String::new() };
     let (count, what) = (choices.len(), language.choice_icon(choice));
     match *choice {
-        Choice::Deliver(_) if count > 1 => say!(language, "deliver {count}", "antar {count}"),
+        Choice::Deliver(_) if count > 1 => say!(language, "deliver {count}"),
         Choice::Deliver(id) | Choice::Lose(id) => {
             format!("{what} {}→{}", names.name(id.from), names.name(id.to))
         }
@@ -22,7 +22,7 @@ pub(crate) fn label(language: Language, names: Names, choices: &[Choice]) -> Str
         }
         Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
             let node = names.name(node);
-            say!(language, "{node}'s timer", "timer {node}")
+            say!(language, "{node}'s timer")
         }
         _ => language.choice_label(names, choice),
     }

@@ -9,7 +9,7 @@ use crate::new_run::{Action, NewRun};
 use crate::table::{Own, Table};
 use crate::ui::Page;
 use crate::ui::form::{Blank, Fault};
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 use lockstep_core::labs::raft::advice::Warning;
 
 /// What the parts of the form share.
@@ -32,8 +32,7 @@ pub(crate) fn number(language: Language, name: &str, text: &str, blank: Blank) -
 
 /// Returns a value that is a switch.
 pub(crate) fn switch(language: Language, name: &str, is_on: bool) -> Value {
-    let text =
-        if is_on { choose!(language, "yes", "ya") } else { choose!(language, "no", "tidak") };
+    let text = if is_on { tr!(language, "yes") } else { tr!(language, "no") };
     (name.to_owned(), text.to_owned())
 }
 

@@ -5,77 +5,68 @@ use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::sim::network::Transport;
 
 use crate::ui::form::Measure;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 impl Language {
     /// Returns the name of the preset, and what it sets.
-    pub(crate) const fn like_etcd(self) -> [&'static str; 2] {
+    pub(crate) fn like_etcd(self) -> [&'static str; 2] {
         [
-            choose!(self, "Like etcd", "Seperti etcd"),
-            choose!(
+            tr!(self, "Like etcd"),
+            tr!(
                 self,
                 "Three servers in one data centre, with etcd's default timeouts and options.",
-                "Tiga server di satu pusat data, dengan timeout dan opsi protokol bawaan etcd.",
             ),
         ]
     }
 
     /// Which lab a new run is of: what is asked.
     #[must_use]
-    pub const fn which_lab(self) -> &'static str {
-        choose!(self, "laboratory", "laboratorium")
+    pub fn which_lab(self) -> &'static str {
+        tr!(self, "laboratory")
     }
 
     /// What messages travel over: its name, and what it does.
     #[must_use]
-    pub const fn transport(self) -> [&'static str; 2] {
+    pub fn transport(self) -> [&'static str; 2] {
         [
-            choose!(self, "messages travel over", "pesan dikirim lewat"),
-            choose!(
+            tr!(self, "messages travel over"),
+            tr!(
                 self,
                 "Streams deliver messages between two nodes in order, like TCP. Datagrams can be \
                  reordered, and lost ones are not resent.",
-                "Stream menjaga urutan pesan di antara dua node, seperti TCP. Datagram bisa \
-                 tertukar urutannya, dan yang hilang tidak dikirim ulang.",
             ),
         ]
     }
 
     /// One of the transports.
     #[must_use]
-    pub const fn transport_kind(self, transport: Transport) -> &'static str {
+    pub fn transport_kind(self, transport: Transport) -> &'static str {
         match transport {
-            Transport::Streams => choose!(self, "streams, like TCP", "stream, seperti TCP"),
-            Transport::Datagrams => choose!(self, "datagrams, like UDP", "datagram, seperti UDP"),
+            Transport::Streams => tr!(self, "streams, like TCP"),
+            Transport::Datagrams => tr!(self, "datagrams, like UDP"),
         }
     }
 
     /// Explains the form when its result runs beside the run that is shown.
     #[must_use]
-    pub const fn runs_beside(self) -> &'static str {
-        choose!(
+    pub fn runs_beside(self) -> &'static str {
+        tr!(
             self,
             "Change any value. The result runs beside this run, with the same seed and \
              interventions.",
-            "Ubah nilai apa pun. Hasilnya berjalan di samping simulasi ini, dengan seed dan \
-             intervensi yang sama.",
         )
     }
 
     /// Returns the text of the button that starts such a run.
     #[must_use]
-    pub const fn compare(self) -> &'static str {
-        choose!(self, "Compare", "Bandingkan")
+    pub fn compare(self) -> &'static str {
+        tr!(self, "Compare")
     }
 
     /// Where the form begins.
     #[must_use]
-    pub const fn begins_from(self) -> &'static str {
-        choose!(
-            self,
-            "Start a new run, based on the current run's configuration.",
-            "Mulai simulasi baru berdasarkan konfigurasi yang sedang tampil.",
-        )
+    pub fn begins_from(self) -> &'static str {
+        tr!(self, "Start a new run, based on the current run's configuration.",)
     }
 
     /// Keeps the interventions.
@@ -87,7 +78,6 @@ impl Language {
                 all,
                 "Keep this run's seed and its {all} intervention",
                 "Keep this run's seed and its {all} interventions",
-                "Pertahankan seed dan {all} intervensi simulasi ini",
             );
         }
         plural!(
@@ -95,41 +85,32 @@ impl Language {
             kept,
             "Keep this run's seed and the {kept} of its {all} interventions that still applies",
             "Keep this run's seed and the {kept} of its {all} interventions that still apply",
-            "Pertahankan seed dan {kept} dari {all} intervensi yang masih berlaku",
         )
     }
 
     /// The numbers that few people change.
     #[must_use]
-    pub const fn more_numbers(self) -> &'static str {
-        choose!(
-            self,
-            "Advanced: network, disk, clients, bugs",
-            "Lanjutan: jaringan, disk, klien, bug"
-        )
+    pub fn more_numbers(self) -> &'static str {
+        tr!(self, "Advanced: network, disk, clients, bugs")
     }
 
     /// The bugs' title.
     #[must_use]
-    pub const fn bugs(self) -> &'static str {
-        choose!(self, "Bugs to plant", "Bug yang ditanam")
+    pub fn bugs(self) -> &'static str {
+        tr!(self, "Bugs to plant")
     }
 
     /// All numbers as they are at first.
     #[must_use]
-    pub const fn defaults(self) -> &'static str {
-        choose!(self, "Defaults", "Nilai bawaan")
+    pub fn defaults(self) -> &'static str {
+        tr!(self, "Defaults")
     }
 
     /// How much is unwise.
     #[must_use]
     pub fn unwise(self, count: usize) -> String {
         // Translators: {count} is the number of warnings.
-        say!(
-            self,
-            "⚠ {count}: the cluster may run poorly. You can still start it.",
-            "⚠ {count}: klaster bisa bermasalah. Anda tetap bisa memulai.",
-        )
+        say!(self, "⚠ {count}: the cluster may run poorly. You can still start it.",)
     }
 
     /// From where to where a number goes.
@@ -138,7 +119,7 @@ impl Language {
         let unit = measure.unit();
         let (low, high) = (self.decimal(&measure.write(low)), self.decimal(&measure.write(high)));
         match (measure, &*high) {
-            (Measure::Time, "3600000") => say!(self, "{low} ms–1 hour", "{low} ms–1 jam"),
+            (Measure::Time, "3600000") => say!(self, "{low} ms–1 hour"),
             (Measure::Count | Measure::Factor, _) => format!("{low}–{high}"),
             _ => format!("{low}–{high} {unit}"),
         }
@@ -146,110 +127,56 @@ impl Language {
 
     /// Something is wrong.
     #[must_use]
-    pub const fn fix_first(self) -> &'static str {
-        choose!(self, "Fix the marked fields first.", "Perbaiki dulu isian yang ditandai.")
+    pub fn fix_first(self) -> &'static str {
+        tr!(self, "Fix the marked fields first.")
     }
 
     /// What a file gave servers to begin with.
     #[must_use]
     pub fn presets_come_along(self, servers: &str) -> String {
         // Translators: {servers} is a list of names.
-        say!(
-            self,
-            "{servers} start with the logs from this run's file.",
-            "{servers} mulai dengan log dari berkas simulasi ini.",
-        )
+        say!(self, "{servers} start with the logs from this run's file.",)
     }
 
     /// What a number does.
     #[must_use]
-    pub const fn effect(self, field: Field) -> &'static str {
+    pub fn effect(self, field: Field) -> &'static str {
         match field {
-            Field::Servers => choose!(
-                self,
-                "A majority must agree; the rest may fail.",
-                "Mayoritas harus sepakat; sisanya boleh gagal.",
-            ),
+            Field::Servers => tr!(self, "A majority must agree; the rest may fail.",),
             Field::Clients => {
-                choose!(
-                    self,
-                    "Clients send requests to the servers.",
-                    "Klien mengirim permintaan ke server."
-                )
+                tr!(self, "Clients send requests to the servers.")
             }
-            Field::ElectionMin => choose!(
-                self,
-                "A follower starts an election after this long without a leader.",
-                "Jika leader tak terdengar selama waktu ini, follower memulai pemilihan.",
-            ),
-            Field::ElectionMax => choose!(
-                self,
-                "A wider range makes split votes rarer.",
-                "Makin lebar rentangnya, makin jarang suara terpecah.",
-            ),
-            Field::Heartbeat => choose!(
-                self,
-                "How often the leader sends heartbeats.",
-                "Seberapa sering leader mengirim heartbeat.",
-            ),
-            Field::MostEntries => choose!(
-                self,
-                "Larger batches help a lagging follower catch up faster.",
-                "Makin banyak, makin cepat follower yang tertinggal menyusul.",
-            ),
+            Field::ElectionMin => {
+                tr!(self, "A follower starts an election after this long without a leader.",)
+            }
+            Field::ElectionMax => tr!(self, "A wider range makes split votes rarer.",),
+            Field::Heartbeat => tr!(self, "How often the leader sends heartbeats.",),
+            Field::MostEntries => {
+                tr!(self, "Larger batches help a lagging follower catch up faster.",)
+            }
             Field::DelayMin | Field::DelayMax => self.delay_effect(field),
-            Field::Loss => choose!(
-                self,
-                "The share of messages that are lost.",
-                "Persentase pesan yang hilang.",
-            ),
+            Field::Loss => tr!(self, "The share of messages that are lost.",),
             Field::Duplicate => {
-                choose!(
-                    self,
-                    "The share of messages that arrive twice.",
-                    "Persentase pesan yang tiba dua kali."
-                )
+                tr!(self, "The share of messages that arrive twice.")
             }
-            Field::Reorder => choose!(
-                self,
-                "The share of messages delayed so that later ones arrive first.",
-                "Persentase pesan yang tertunda hingga urutannya tertukar.",
-            ),
-            Field::SyncMin | Field::SyncMax => choose!(
-                self,
-                "Time for a disk write. Servers reply only after it finishes.",
-                "Lama penulisan ke disk. Server baru menjawab setelah selesai.",
-            ),
-            Field::RequestTimeout => choose!(
-                self,
-                "A client gives up after this long; the outcome is then unknown.",
-                "Setelah waktu ini klien menyerah; hasilnya tidak diketahui.",
-            ),
-            Field::Retry => choose!(
-                self,
-                "How long a client waits to retry if it finds no leader.",
-                "Lama klien menunggu jika tidak menemukan leader.",
-            ),
-            Field::Load => choose!(
-                self,
-                "Mean time between a client's requests. Empty: manual only.",
-                "Selang rata-rata antarpermintaan klien. Kosong: hanya manual.",
-            ),
+            Field::Reorder => {
+                tr!(self, "The share of messages delayed so that later ones arrive first.",)
+            }
+            Field::SyncMin | Field::SyncMax => {
+                tr!(self, "Time for a disk write. Servers reply only after it finishes.",)
+            }
+            Field::RequestTimeout => {
+                tr!(self, "A client gives up after this long; the outcome is then unknown.",)
+            }
+            Field::Retry => tr!(self, "How long a client waits to retry if it finds no leader.",),
+            Field::Load => tr!(self, "Mean time between a client's requests. Empty: manual only.",),
         }
     }
 
-    const fn delay_effect(self, field: Field) -> &'static str {
+    fn delay_effect(self, field: Field) -> &'static str {
         match field {
-            Field::DelayMin => choose!(
-                self,
-                "The shortest time a message takes.",
-                "Waktu tempuh pesan yang tercepat.",
-            ),
-            _ => choose!(
-                self,
-                "The longest time; keep it far below the election timeout.",
-                "Waktu tempuh terlama; harus jauh di bawah timeout pemilihan.",
-            ),
+            Field::DelayMin => tr!(self, "The shortest time a message takes.",),
+            _ => tr!(self, "The longest time; keep it far below the election timeout.",),
         }
     }
 
@@ -263,8 +190,6 @@ impl Language {
                     self,
                     "Getting a vote takes {time}, too close to the election timeout: elections \
                      take several tries. Raft needs broadcast time ≪ election timeout (§5.6).",
-                    "Memperoleh suara butuh {time}, terlalu dekat dengan timeout pemilihan: \
-                     pemilihan perlu diulang. Raft perlu waktu siaran ≪ timeout pemilihan (§5.6).",
                 )
             }
             Warning::RareHeartbeats { gap_us } => {
@@ -273,8 +198,6 @@ impl Language {
                     self,
                     "Heartbeats can be {time} apart, longer than an election timeout: followers \
                      will depose a healthy leader.",
-                    "Jarak heartbeat bisa {time}, melebihi timeout pemilihan: follower menggeser \
-                     leader yang masih hidup.",
                 )
             }
             Warning::NarrowTimeouts { enough_us } => {
@@ -283,8 +206,6 @@ impl Language {
                     self,
                     "The election timeout range is too narrow: votes will split. A range of {time} \
                      is enough.",
-                    "Rentang timeout pemilihan terlalu sempit: suara akan terpecah. Rentang {time} \
-                     sudah cukup.",
                 )
             }
             Warning::LossyLinks { a_minute } => plural!(
@@ -293,48 +214,35 @@ impl Language {
                 "Several heartbeats in a row are lost about once a minute: leaders will not last.",
                 "Several heartbeats in a row are lost about {a_minute} times a minute: leaders \
                  will not last.",
-                "Heartbeat hilang beruntun sekitar {a_minute} kali semenit: leader tak bertahan.",
             ),
             Warning::EvenServers { tolerated } => say!(
                 self,
                 "An even number tolerates only {tolerated} down, the same as one server fewer.",
-                "Jumlah genap: hanya {tolerated} boleh gagal, sama seperti jika server dikurangi \
-                 satu.",
             ),
             Warning::ShortRequests { answer_us } => {
                 let time = self.duration(answer_us);
-                say!(
-                    self,
-                    "A reply can take {time}: clients will time out before it arrives.",
-                    "Jawaban bisa butuh {time}: klien keburu timeout.",
-                )
+                say!(self, "A reply can take {time}: clients will time out before it arrives.",)
             }
-            Warning::DoubledRequests => choose!(
-                self,
-                "Without client sessions, a duplicated request is applied twice.",
-                "Tanpa sesi klien, permintaan yang terduplikasi dijalankan dua kali.",
-            )
-            .to_owned(),
+            Warning::DoubledRequests => {
+                tr!(self, "Without client sessions, a duplicated request is applied twice.",)
+                    .to_owned()
+            }
             _ => self.settings_warning(warning).to_owned(),
         }
     }
 
     /// What is unwise about what is switched on.
-    const fn settings_warning(self, warning: Warning) -> &'static str {
+    fn settings_warning(self, warning: Warning) -> &'static str {
         match warning {
-            Warning::RepeatedRequests => choose!(
+            Warning::RepeatedRequests => tr!(
                 self,
                 "Clients retry without sessions, so a command may be applied twice. The session \
                  check is not applicable.",
-                "Klien mencoba lagi tanpa sesi, jadi perintah bisa dijalankan dua kali. Uji sesi \
-                 tidak berlaku.",
             ),
-            Warning::UnguardedLease => choose!(
+            Warning::UnguardedLease => tr!(
                 self,
                 "Reads rely on a lease, but servers may elect another leader before it expires. \
                  The read freshness check is not applicable.",
-                "Pembacaan mengandalkan lease, padahal server bisa memilih leader lain sebelum \
-                 lease habis. Uji kesegaran bacaan tidak berlaku.",
             ),
             _ => "",
         }

@@ -22,7 +22,7 @@ fn told(link: &str) -> Model {
 
 /// The steps, with the run's branch and time in place of a picture.
 fn printed(model: &Model) -> Vec<Step<(usize, u64)>> {
-    let language = Language::English;
+    let language = Language::ENGLISH;
     let hands = Hands {
         draw: &|run, _| (run.scene.branch, run.scene.moment.time_us),
         say: &|run, telling| texts(run, telling, language),
@@ -86,13 +86,13 @@ fn who_puts_the_notice_away_waits_for_no_handout() {
 
 #[test]
 fn a_link_past_the_limit_has_no_code() {
-    let has_code = |length| code::picture(Language::English, &"a".repeat(length)).is_some();
+    let has_code = |length| code::picture(Language::ENGLISH, &"a".repeat(length)).is_some();
     assert_eq!([code::LONGEST, code::LONGEST + 1].map(has_code), [true, false]);
 }
 
 #[test]
 fn a_link_that_opens_only_on_this_computer_has_no_code() {
-    let has_code = |link| code::picture(Language::English, link).is_some();
+    let has_code = |link| code::picture(Language::ENGLISH, link).is_some();
     assert!(has_code("https://example.edu/#story=split-vote"));
     assert!(!has_code("http://127.0.0.1:8080/#story=split-vote"));
 }

@@ -50,7 +50,7 @@ pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) 
             <div>{ for numbered().map(|(nth, one)| step(language, nth, one)) }</div>
             if !answers.is_empty() {
                 <section class="key">
-                    <h2>{ say!(language, "Answers: {title}", "Jawaban: {title}") }</h2>
+                    <h2>{ say!(language, "Answers: {title}") }</h2>
                     <ol>{ for answers }</ol>
                 </section>
             }
@@ -59,7 +59,7 @@ pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) 
 }
 
 fn step(language: Language, nth: usize, step: &Step<Html>) -> Html {
-    let branch = |name| say!(language, "Branch {name}", "Cabang {name}");
+    let branch = |name| say!(language, "Branch {name}");
     html! {
         <section key={nth} class="step">
             if let Some(name) = &step.branch {

@@ -46,7 +46,7 @@ impl Pool {
             let links = questions.iter().map(|(link, _)| *link);
             Topic { name, questions: links.filter(|link| stories.contains(&link.story)).collect() }
         };
-        let name = SubjectName::Other(text!("Everything", "Semua topik", context = "all topics"));
+        let name = SubjectName::Other(text!("Everything", context = "all topics"));
         let topics = subjects().into_iter().chain([Subject::new(name, |_| true)]).map(topic);
         let topics = topics.filter(|topic| topic.questions.len() >= ROUND_LENGTH).collect();
         Self { questions, topics }

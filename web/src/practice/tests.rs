@@ -88,7 +88,7 @@ fn right_answer(ShortLink { story, step }: ShortLink) -> story::Action {
 fn answer(model: &mut Model, is_right: bool) -> Vec<Effect> {
     let link = links(model)[round(model).position];
     let (right, Stage { run, telling }) = (right_answer(link), stage(model));
-    let mut offered = options(telling, run, Language::English).into_iter();
+    let mut offered = options(telling, run, Language::ENGLISH).into_iter();
     let found = offered.find(|(_, choice)| (*choice == right) == is_right);
     let (_, choice) = found.unwrap_or_else(|| panic!("{link} offers no such answer"));
     send(model, Action::Answer(choice))
@@ -127,7 +127,9 @@ fn the_registry_lists_steps_that_ask_and_each_only_once() {
 #[test]
 fn every_question_has_at_most_fifty_words_and_opens_with_no_earlier_answer() {
     let mut faulty = Vec::new();
-    for (question, language) in all_worded().iter().flat_map(|it| Language::ALL.map(|l| (it, l))) {
+    for (question, language) in
+        all_worded().iter().flat_map(|it| Language::complete().map(|l| (it, l)))
+    {
         let setting = question.setting(language);
         let text = format!("{setting} {}", question.words(language));
         let opening = setting.split(|letter: char| !letter.is_alphabetic()).next();
@@ -166,7 +168,9 @@ fn the_quorums_topic_asks_only_about_its_own_lab() {
 fn every_question_is_worded_explained_and_can_be_answered_right() {
     let mut model = practising();
     let questions = all_worded();
-    for (question, language) in questions.iter().flat_map(|one| Language::ALL.map(|l| (one, l))) {
+    for (question, language) in
+        questions.iter().flat_map(|one| Language::complete().map(|l| (one, l)))
+    {
         assert!(question.words(language).contains('?'), "{}", question.link);
         assert!(!question.explanation(language).is_empty(), "{}", question.link);
     }
@@ -182,7 +186,7 @@ fn every_question_is_worded_explained_and_can_be_answered_right() {
 
 #[test]
 fn a_question_has_its_own_setting_or_its_steps_and_is_explained_by_the_next_step() {
-    let (pool, language) = (Pool::new(PRACTISED), Language::English);
+    let (pool, language) = (Pool::new(PRACTISED), Language::ENGLISH);
     let question = |story, step| pool.question(ShortLink { story, step }).expect("it is listed");
     let own = question(Story::MinorityLeader, 3);
     assert!(own.setting(language).starts_with("The old leader n4"));

@@ -1,6 +1,6 @@
 //! The texts of practice.
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text of practice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,67 +26,54 @@ pub(super) enum PracticeWord {
 }
 
 impl Language {
-    pub(super) const fn practice(self, word: PracticeWord) -> &'static str {
+    pub(super) fn practice(self, word: PracticeWord) -> &'static str {
         match word {
             PracticeWord::Title => {
-                choose!(self, "Practice", "Latihan soal", context = "noun: practice questions")
+                tr!(self, "Practice", context = "noun: practice questions")
             }
-            PracticeWord::Introduction => choose!(
+            PracticeWord::Introduction => tr!(
                 self,
                 "Choose a topic and answer ten questions. Each can be reasoned out, and a run \
                  shows the answer.",
-                "Pilih topik, lalu jawab sepuluh soal. Semuanya bisa dinalar, dan jawabannya \
-                 ditunjukkan oleh simulasi.",
             ),
-            PracticeWord::Privacy => choose!(
+            PracticeWord::Privacy => tr!(
                 self,
                 "Your latest answer to each question counts, here or in its story. Results are \
                  stored only in this browser.",
-                "Yang dihitung adalah jawaban terakhir Anda untuk tiap soal, di sini atau di \
-                 ceritanya. Hasil hanya disimpan di browser ini.",
             ),
-            PracticeWord::Start => choose!(self, "Start", "Mulai", context = "verb"),
-            PracticeWord::Topics => choose!(self, "Topics", "Topik"),
-            PracticeWord::Context => choose!(self, "Situation and question", "Situasi dan soal"),
-            PracticeWord::PlantedBug => choose!(
-                self,
-                "This run has a planted bug.",
-                "Simulasi ini mengandung bug yang ditanam."
-            ),
-            PracticeWord::HeldBack => choose!(
+            PracticeWord::Start => tr!(self, "Start", context = "verb"),
+            PracticeWord::Topics => tr!(self, "Topics"),
+            PracticeWord::Context => tr!(self, "Situation and question"),
+            PracticeWord::PlantedBug => tr!(self, "This run has a planted bug."),
+            PracticeWord::HeldBack => tr!(
                 self,
                 "The picture would give the answer away. It appears once you have answered.",
-                "Gambarnya akan membocorkan jawaban, jadi baru muncul setelah Anda menjawab.",
             ),
-            PracticeWord::YourAnswer => choose!(self, "Your answer", "Jawaban Anda"),
-            PracticeWord::Watch => choose!(self, "Watch the run", "Lihat simulasi"),
-            PracticeWord::Next => choose!(self, "Next question", "Soal berikutnya"),
-            PracticeWord::ShowScore => choose!(self, "Show my score", "Lihat skor"),
+            PracticeWord::YourAnswer => tr!(self, "Your answer"),
+            PracticeWord::Watch => tr!(self, "Watch the run"),
+            PracticeWord::Next => tr!(self, "Next question"),
+            PracticeWord::ShowScore => tr!(self, "Show my score"),
             PracticeWord::RepeatMistakes => {
-                choose!(self, "Repeat my mistakes", "Ulangi yang salah")
+                tr!(self, "Repeat my mistakes")
             }
-            PracticeWord::AnotherRound => choose!(self, "Another round", "Sepuluh soal lagi"),
-            PracticeWord::Return => choose!(self, "Back to practice", "Kembali ke latihan soal"),
+            PracticeWord::AnotherRound => tr!(self, "Another round"),
+            PracticeWord::Return => tr!(self, "Back to practice"),
         }
     }
 
     /// Says how many of a topic's questions were last answered right, and how many wrongly.
     pub(super) fn topic_standing(self, right: usize, wrong: usize, all: usize) -> String {
         match (right, wrong) {
-            (0, 0) => say!(self, "{all} questions", "{all} soal"),
-            _ => say!(
-                self,
-                "{all} questions: {right} right, {wrong} wrong",
-                "{all} soal: {right} benar, {wrong} salah"
-            ),
+            (0, 0) => say!(self, "{all} questions"),
+            _ => say!(self, "{all} questions: {right} right, {wrong} wrong"),
         }
     }
 
     pub(super) fn question_number(self, number: usize, all: usize) -> String {
-        say!(self, "Question {number} of {all}", "Soal {number} dari {all}")
+        say!(self, "Question {number} of {all}")
     }
 
     pub(super) fn round_score(self, right: usize, all: usize) -> String {
-        say!(self, "{right} of {all} right", "{right} dari {all} benar")
+        say!(self, "{right} of {all} right")
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::numbered::AnyBug;
 
 use crate::quiz::{End, Quiz};
-use crate::words::{Language, append_sentence, choose, say, words};
+use crate::words::{Language, append_sentence, say, tr, words};
 
 /// A fixed text about the bug that is to be found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,18 +31,18 @@ pub enum QuizWord {
 impl Language {
     /// A fixed text about the bug that is to be found.
     #[must_use]
-    pub const fn quiz(self, word: QuizWord) -> &'static str {
+    pub fn quiz(self, word: QuizWord) -> &'static str {
         match word {
-            QuizWord::Title => choose!(self, "Find the planted bug", "Temukan bug yang ditanam"),
-            QuizWord::Which => choose!(self, "Which bug is it?", "Bug yang mana?"),
-            QuizWord::Choose => choose!(self, "choose…", "pilih…"),
-            QuizWord::Answer => choose!(self, "Submit", "Jawab", context = "give an answer"),
-            QuizWord::Hint => choose!(self, "Hint", "Petunjuk"),
-            QuizWord::GiveUp => choose!(self, "Give up", "Menyerah"),
-            QuizWord::Again => choose!(self, "Another bug", "Bug lain"),
-            QuizWord::Name => choose!(self, "Name the bug", "Tebak bug-nya"),
+            QuizWord::Title => tr!(self, "Find the planted bug"),
+            QuizWord::Which => tr!(self, "Which bug is it?"),
+            QuizWord::Choose => tr!(self, "choose…"),
+            QuizWord::Answer => tr!(self, "Submit", context = "give an answer"),
+            QuizWord::Hint => tr!(self, "Hint"),
+            QuizWord::GiveUp => tr!(self, "Give up"),
+            QuizWord::Again => tr!(self, "Another bug"),
+            QuizWord::Name => tr!(self, "Name the bug"),
             QuizWord::Broken => {
-                choose!(self, "A check fails: something is broken.", "Ada uji yang dilanggar.",)
+                tr!(self, "A check fails: something is broken.",)
             }
         }
     }
@@ -53,29 +53,20 @@ impl Language {
         let tries = quiz.tries;
         match (quiz.end, &quiz.broken) {
             (Some(End::Found), _) => {
-                say!(self, "Right! Tries: {tries}.", "Benar! Percobaan: {tries}.")
+                say!(self, "Right! Tries: {tries}.")
             }
-            (Some(End::GivenUp), _) => {
-                choose!(self, "This was the bug:", "Inilah bug-nya:").to_owned()
-            }
-            (None, None) => {
-                choose!(self, "No check has failed yet.", "Belum ada uji yang dilanggar.")
-                    .to_owned()
-            }
+            (Some(End::GivenUp), _) => tr!(self, "This was the bug:").to_owned(),
+            (None, None) => tr!(self, "No check has failed yet.").to_owned(),
             (None, Some((check, _))) => {
                 let check = check.map_or(self.linearizability(), |check| self.check(check));
                 let time = self.seconds(quiz.broken_at_us().unwrap_or_default());
-                let mut text =
-                    say!(self, "{check} fails at {time} s.", "{check} dilanggar di {time} s.");
+                let mut text = say!(self, "{check} fails at {time} s.");
                 if quiz.wrong.is_some() {
-                    let no = choose!(self, "No, it is a different bug.", "Bukan bug itu.");
+                    let no = tr!(self, "No, it is a different bug.");
                     append_sentence(&mut text, no);
                 }
                 if tries > 0 {
-                    append_sentence(
-                        &mut text,
-                        &say!(self, "Tries: {tries}.", "Percobaan: {tries}."),
-                    );
+                    append_sentence(&mut text, &say!(self, "Tries: {tries}."));
                 }
                 text
             }
@@ -89,6 +80,6 @@ impl Language {
         let area =
             areas.into_iter().find(|(_, bugs)| bugs.contains(&bug)).map_or("", |(area, _)| area);
         // Translators: {area} is a part of the protocol.
-        say!(self, "Look at: {area}.", "Perhatikan: {area}.")
+        say!(self, "Look at: {area}.")
     }
 }

@@ -266,10 +266,10 @@ impl Drawing<'_> {
 
     fn span_label(&mut self, span: &Span, ends: [f64; 2], y: f64) {
         let language = self.language;
-        let term = span.term.map(|term| say!(language, "term {term}", "term {term}"));
+        let term = span.term.map(|term| say!(language, "term {term}"));
         let (name, doubt) = (language.state_in_term(&span.state, span.term), language.doubt(span));
         let whole = match doubt {
-            Some(doubt) => say!(language, "{name} ({doubt})", "{name} ({doubt})"),
+            Some(doubt) => say!(language, "{name} ({doubt})"),
             None => name.clone(),
         };
         // An inference is never shortened to what reads like a fact.

@@ -126,7 +126,9 @@ fn files_that_are_refused_leave_the_recording_in_place() {
     let Some(Trouble::Refused(problem)) = &model.recording.as_ref().unwrap().trouble else {
         panic!("accepted")
     };
-    assert!(Language::Indonesian.recording_problem(problem).starts_with("log: ini bukan log etcd"));
+    assert!(
+        Language::indonesian().recording_problem(problem).starts_with("log: ini bukan log etcd")
+    );
     assert!(has_path(&model, "bar cause"));
 }
 
@@ -163,7 +165,7 @@ fn an_inferred_leader_is_drawn_and_labelled_as_inferred() {
     let model = opened(log);
     assert!(has_path(&model, "stretch leader presumed inferred"));
     assert!(picture(&model).labels.iter().any(|label| label.text == "leader (inferred)"));
-    let headline = Language::Indonesian.leaders_headline(&shown(&model).excerpt, None);
+    let headline = Language::indonesian().leaders_headline(&shown(&model).excerpt, None);
     assert!(headline.unwrap().starts_with("b2 (disimpulkan, term tak diketahui) memimpin"));
 }
 
@@ -172,13 +174,13 @@ fn the_headline_of_one_hour_denies_no_leader_of_another() {
     let log = "2026-03-04T09:00:00Z a etcd[7]: a1 became leader at term 7
         2026-03-04T09:00:09Z a etcd[7]: a1 became follower at term 8
         2026-03-04T15:00:00Z a etcd[7]: a1 became leader at term 30";
-    let headline = Language::English.leaders_headline(&shown(&opened(log)).excerpt, None);
+    let headline = Language::ENGLISH.leaders_headline(&shown(&opened(log)).excerpt, None);
     assert_eq!(headline.unwrap(), "a (term 7) led until 09:00:09.000.");
 }
 
 #[test]
 fn the_english_is_that_of_the_command_line() {
-    let (model, language) = (opened(""), Language::English);
+    let (model, language) = (opened(""), Language::ENGLISH);
     let summary = &shown(&model).excerpt.summary;
     for Report { check, verdict } in &summary.checks {
         let expected = english::verdict(summary, *check, verdict);

@@ -7,7 +7,7 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Names, NodeName, Timed};
 
 use crate::run::Run;
-use crate::words::{Language, choose, say, sentences, words};
+use crate::words::{Language, say, sentences, tr, words};
 
 impl Run {
     /// Describes a choice that has just been applied, and says who made it. The script is named
@@ -80,62 +80,54 @@ impl Run {
         }
         let time = language.brief(at.time_us);
         // Translators: {fault} is a clause, such as "The story crashes n1".
-        Some(say!(language, "{fault} at {time} s.", "{fault} pada {time} s."))
+        Some(say!(language, "{fault} at {time} s."))
     }
 
     /// Describes a common choice of the script in a clause without a full stop.
     fn by_script(&self, language: Language, choice: &Choice, object: &str) -> Option<String> {
         let names = self.session.names();
         let script = if self.captions.is_empty() {
-            choose!(language, "The script", "Skrip", context = "subject of a sentence")
+            tr!(language, "The script", context = "subject of a sentence")
         } else {
-            choose!(language, "The story", "Cerita", context = "subject of a sentence")
+            tr!(language, "The story", context = "subject of a sentence")
         };
         Some(match choice {
             Choice::Crash(_) => {
-                say!(language, "{script} crashes {object}", "{script} mematikan {object}")
+                say!(language, "{script} crashes {object}")
             }
             Choice::Restart(_) => {
-                say!(language, "{script} restarts {object}", "{script} menghidupkan {object}")
+                say!(language, "{script} restarts {object}")
             }
             Choice::Pause(_) => {
-                say!(language, "{script} pauses {object}", "{script} menjeda {object}")
+                say!(language, "{script} pauses {object}")
             }
             Choice::Resume(_) => {
-                say!(language, "{script} resumes {object}", "{script} melanjutkan {object}")
+                say!(language, "{script} resumes {object}")
             }
             // Translators: {object} is a node whose timer is forced to expire.
-            Choice::Fire { .. } => say!(
-                language,
-                "{script} times out {object}",
-                "{script} menghabiskan timer {object}"
-            ),
+            Choice::Fire { .. } => say!(language, "{script} times out {object}"),
             Choice::Cut { .. } => {
                 // Translators: {object} is a link, such as "n1 ↔ n2".
-                say!(language, "{script} cuts {object}", "{script} memutus {object}")
+                say!(language, "{script} cuts {object}")
             }
             Choice::Heal { .. } => {
                 // Translators: {object} is a link, such as "n1 ↔ n2".
-                say!(language, "{script} heals {object}", "{script} memulihkan {object}")
+                say!(language, "{script} heals {object}")
             }
             Choice::Lose(_) => {
                 // Translators: {object} is "a message from n1 to n2".
-                say!(language, "{script} drops {object}", "{script} menghilangkan {object}")
+                say!(language, "{script} drops {object}")
             }
             Choice::HealAll => {
-                say!(language, "{script} heals all links", "{script} memulihkan semua jalur")
+                say!(language, "{script} heals all links")
             }
             Choice::Partition(_) => {
-                say!(language, "{script} partitions the network", "{script} mempartisi jaringan")
+                say!(language, "{script} partitions the network")
             }
             Choice::Operate { node, operation }
                 if is_plain(language, names.name(*node), operation) =>
             {
-                say!(
-                    language,
-                    "{script} asks {object} to {operation}",
-                    "{script} meminta {object} untuk {operation}"
-                )
+                say!(language, "{script} asks {object} to {operation}")
             }
             _ => return None,
         })
@@ -146,37 +138,33 @@ impl Run {
 fn by_user(language: Language, names: Names, choice: &Choice) -> String {
     let object = object(language, names, choice);
     match choice {
-        Choice::Crash(_) => say!(language, "You crashed {object}.", "Anda mematikan {object}."),
+        Choice::Crash(_) => say!(language, "You crashed {object}."),
         Choice::Restart(_) => {
-            say!(language, "You restarted {object}.", "Anda menghidupkan {object}.")
+            say!(language, "You restarted {object}.")
         }
-        Choice::Pause(_) => say!(language, "You paused {object}.", "Anda menjeda {object}."),
-        Choice::Resume(_) => say!(language, "You resumed {object}.", "Anda melanjutkan {object}."),
+        Choice::Pause(_) => say!(language, "You paused {object}."),
+        Choice::Resume(_) => say!(language, "You resumed {object}."),
         Choice::Fire { .. } => {
             // Translators: {object} is a node whose timer is forced to expire.
-            say!(language, "You timed out {object}.", "Anda menghabiskan timer {object}.")
+            say!(language, "You timed out {object}.")
         }
         // Translators: {object} is a link, such as "n1 ↔ n2".
-        Choice::Cut { .. } => say!(language, "You cut {object}.", "Anda memutus {object}."),
+        Choice::Cut { .. } => say!(language, "You cut {object}."),
         // Translators: {object} is a link, such as "n1 ↔ n2".
-        Choice::Heal { .. } => say!(language, "You healed {object}.", "Anda memulihkan {object}."),
+        Choice::Heal { .. } => say!(language, "You healed {object}."),
         // Translators: {object} is "a message from n1 to n2".
-        Choice::Lose(_) => say!(language, "You dropped {object}.", "Anda menghilangkan {object}."),
-        Choice::HealAll => say!(language, "You healed all links.", "Anda memulihkan semua jalur."),
+        Choice::Lose(_) => say!(language, "You dropped {object}."),
+        Choice::HealAll => say!(language, "You healed all links."),
         Choice::Partition(_) => {
-            say!(language, "You partitioned the network.", "Anda mempartisi jaringan.")
+            say!(language, "You partitioned the network.")
         }
         Choice::Operate { node, operation } if is_plain(language, names.name(*node), operation) => {
-            say!(
-                language,
-                "You asked {object} to {operation}.",
-                "Anda meminta {object} untuk {operation}."
-            )
+            say!(language, "You asked {object} to {operation}.")
         }
         Choice::Manual(_) => language.choice(names, choice),
         _ => {
             let sentence = language.choice(names, choice);
-            say!(language, "Your move: {sentence}", "Langkah Anda: {sentence}")
+            say!(language, "Your move: {sentence}")
         }
     }
 }
@@ -202,7 +190,7 @@ fn object(language: Language, names: Names, choice: &Choice) -> String {
         }
         Choice::Lose(id) => {
             let (from, to) = (names.name(id.from), names.name(id.to));
-            say!(language, "a message from {from} to {to}", "pesan dari {from} ke {to}")
+            say!(language, "a message from {from} to {to}")
         }
         _ => String::new(),
     }

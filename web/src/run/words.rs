@@ -8,7 +8,7 @@ use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, St
 
 use crate::run::history::Judged;
 use crate::run::{Reason, Run};
-use crate::words::{Language, choose, plural, say, words};
+use crate::words::{Language, plural, say, tr, words};
 
 impl Run {
     /// Says what a failed check has found, if the lab records that.
@@ -30,119 +30,88 @@ impl Run {
 impl Language {
     /// Why something cannot be done now.
     #[must_use]
-    pub const fn reason(self, reason: Reason) -> &'static str {
+    pub fn reason(self, reason: Reason) -> &'static str {
         match reason {
-            Reason::SelectNode => choose!(
-                self,
-                "Select a server or a client first.",
-                "Pilih server atau klien dahulu.",
-            ),
+            Reason::SelectNode => tr!(self, "Select a server or a client first.",),
             Reason::CannotLie => {
-                choose!(self, "This node cannot lie.", "Node ini tidak bisa berbohong.")
+                tr!(self, "This node cannot lie.")
             }
-            Reason::NoDisk => choose!(self, "This node has no disk.", "Node ini tidak punya disk."),
-            Reason::NothingWaits => choose!(
-                self,
-                "No message waits. Fire a timer, or tap a node for its menu.",
-                "Tidak ada pesan yang menunggu. Picu timer, atau ketuk node untuk menunya.",
-            ),
+            Reason::NoDisk => tr!(self, "This node has no disk."),
+            Reason::NothingWaits => {
+                tr!(self, "No message waits. Fire a timer, or tap a node for its menu.",)
+            }
             Reason::NothingToUndo => {
-                choose!(self, "There is no move to undo.", "Tidak ada langkah untuk diurungkan.")
+                tr!(self, "There is no move to undo.")
             }
             Reason::NothingToRedo => {
-                choose!(self, "There is no move to redo.", "Tidak ada langkah untuk diulangi.")
+                tr!(self, "There is no move to redo.")
             }
-            Reason::ClientsBusy => choose!(
-                self,
-                "No client is free. Play on until one has its answer.",
-                "Tidak ada klien yang bebas. Putar terus sampai ada yang mendapat jawaban.",
-            ),
+            Reason::ClientsBusy => {
+                tr!(self, "No client is free. Play on until one has its answer.",)
+            }
             Reason::SelectServer => {
-                choose!(self, "Select a server first.", "Pilih server dahulu.")
+                tr!(self, "Select a server first.")
             }
-            Reason::SelectMessage => choose!(
-                self,
-                "Select a message in flight first.",
-                "Pilih dulu pesan yang sedang dikirim.",
-            ),
-            Reason::MessageGone => choose!(
-                self,
-                "This message is no longer in flight.",
-                "Pesan ini sudah tiba atau hilang.",
-            ),
+            Reason::SelectMessage => tr!(self, "Select a message in flight first.",),
+            Reason::MessageGone => tr!(self, "This message is no longer in flight.",),
             Reason::IsDown => {
-                choose!(self, "This node is down: restart it.", "Node ini mati: hidupkan dulu.")
+                tr!(self, "This node is down: restart it.")
             }
-            Reason::IsUp => choose!(self, "This node is already up.", "Node ini sudah hidup."),
+            Reason::IsUp => tr!(self, "This node is already up."),
             Reason::IsPaused => {
-                choose!(self, "This node is paused: resume it.", "Node ini dijeda: lanjutkan dulu.")
+                tr!(self, "This node is paused: resume it.")
             }
-            Reason::NoTimer => choose!(
-                self,
-                "No timer is running on this server.",
-                "Tidak ada timer yang berjalan di server ini.",
-            ),
+            Reason::NoTimer => tr!(self, "No timer is running on this server.",),
             Reason::NobodyElse => {
-                choose!(self, "There is no other node.", "Tidak ada node lain.")
+                tr!(self, "There is no other node.")
             }
-            Reason::NothingCut => choose!(self, "No link is cut.", "Tidak ada jalur yang putus."),
+            Reason::NothingCut => tr!(self, "No link is cut."),
             Reason::NoClients => {
-                choose!(self, "This cluster has no client.", "Klaster ini tidak punya klien.")
+                tr!(self, "This cluster has no client.")
             }
-            Reason::OneSided => choose!(
-                self,
-                "Choose at least one server, and leave at least one.",
-                "Pilih sedikitnya satu server, dan sisakan sedikitnya satu.",
-            ),
+            Reason::OneSided => tr!(self, "Choose at least one server, and leave at least one.",),
             Reason::Travelling => {
-                choose!(self, "The page is still replaying.", "Pemutaran ulang masih berlangsung.",)
+                tr!(self, "The page is still replaying.",)
             }
             Reason::AtStart => {
-                choose!(self, "This is the beginning.", "Ini awal simulasi.")
+                tr!(self, "This is the beginning.")
             }
             Reason::NobodyLeads => {
-                choose!(self, "There is no leader now.", "Saat ini tidak ada leader.")
+                tr!(self, "There is no leader now.")
             }
-            Reason::NoAmount => choose!(
-                self,
-                "The amount must be a whole number from 0 to 4 294 967 295.",
-                "Jumlahnya harus bilangan bulat dari 0 sampai 4 294 967 295.",
-            ),
+            Reason::NoAmount => {
+                tr!(self, "The amount must be a whole number from 0 to 4 294 967 295.",)
+            }
             Reason::NoNote => {
-                choose!(self, "No more notes in this direction.", "Tidak ada catatan ke arah ini.")
+                tr!(self, "No more notes in this direction.")
             }
-            Reason::NothingAhead => choose!(
-                self,
-                "Nothing more will happen by itself.",
-                "Tidak akan terjadi apa-apa lagi dengan sendirinya.",
-            ),
+            Reason::NothingAhead => tr!(self, "Nothing more will happen by itself.",),
         }
     }
 
     /// The name of the property.
     #[must_use]
-    pub const fn linearizability(self) -> &'static str {
-        choose!(self, "Linearizability", "Linearizability")
+    pub fn linearizability(self) -> &'static str {
+        tr!(self, "Linearizability")
     }
 
     /// The verdict in a word, or that it is not known yet.
     #[must_use]
-    pub const fn linearizability_verdict(self, verdict: Option<&Verdict>) -> &'static str {
+    pub fn linearizability_verdict(self, verdict: Option<&Verdict>) -> &'static str {
         match verdict {
-            None => choose!(self, "checking…", "menguji…"),
-            Some(Verdict::Linearizable) => choose!(self, "holds", "terpenuhi"),
-            Some(Verdict::NotLinearizable(_)) => choose!(self, "fails", "dilanggar"),
-            Some(Verdict::Undecided) => choose!(self, "undecided", "belum terjawab"),
+            None => tr!(self, "checking…"),
+            Some(Verdict::Linearizable) => tr!(self, "holds"),
+            Some(Verdict::NotLinearizable(_)) => tr!(self, "fails"),
+            Some(Verdict::Undecided) => tr!(self, "undecided", context = "verdict of a search"),
         }
     }
 
     /// What the property asks.
     #[must_use]
-    pub const fn linearizability_meaning(self) -> &'static str {
-        choose!(
+    pub fn linearizability_meaning(self) -> &'static str {
+        tr!(
             self,
             "Each operation appears to take effect at one instant between its call and reply.",
-            "Tiap operasi seolah terjadi pada satu saat antara panggilan dan jawabannya.",
         )
     }
 
@@ -157,14 +126,12 @@ impl Language {
                 count,
                 "Linearizable: {count} operation fits into one order.",
                 "Linearizable: {count} operations fit into one order.",
-                "Linearizable: {count} operasi cocok dalam satu urutan.",
             ),
             Verdict::Undecided => plural!(
                 self,
                 count,
                 "Undecided: the search hit its limit on {count} operation.",
                 "Undecided: the search hit its limit on {count} operations.",
-                "Belum terjawab: pencarian mencapai batasnya pada {count} operasi.",
             ),
             Verdict::NotLinearizable(found) => {
                 let key = found.key.as_deref().unwrap_or("?");
@@ -173,8 +140,6 @@ impl Language {
                     self,
                     "Not linearizable: no order explains what clients saw of {key} from {from} s \
                      to {to} s. These operations cannot be ordered:",
-                    "Tidak linearizable: tak ada urutan yang menjelaskan {key} dari {from} s \
-                     sampai {to} s. Operasi ini tidak dapat diurutkan:",
                 )
             }
         }
@@ -187,8 +152,6 @@ impl Language {
         say!(
             self,
             "The read at {time} s was stale: {read}. Local reads allow this, so it is not a bug.",
-            "Pembacaan pada {time} s usang: {read}. Pembacaan lokal membolehkannya, jadi ini bukan \
-             bug.",
         )
     }
 
@@ -201,7 +164,7 @@ impl Language {
 
     /// The sign of an outcome, which tells it without colour.
     #[must_use]
-    pub const fn outcome_sign(self, outcome: OutcomeView) -> &'static str {
+    pub fn outcome_sign(self, outcome: OutcomeView) -> &'static str {
         match outcome {
             OutcomeView::Ok => "✓",
             OutcomeView::Unknown => "?",
@@ -218,39 +181,27 @@ impl Language {
                 return say!(
                     self,
                     "Not committed: {servers} stored it, but {majority} of {voters} are needed.",
-                    "Belum di-commit: {servers} menyimpannya, padahal perlu {majority} dari \
-                     {voters}.",
                 );
             }
             State::Lost(Holders { servers, majority, voters }) => {
                 let is_enough = servers.len() >= usize::from(*majority);
                 let servers = self.list(servers);
                 return if is_enough {
-                    say!(
-                        self,
-                        "Lost, though {servers} had stored it.",
-                        "Hilang, padahal {servers} sudah menyimpannya.",
-                    )
+                    say!(self, "Lost, though {servers} had stored it.",)
                 } else {
                     say!(
                         self,
                         "Lost: only {servers} had stored it, and {majority} of {voters} were \
                          needed.",
-                        "Hilang: hanya {servers} yang menyimpannya, padahal perlu {majority} dari \
-                         {voters}.",
                     )
                 };
             }
-            State::Committed => choose!(
-                self,
-                "Committed: a majority has stored it.",
-                "Sudah di-commit: mayoritas menyimpannya.",
-            ),
+            State::Committed => tr!(self, "Committed: a majority has stored it.",),
             State::NotTaken if outcome == OutcomeView::Ok => {
-                choose!(self, "Answered without a log entry.", "Dijawab tanpa entri di log.")
+                tr!(self, "Answered without a log entry.")
             }
             State::NotTaken => {
-                choose!(self, "No leader has accepted it.", "Belum ada leader yang menerimanya.")
+                tr!(self, "No leader has accepted it.")
             }
         };
         text.to_owned()
@@ -261,84 +212,65 @@ impl Language {
     pub fn turn(self, names: Names, turn: &Turn) -> String {
         match turn {
             Turn::Parted(choice) => self.choice(names, choice),
-            Turn::Taken { leader, index, term } => say!(
-                self,
-                "{leader} appends it to its log: entry {index}, term {term}.",
-                "{leader} memasukkannya ke log: entri {index}, term {term}.",
-            ),
+            Turn::Taken { leader, index, term } => {
+                say!(self, "{leader} appends it to its log: entry {index}, term {term}.",)
+            }
             Turn::Committed { leader } => {
-                say!(self, "{leader} commits it.", "{leader} meng-commit entri ini.")
+                say!(self, "{leader} commits it.")
             }
             Turn::Saw { client: Some(client), write } => {
-                say!(
-                    self,
-                    "The read returns {client}'s write: {write}.",
-                    "Nilai yang dibaca ditulis oleh {client}: {write}."
-                )
+                say!(self, "The read returns {client}'s write: {write}.")
             }
-            Turn::Saw { client: None, write } => say!(
-                self,
-                "The read returns a value from the initial log: {write}.",
-                "Nilai yang dibaca sudah ada di log sejak awal: {write}.",
-            ),
-            Turn::SawNothing => {
-                choose!(self, "The key had not been written yet.", "Key ini belum pernah ditulis.")
-                    .to_owned()
+            Turn::Saw { client: None, write } => {
+                say!(self, "The read returns a value from the initial log: {write}.",)
             }
-            Turn::Overtaken { leader, term } => say!(
-                self,
-                "{leader} becomes leader in term {term} without this entry.",
-                "{leader} menjadi leader term {term}, tanpa entri ini.",
-            ),
-            Turn::Removed { server, leader: Some(leader) } => say!(
-                self,
-                "{server} removes it to match {leader}'s log.",
-                "{server} menghapusnya, mengikuti log {leader}.",
-            ),
+            Turn::SawNothing => tr!(self, "The key had not been written yet.").to_owned(),
+            Turn::Overtaken { leader, term } => {
+                say!(self, "{leader} becomes leader in term {term} without this entry.",)
+            }
+            Turn::Removed { server, leader: Some(leader) } => {
+                say!(self, "{server} removes it to match {leader}'s log.",)
+            }
             Turn::Removed { server, leader: None } => {
-                say!(self, "{server} removes it.", "{server} menghapusnya.")
+                say!(self, "{server} removes it.")
             }
-            Turn::Forgotten { server } => say!(
-                self,
-                "{server} crashed before writing it to disk.",
-                "{server} crash sebelum menulisnya ke disk.",
-            ),
+            Turn::Forgotten { server } => {
+                say!(self, "{server} crashed before writing it to disk.",)
+            }
         }
     }
 
     /// The moment at which an operation was called.
     #[must_use]
-    pub const fn to_call(self) -> &'static str {
-        choose!(self, "Go to its call", "Ke panggilannya")
+    pub fn to_call(self) -> &'static str {
+        tr!(self, "Go to its call")
     }
 
     /// The moment at which it was answered.
     #[must_use]
-    pub const fn to_answer(self) -> &'static str {
-        choose!(self, "Go to its answer", "Ke jawabannya")
+    pub fn to_answer(self) -> &'static str {
+        tr!(self, "Go to its answer")
     }
 
     /// The page with the clients' history.
     #[must_use]
-    pub const fn see_history(self) -> &'static str {
-        choose!(self, "See the history", "Lihat riwayat")
+    pub fn see_history(self) -> &'static str {
+        tr!(self, "See the history")
     }
 
     /// What the picture shows.
     #[must_use]
-    pub const fn history(self) -> &'static str {
-        choose!(self, "Operations over time", "Operasi menurut waktu")
+    pub fn history(self) -> &'static str {
+        tr!(self, "Operations over time")
     }
 
     /// What the signs mean.
     #[must_use]
-    pub const fn signs(self) -> &'static str {
-        choose!(
+    pub fn signs(self) -> &'static str {
+        tr!(
             self,
             "✓\u{a0}answered   ?\u{a0}outcome unknown   …\u{a0}pending   \
              ✗\u{a0}cannot be ordered",
-            "✓\u{a0}dijawab   ?\u{a0}hasil tak diketahui   …\u{a0}berjalan   \
-             ✗\u{a0}tak dapat diurutkan",
         )
     }
 }

@@ -26,7 +26,7 @@ fn received(sender: &mut Model) -> Model {
 
 fn notice(model: &Model) -> Option<String> {
     let (lab, names) = (model.run.scene.lab, model.run.session.names());
-    model.notice.as_ref().map(|notice| Language::English.notice(lab, names, notice))
+    model.notice.as_ref().map(|notice| Language::ENGLISH.notice(lab, names, notice))
 }
 
 fn crash(model: &mut Model, node: u8, time_us: u64) {

@@ -26,21 +26,14 @@ impl Language {
     /// Says what the sender did, and when.
     #[must_use]
     pub fn received(self, names: Names, changes: &[Timed]) -> String {
-        let mut text =
-            say!(self, "The sender changed this run.", "Pengirim mengubah simulasi ini.");
+        let mut text = say!(self, "The sender changed this run.");
         for (at, choice) in changes.iter().take(MAX_LISTED) {
             let (time, change) = (self.brief(at.time_us), self.choice(names, choice));
-            append_sentence(
-                &mut text,
-                &say!(self, "At {time} s: {change}", "Di {time} s: {change}"),
-            );
+            append_sentence(&mut text, &say!(self, "At {time} s: {change}"));
         }
         let more = changes.len().saturating_sub(MAX_LISTED);
         if more > 0 {
-            append_sentence(
-                &mut text,
-                &say!(self, "The timeline shows {more} more.", "Ada {more} lagi di lini masa."),
-            );
+            append_sentence(&mut text, &say!(self, "The timeline shows {more} more."));
         }
         text
     }

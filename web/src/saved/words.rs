@@ -4,7 +4,7 @@ use crate::saved::link::{Inside, LONGEST_LINK};
 use crate::saved::trail::Last;
 use crate::saved::{Kept, Said, to_the_minute};
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text about saved runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,93 +72,73 @@ pub enum SavedWord {
 impl Language {
     /// A fixed text about saved runs.
     #[must_use]
-    pub const fn saved(self, word: SavedWord) -> &'static str {
+    pub fn saved(self, word: SavedWord) -> &'static str {
         match word {
-            SavedWord::Button => choose!(self, "Save…", "Simpan…"),
-            SavedWord::InBrowser => choose!(self, "Save in this browser", "Simpan di peramban ini"),
-            SavedWord::InBrowserHint => choose!(
+            SavedWord::Button => tr!(self, "Save…"),
+            SavedWord::InBrowser => tr!(self, "Save in this browser"),
+            SavedWord::InBrowserHint => tr!(
                 self,
                 "Saved on this device only. Some browsers delete a site's data after a week \
                  without a visit, so save a file to be safe.",
-                "Hanya tersimpan di perangkat ini. Sebagian peramban menghapus data situs yang \
-                 seminggu tidak dikunjungi, jadi simpan juga sebagai berkas.",
             ),
-            SavedWord::Name => choose!(self, "Name", "Nama"),
-            SavedWord::Save => choose!(self, "Save", "Simpan"),
-            SavedWord::Overwrite => choose!(self, "Overwrite", "Timpa"),
+            SavedWord::Name => tr!(self, "Name"),
+            SavedWord::Save => tr!(self, "Save"),
+            SavedWord::Overwrite => tr!(self, "Overwrite"),
             SavedWord::NothingKept => {
-                choose!(self, "No saved runs yet.", "Belum ada simulasi yang disimpan.")
+                tr!(self, "No saved runs yet.")
             }
-            SavedWord::LastRuns => choose!(self, "Recent runs", "Simulasi terakhir"),
-            SavedWord::LastRunsHint => choose!(
-                self,
-                "Autosaved until newer runs replace them.",
-                "Tersimpan otomatis sampai digantikan yang lebih baru.",
-            ),
-            SavedWord::Rename => choose!(self, "Rename", "Ganti nama"),
-            SavedWord::Delete => choose!(self, "Delete", "Hapus"),
-            SavedWord::ReallyDelete => choose!(self, "Delete for good", "Hapus selamanya"),
-            SavedWord::Files => choose!(self, "Scenario files", "Berkas skenario"),
-            SavedWord::DropHint => choose!(
-                self,
-                "You can also drop a scenario or your own logs anywhere on the page.",
-                "Anda juga bisa menyeret skenario atau log Anda ke halaman ini.",
-            ),
+            SavedWord::LastRuns => tr!(self, "Recent runs"),
+            SavedWord::LastRunsHint => tr!(self, "Autosaved until newer runs replace them.",),
+            SavedWord::Rename => tr!(self, "Rename"),
+            SavedWord::Delete => tr!(self, "Delete"),
+            SavedWord::ReallyDelete => tr!(self, "Delete for good"),
+            SavedWord::Files => tr!(self, "Scenario files"),
+            SavedWord::DropHint => {
+                tr!(self, "You can also drop a scenario or your own logs anywhere on the page.",)
+            }
             SavedWord::Exports => {
-                choose!(self, "Export this run up to here", "Ekspor simulasi sampai di sini")
+                tr!(self, "Export this run up to here")
             }
-            SavedWord::Ndjson => choose!(self, "Events (NDJSON)", "Peristiwa (NDJSON)"),
-            SavedWord::Svg => choose!(self, "Timeline (SVG)", "Lini masa (SVG)"),
-            SavedWord::Mermaid => choose!(self, "Diagram (Mermaid)", "Diagram (Mermaid)"),
-            SavedWord::Trace => choose!(self, "Trace (JSONL)", "Trace (JSONL)"),
-            SavedWord::Golden => choose!(self, "Copy as golden script", "Salin sebagai skrip uji"),
-            SavedWord::Stop => choose!(self, "Stop", "Hentikan"),
-            SavedWord::Details => choose!(self, "Link and embed code", "Tautan dan kode sematan"),
-            SavedWord::Copy => choose!(self, "Copy", "Salin", context = "verb: to the clipboard"),
-            SavedWord::IsCopied => choose!(
-                self,
-                "The link is in your clipboard.",
-                "Tautan sudah ada di papan klip Anda.",
-            ),
-            SavedWord::CopyYourself => choose!(
-                self,
-                "The browser blocked copying. Select the link and copy it yourself.",
-                "Peramban menolak menyalin: pilih tautan ini lalu salin sendiri.",
-            ),
-            SavedWord::TooLong => choose!(
-                self,
-                "Some apps truncate links this long. Send the file instead.",
-                "Sebagian aplikasi memotong tautan sepanjang ini. Kirim berkasnya saja.",
-            ),
+            SavedWord::Ndjson => tr!(self, "Events (NDJSON)"),
+            SavedWord::Svg => tr!(self, "Timeline (SVG)"),
+            SavedWord::Mermaid => tr!(self, "Diagram (Mermaid)"),
+            SavedWord::Trace => tr!(self, "Trace (JSONL)"),
+            SavedWord::Golden => tr!(self, "Copy as golden script"),
+            SavedWord::Stop => tr!(self, "Stop"),
+            SavedWord::Details => tr!(self, "Link and embed code"),
+            SavedWord::Copy => tr!(self, "Copy", context = "verb: to the clipboard"),
+            SavedWord::IsCopied => tr!(self, "The link is in your clipboard.",),
+            SavedWord::CopyYourself => {
+                tr!(self, "The browser blocked copying. Select the link and copy it yourself.",)
+            }
+            SavedWord::TooLong => {
+                tr!(self, "Some apps truncate links this long. Send the file instead.",)
+            }
             SavedWord::Embed => {
-                choose!(self, "For slides and course pages", "Untuk slide dan laman kuliah")
+                tr!(self, "For slides and course pages")
             }
-            SavedWord::EmbedHint => choose!(
+            SavedWord::EmbedHint => tr!(
                 self,
                 "After ?embed you can add &play and &controls=play,step,speed,branch,act.",
-                "Setelah ?embed, Anda bisa menambah &play dan \
-                 &controls=play,step,speed,branch,act.",
             ),
-            SavedWord::OpenAlone => choose!(self, "Open in Lockstep", "Buka di Lockstep"),
+            SavedWord::OpenAlone => tr!(self, "Open in Lockstep"),
         }
     }
 
     /// What there is to say of keeping runs.
     #[must_use]
-    pub const fn said(self, said: Said) -> &'static str {
+    pub fn said(self, said: Said) -> &'static str {
         match said {
-            Said::Kept => choose!(self, "Saved in this browser.", "Tersimpan di peramban ini."),
-            Said::Refused => choose!(
-                self,
-                "Browser storage is full or blocked. Delete a run, or save a file.",
-                "Peramban tidak dapat menyimpan lagi. Hapus simulasi lain, atau simpan berkas.",
-            ),
-            Said::NameTaken => {
-                choose!(self, "Another run has this name.", "Nama ini sudah dipakai yang lain.")
+            Said::Kept => tr!(self, "Saved in this browser."),
+            Said::Refused => {
+                tr!(self, "Browser storage is full or blocked. Delete a run, or save a file.",)
             }
-            Said::Copied => choose!(self, "Copied.", "Disalin."),
+            Said::NameTaken => {
+                tr!(self, "Another run has this name.")
+            }
+            Said::Copied => tr!(self, "Copied."),
             Said::NotCopied => {
-                choose!(self, "The browser blocked copying.", "Peramban menolak menyalin.",)
+                tr!(self, "The browser blocked copying.",)
             }
         }
     }
@@ -167,22 +147,14 @@ impl Language {
     #[must_use]
     pub fn link_length(self, characters: usize) -> String {
         let [characters, most] = [characters, LONGEST_LINK].map(|count| grouped(count as u64));
-        say!(
-            self,
-            "{characters} characters; up to {most} is safe to send anywhere.",
-            "{characters} karakter; sampai {most} aman dikirim ke mana saja.",
-        )
+        say!(self, "{characters} characters; up to {most} is safe to send anywhere.",)
     }
 
     /// What is in a link.
     #[must_use]
     pub fn inside(self, inside: Inside) -> String {
         let Inside { choices, branches, notes } = inside;
-        say!(
-            self,
-            "Interventions: {choices}, branches: {branches}, notes: {notes}.",
-            "Intervensi: {choices}, cabang: {branches}, catatan: {notes}.",
-        )
+        say!(self, "Interventions: {choices}, branches: {branches}, notes: {notes}.",)
     }
 
     /// When a run was kept, and how long its link is.
@@ -190,7 +162,7 @@ impl Language {
     pub fn kept(self, kept: &Kept) -> String {
         let date = to_the_minute(&kept.date);
         let characters = grouped(kept.fragment.len() as u64);
-        say!(self, "{date} · {characters} characters", "{date} · {characters} karakter")
+        say!(self, "{date} · {characters} characters")
     }
 
     /// When one of the last runs was left, and what it was.
@@ -198,10 +170,6 @@ impl Language {
     pub fn last_run(self, last: &Last) -> String {
         let (date, lab) = (to_the_minute(&last.date), self.lab(last.lab));
         let (time, choices) = (self.seconds(last.time_us), last.choices);
-        say!(
-            self,
-            "{date} · {lab}, at {time} s · interventions: {choices}",
-            "{date} · {lab}, di {time} s · intervensi: {choices}",
-        )
+        say!(self, "{date} · {lab}, at {time} s · interventions: {choices}",)
     }
 }

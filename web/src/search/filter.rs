@@ -174,7 +174,7 @@ mod tests {
 
     fn count(filter: &Filter) -> usize {
         let (names, events) = events();
-        let sieve = filter.sieve(Language::English, names);
+        let sieve = filter.sieve(Language::ENGLISH, names);
         events.iter().filter(|event| sieve.admits(event)).count()
     }
 
@@ -201,7 +201,7 @@ mod tests {
         let filter =
             Filter { node: Some(NodeId(1)), text: "receives".to_owned(), ..Filter::default() };
         let (names, events) = events();
-        let sieve = filter.sieve(Language::English, names);
+        let sieve = filter.sieve(Language::ENGLISH, names);
         assert!(events.iter().filter(|event| sieve.admits(event)).all(|event| event.node.0 == 1));
         assert!(count(&filter) > 0);
     }
@@ -220,7 +220,7 @@ mod tests {
         let (names, events) = events();
         let lines = |text: &str| -> Vec<(String, Option<String>)> {
             let filter = Filter { text: text.to_owned(), ..Filter::default() };
-            let sieve = filter.sieve(Language::English, names);
+            let sieve = filter.sieve(Language::ENGLISH, names);
             events.iter().filter(|event| sieve.admits(event)).map(|one| sieve.line(one)).collect()
         };
         let sentences = lines("^n[0-9] becomes the leader");

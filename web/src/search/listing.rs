@@ -259,7 +259,7 @@ mod tests {
             if !listing.is_busy() {
                 return;
             }
-            listing.work(session, Language::English, session.names(), 40);
+            listing.work(session, Language::ENGLISH, session.names(), 40);
         }
         panic!("the list is never done");
     }
@@ -267,7 +267,7 @@ mod tests {
     /// What the list should hold: the newest of all events that the filter admits.
     fn expected(session: &Session, filter: &Filter, last: u64) -> Vec<EventId> {
         let events = session.events(0, last).into_iter();
-        let sieve = filter.sieve(Language::English, session.names());
+        let sieve = filter.sieve(Language::ENGLISH, session.names());
         events.filter(|event| sieve.admits(event)).map(|event| event.id).collect()
     }
 

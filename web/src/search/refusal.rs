@@ -10,34 +10,18 @@ impl Language {
     pub fn why_refused(self, Problem { wrong, instead, .. }: &Problem) -> String {
         let why = match wrong {
             Wrong::NeverAnswered(answer) => {
-                say!(self, "the answer is never “{answer}”", "jawabannya tidak pernah “{answer}”")
+                say!(self, "the answer is never “{answer}”")
             }
-            Wrong::NeverHappens(event) => say!(
-                self,
-                "“{event}” never happens in this lab",
-                "“{event}” tidak pernah terjadi di lab ini",
-            ),
+            Wrong::NeverHappens(event) => say!(self, "“{event}” never happens in this lab",),
             Wrong::NotComparable(query) => {
-                say!(
-                    self,
-                    "the answer to “{query}” is not a number",
-                    "jawaban “{query}” bukan angka"
-                )
+                say!(self, "the answer to “{query}” is not a number")
             }
             Wrong::AfterCondition(rest) => {
-                say!(
-                    self,
-                    "the condition ends before “{rest}”",
-                    "kondisi berakhir sebelum “{rest}”"
-                )
+                say!(self, "the condition ends before “{rest}”")
             }
-            Wrong::NotA(Kind::Time) => say!(
-                self,
-                "the answer must be a time, such as 500ms",
-                "jawabannya harus berupa waktu, seperti 500ms",
-            ),
+            Wrong::NotA(Kind::Time) => say!(self, "the answer must be a time, such as 500ms",),
             Wrong::NotA(_) => {
-                say!(self, "the answer must be a number", "jawabannya harus berupa angka")
+                say!(self, "the answer must be a number")
             }
             other => self.wrong(other),
         };

@@ -4,7 +4,7 @@ use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::query::NOBODY;
 use lockstep_core::lab::{Lab, Names};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// A condition as a sentence without a full stop, or as the name of what happens.
@@ -18,7 +18,7 @@ impl Language {
         if *for_us > 0 {
             let time = self.duration(*for_us);
             // Translators: {condition} is a clause such as "nobody leads". {time} is a duration.
-            condition = say!(self, "{condition} for {time}", "{condition} selama {time}");
+            condition = say!(self, "{condition} for {time}");
         }
         if *times > 0 { self.repeated(&condition, *times) } else { condition }
     }
@@ -26,26 +26,10 @@ impl Language {
     /// Says which occurrence of a condition is meant. Each English ordinal ending has a text.
     fn repeated(self, condition: &str, count: u32) -> String {
         match (count % 10, count % 100 / 10 == 1) {
-            (1, false) => say!(
-                self,
-                "{condition}, for the {count}st time",
-                "{condition}, untuk ke-{count} kalinya"
-            ),
-            (2, false) => say!(
-                self,
-                "{condition}, for the {count}nd time",
-                "{condition}, untuk ke-{count} kalinya"
-            ),
-            (3, false) => say!(
-                self,
-                "{condition}, for the {count}rd time",
-                "{condition}, untuk ke-{count} kalinya"
-            ),
-            _ => say!(
-                self,
-                "{condition}, for the {count}th time",
-                "{condition}, untuk ke-{count} kalinya"
-            ),
+            (1, false) => say!(self, "{condition}, for the {count}st time"),
+            (2, false) => say!(self, "{condition}, for the {count}nd time"),
+            (3, false) => say!(self, "{condition}, for the {count}rd time"),
+            _ => say!(self, "{condition}, for the {count}th time"),
         }
     }
 
@@ -54,32 +38,30 @@ impl Language {
             Relation::Is => self.statement(lab, query, answer),
             Relation::IsNot if answer == NOBODY => {
                 // Translators: This stands in a clause in place of a node's name.
-                self.statement(lab, query, choose!(self, "some node", "suatu node"))
+                self.statement(lab, query, tr!(self, "some node"))
             }
             Relation::IsNot => {
                 let statement = self.statement(lab, query, answer);
-                say!(self, "it is not true that {statement}", "tidak benar bahwa {statement}")
+                say!(self, "it is not true that {statement}")
             }
             Relation::AtLeast => {
                 // Translators: This and "at most" stand in a clause in place of a number.
-                self.statement(lab, query, &say!(self, "at least {answer}", "minimal {answer}"))
+                self.statement(lab, query, &say!(self, "at least {answer}"))
             }
-            Relation::AtMost => {
-                self.statement(lab, query, &say!(self, "at most {answer}", "maksimal {answer}"))
-            }
+            Relation::AtMost => self.statement(lab, query, &say!(self, "at most {answer}")),
         }
     }
 
     /// How an answer stands to another.
     #[must_use]
-    pub const fn relation(self, relation: Relation) -> &'static str {
+    pub fn relation(self, relation: Relation) -> &'static str {
         match relation {
-            Relation::Is => choose!(self, "is", "adalah", context = "relation in a condition"),
+            Relation::Is => tr!(self, "is", context = "relation in a condition"),
             Relation::IsNot => {
-                choose!(self, "is not", "bukan", context = "relation in a condition")
+                tr!(self, "is not", context = "relation in a condition")
             }
-            Relation::AtLeast => choose!(self, "at least", "minimal"),
-            Relation::AtMost => choose!(self, "at most", "maksimal"),
+            Relation::AtLeast => tr!(self, "at least"),
+            Relation::AtMost => tr!(self, "at most"),
         }
     }
 }
@@ -115,8 +97,8 @@ mod tests {
             ("check log_matching is fails", "“Log matching” fails", "“Kecocokan log” dilanggar"),
         ] {
             let condition = Condition::read(text, Lab::Raft, names).expect(text);
-            assert_eq!(Language::English.condition(Lab::Raft, names, &condition), english);
-            assert_eq!(Language::Indonesian.condition(Lab::Raft, names, &condition), indonesian);
+            assert_eq!(Language::ENGLISH.condition(Lab::Raft, names, &condition), english);
+            assert_eq!(Language::indonesian().condition(Lab::Raft, names, &condition), indonesian);
         }
     }
 }

@@ -196,7 +196,7 @@ fn why_a_server_campaigned_is_told_to_the_end() {
         does(&mut model, SearchAction::Why(campaign.id));
         let reason = model.search.reason.clone().expect("a reason");
         let silence = reason.chain.links[0].silence.clone().expect("its timer ran out");
-        let (language, names) = (Language::English, model.run.session.names());
+        let (language, names) = (Language::ENGLISH, model.run.session.names());
         let mut told = vec![language.silence(names, campaign.node, &silence)];
         told.extend(silence.obstacles.iter().map(|one| language.obstacle(names, one)));
         does(&mut model, SearchAction::Visit(silence.obstacles[0].event.id));
@@ -321,13 +321,13 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     act(&mut model, [Action::Pick(picked)]);
     settle(&mut model);
     let operation_outcome = model.search.operation_outcome.clone().expect("it was followed");
-    let told = Language::English.became(&operation_outcome, lost.outcome);
+    let told = Language::ENGLISH.became(&operation_outcome, lost.outcome);
     assert_eq!(told, "Lost: only n4 and n5 had stored it, and 3 of 5 were needed.");
     act(&mut model, [Action::Pick(Some((lost.client, 1)))]);
     settle(&mut model);
     let operation_outcome = model.search.operation_outcome.clone().expect("another is followed");
     assert_eq!(
-        Language::English.became(&operation_outcome, lost.outcome),
+        Language::ENGLISH.became(&operation_outcome, lost.outcome),
         "Committed: a majority has stored it."
     );
     act(&mut model, [Action::Pick(None)]);

@@ -105,7 +105,6 @@ fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
         let text = say!(
             page.language,
             "{liar} had been lying since {time} s, so it may have told others something else.",
-            "{liar} berbohong sejak {time} s, jadi node lain mungkin mendengar hal yang berbeda.",
         );
         html! { <p key={index} class="failure">{ text }</p> }
     };

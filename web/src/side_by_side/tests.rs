@@ -16,7 +16,7 @@ use crate::side_by_side as own;
 use crate::side_by_side::offers::offers;
 use crate::side_by_side::values::differing;
 use crate::side_by_side::view::describe;
-use crate::words::Language::English;
+use crate::words::Language;
 
 /// The coordinator crashes after all have voted.
 const BLOCKED: &str = r#"{ "lockstep": 1, "lab": "commit", "until": "4s",
@@ -39,7 +39,10 @@ fn variant(model: &Model, index: usize) -> &Run {
 }
 
 fn titles(model: &Model) -> Vec<String> {
-    describe(&model.side_by_side, &model.run, English).into_iter().map(|it| it.title).collect()
+    describe(&model.side_by_side, &model.run, Language::ENGLISH)
+        .into_iter()
+        .map(|it| it.title)
+        .collect()
 }
 
 #[test]
@@ -48,7 +51,7 @@ fn the_commit_protocols_meet_the_same_crash_and_travel_in_a_link() {
     open_file(&mut model, BLOCKED);
     seek(&mut model, 3_000_000);
     take_first_offer(&mut model);
-    let columns = describe(&model.side_by_side, &model.run, English);
+    let columns = describe(&model.side_by_side, &model.run, Language::ENGLISH);
     assert!(columns.iter().all(|it| it.title.starts_with("Protocol: ")), "{columns:?}");
     assert_ne!(columns[0].headline, columns[1].headline, "only two-phase commit blocks");
     assert_ne!(columns[0].metrics, columns[2].metrics);
@@ -105,7 +108,7 @@ fn every_lab_has_offers_and_each_differs_in_one_named_value() {
         let config = model.run.session.config().clone();
         for group in offers(&config) {
             let all: Vec<&LabConfig> = [&config].into_iter().chain(&group).collect();
-            assert_eq!(differing(English, &all).len(), 1, "{lab:?}");
+            assert_eq!(differing(Language::ENGLISH, &all).len(), 1, "{lab:?}");
         }
         take_first_offer(&mut model);
         seek(&mut model, 200_000);

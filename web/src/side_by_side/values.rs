@@ -7,7 +7,7 @@ use lockstep_core::lab::numbered::AnySetting;
 use crate::new_run::NewRun;
 use crate::new_run::lab::{Value, form};
 use crate::ui::form::{Blank, as_set};
-use crate::words::{Language, Word, capitalised, choose};
+use crate::words::{Language, Word, capitalised, tr};
 
 /// The text of a value that is absent.
 const NONE: &str = "–";
@@ -33,8 +33,8 @@ pub(super) fn titles(language: Language, configs: &[&LabConfig]) -> Vec<String> 
         let parts = differing.iter().map(|(name, texts)| format!("{name}: {}", texts[index]));
         match (parts.collect::<Vec<_>>().join(" · "), index) {
             (title, _) if !title.is_empty() => title,
-            (_, 0) => choose!(language, "This run", "Simulasi ini").to_owned(),
-            _ => choose!(language, "Variant", "Varian").to_owned(),
+            (_, 0) => tr!(language, "This run").to_owned(),
+            _ => tr!(language, "Variant").to_owned(),
         }
     };
     (0..configs.len()).map(title).collect()
@@ -65,12 +65,9 @@ fn values(language: Language, config: &LabConfig) -> Vec<Value> {
     put(language.transport()[0], language.transport_kind(config.transport).to_owned());
     put(language.voters()[0], new_run.voters.clone());
     // Only their number, because a quiz may ask for their names.
-    put(
-        choose!(language, "planted bugs", "bug yang ditanam"),
-        config.all_bugs().count().to_string(),
-    );
+    put(tr!(language, "planted bugs"), config.all_bugs().count().to_string());
     let places = config.places.nodes.iter().map(|(_, place)| language.place(*place));
-    put(choose!(language, "places", "lokasi"), places.collect::<Vec<_>>().join(", "));
+    put(tr!(language, "places"), places.collect::<Vec<_>>().join(", "));
     let mut all = form(config.lab()).values(language, &new_run);
     all.append(&mut values);
     all

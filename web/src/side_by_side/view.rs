@@ -12,7 +12,7 @@ use crate::side_by_side::values::{differing, titles};
 use crate::side_by_side::{Action, SideBySide};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
-use crate::words::{Language, Word, capitalised, choose};
+use crate::words::{Language, Word, capitalised, tr};
 
 /// The number of metrics below each picture.
 const METRICS: usize = 3;
@@ -106,10 +106,10 @@ fn column(page: &Page<Action>, index: usize, texts: Column, picture: Html) -> Ht
 /// form that has all others.
 pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
     let (config, language) = (run.session.config(), page.language);
-    let other = choose!(language, "Compare any other value…", "Bandingkan nilai lain…");
+    let other = tr!(language, "Compare any other value…");
     html! {
         <section class="fixed-values">
-            <h3>{ choose!(language, "Fixed for a run", "Tetap selama simulasi") }</h3>
+            <h3>{ tr!(language, "Fixed for a run") }</h3>
             <ul class="switches">
                 { for offers(config).iter().filter_map(|group| offer(page, config, group)) }
             </ul>
@@ -140,7 +140,7 @@ fn offer(page: &Page<Action>, config: &LabConfig, group: &[LabConfig]) -> Option
         |(text, other): (&String, &[LabConfig])| button(language.set_to(text, true), other);
     let mut buttons: Vec<Html> = texts[1..].iter().zip(group.chunks(1)).map(single).collect();
     if group.len() == MAX_BESIDE {
-        let both = choose!(language, "Compare with both", "Bandingkan dengan keduanya");
+        let both = tr!(language, "Compare with both");
         buttons.push(button(both.to_owned(), group));
     }
     Some(html! {

@@ -56,7 +56,7 @@ pub(crate) fn ClientCard(props: &Props) -> Html {
     let (width, height) = (layout.card_width, layout.card_height);
     let state = if client.up { client.paused.then_some("paused") } else { Some("down") };
     let node = client.name;
-    let name = say!(page.language, "client {node}", "klien {node}");
+    let name = say!(page.language, "client {node}");
     let (start, room) = (|y| Point::new(9.0 - width / 2.0, y), width - 18.0);
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
     let touch = run::Action::Touch(client.node);

@@ -279,7 +279,7 @@ mod tests {
     #[test]
     fn the_smaller_group_is_fenced_where_no_line_fits() {
         let partition = servers_parted(&[2, 5]).expect("it is a partition");
-        assert_eq!(partition.label(Language::English), "cut off together");
+        assert_eq!(partition.label(Language::ENGLISH), "cut off together");
         let border = partition.border;
         assert!(matches!(&border, Border::Fences(areas) if areas.len() == 2), "{border:?}");
     }

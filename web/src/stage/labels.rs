@@ -15,7 +15,7 @@ use crate::stage::liars;
 use crate::stage::log_table::{Summary, summary};
 use crate::stage::message::within;
 use crate::stage::server::{Label, label_as, standing, state};
-use crate::words::{Language, Word, choose, is_wide};
+use crate::words::{Language, Word, is_wide, tr};
 
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
@@ -147,7 +147,7 @@ fn detail(
     if !server.up {
         None
     } else if shows_lease && server.lease_left_us.is_some_and(|left_us| left_us > 0) {
-        Some(choose!(language, "lease", "lease").to_owned())
+        Some(tr!(language, "lease").to_owned())
     } else if server.clock_rate_ppm.abs_diff(TRUE_RATE_PPM) >= TRUE_RATE_PPM / 10 {
         Some(language.clock_rate(server.clock_rate_ppm))
     } else if shows_votes && server.voted_for != Some(server.name) && server.current_term > 0 {
@@ -239,11 +239,11 @@ mod tests {
     #[test]
     fn a_lease_a_fast_clock_and_a_forgotten_vote_are_named() {
         let said = |name, step, server: usize| {
-            detail(Language::English, &at_step(name, step).servers[server], true, true)
+            detail(Language::ENGLISH, &at_step(name, step).servers[server], true, true)
         };
         assert_eq!(said("stale-lease", 2, 0).as_deref(), Some("lease"));
         assert_eq!(
-            detail(Language::English, &at_step("stale-lease", 2).servers[0], false, false),
+            detail(Language::ENGLISH, &at_step("stale-lease", 2).servers[0], false, false),
             None
         );
         assert_eq!(said("stale-lease", 2, 1).as_deref(), Some("clock ×10"));

@@ -17,7 +17,7 @@ use crate::stage::message::translate;
 use crate::stage::server::{self, Strip};
 use crate::words::liars::{COPIES, copy_name};
 use crate::words::number::{real, tenths};
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, say, tr, words};
 
 /// The least width of a split body: each half has room for its name.
 const MIN_WIDTH: f64 = 64.0;
@@ -190,7 +190,7 @@ fn tags(run: &Run, language: Language, node: NodeId) -> Html {
             }
         }
         if liar.node == node && (liar.sides.is_none() || !liar.towards.is_empty()) {
-            tags.push((None, choose!(language, "alters", "mengubah").to_owned()));
+            tags.push((None, tr!(language, "alters").to_owned()));
         }
     }
     let card = layout.card(node.index());
@@ -245,7 +245,7 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
                 <svg class="mark" viewBox="0 0 15 15" aria-hidden="true">
                     <path class={classes!("copy-link", letter)} d="M0 8h15" />
                 </svg>
-                { say!(language, "hears copy {letter}", "mendengar kembaran {letter}") }
+                { say!(language, "hears copy {letter}") }
             </li>
         }
     };

@@ -16,7 +16,7 @@ use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::{real, tenths, whole};
-use crate::words::{Language, Word, choose, columns, say};
+use crate::words::{Language, Word, columns, say, tr};
 
 /// A share of a ring, in thousandths: finer would not be seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,7 +69,7 @@ fn said(language: Language, server: &ServerView, index: u64) -> Option<String> {
     let entry = server.log.iter().find(|entry| entry.index == index)?;
     let command = command(language, entry).filter(|text| columns(text) <= LONGEST_SAYING);
     let term = entry.term;
-    Some(command.unwrap_or_else(|| say!(language, "term {term}", "term {term}")))
+    Some(command.unwrap_or_else(|| say!(language, "term {term}")))
 }
 
 /// What is longer does not fit into an entry.
@@ -133,12 +133,12 @@ impl Sign {
     }
 
     /// What an entry says in its place, where there is room.
-    const fn name(self, language: Language) -> &'static str {
+    fn name(self, language: Language) -> &'static str {
         match self {
             // Translators: Short for "snapshot", at most 7 letters or 3 wide characters.
-            Self::Snapshot => choose!(language, "snap.", "snap."),
-            Self::Blank => choose!(language, "no-op", "no-op"),
-            Self::Members => choose!(language, "config", "konfig"),
+            Self::Snapshot => tr!(language, "snap."),
+            Self::Blank => tr!(language, "no-op"),
+            Self::Members => tr!(language, "config"),
         }
     }
 

@@ -236,7 +236,7 @@ fn phases(
         let leading = lane.bands.iter().filter(|band| Lane::state(band) == LaneState::Leader);
         leading.map(move |band| {
             let node = lane.name;
-            let text = say!(language, "{node} elected", "{node} terpilih");
+            let text = say!(language, "{node} elected");
             Phase { at_us: band.from_us, text, came_to: None, class: "elected" }
         })
     });
@@ -245,7 +245,7 @@ fn phases(
     if let Some((at_us, question)) = asked {
         let time = |at_us| format!("{} s", language.brief(at_us));
         let now = time(now_us);
-        let text = say!(language, "now: {now}", "sekarang: {now}");
+        let text = say!(language, "now: {now}");
         all.push(Phase { at_us: now_us, text, came_to: None, class: "now" });
         let came_to = Some(lowered(&question));
         all.push(Phase { at_us, text: time(at_us), came_to, class: "asked-then" });

@@ -118,7 +118,7 @@ fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Ht
 /// What a branch is called, after the word.
 pub(crate) fn branch_name(run: &Run, page: &Page<Action>, branch: usize) -> String {
     let name = run.branch_names(page.language)[branch];
-    say!(page.language, "Branch {name}", "Cabang {name}")
+    say!(page.language, "Branch {name}")
 }
 
 /// A dot for each step: those that have been are filled.

@@ -122,7 +122,7 @@ fn the_shell_says_what_the_first_story_begins_with() {
     let shell = include_str!("../../../index.html");
     let (model, first) = (Model::new(Preferences::default(), Surroundings::default()), 0);
     let Caption { english, indonesian, .. } = &model.run.captions[first];
-    for (language, said) in [(Language::English, english), (Language::Indonesian, indonesian)] {
+    for (language, said) in [(Language::ENGLISH, english), (Language::indonesian(), indonesian)] {
         let long = if said.chars().count() > LONG { " long" } else { "" };
         assert!(shell.contains(&format!("<h2 class=\"sentence{long}\">{said}</h2>")), "{said}");
         let asked = language.telling(TellWord::First);
@@ -153,7 +153,7 @@ fn every_run_in_which_somebody_says_something_is_told() {
     };
     let mut silent = Scenario { captions: Vec::new(), bookmarks: vec![marked], ..story };
     let model = sent(&silent);
-    let sentence = telling(&model).sentence(&model.run, Language::English);
+    let sentence = telling(&model).sentence(&model.run, Language::ENGLISH);
     assert_eq!(sentence, Some("Who will lead?"));
     silent.bookmarks.clear();
     assert!(sent(&silent).story.is_none(), "nobody says anything");
@@ -184,7 +184,7 @@ const TWO_WAYS: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "3s", "choice
 fn a_branch_tells_its_own_story_and_leads_back_to_where_one_was() {
     let mut model = sent(&Scenario::from_json(TWO_WAYS).expect("a scenario"));
     let said =
-        |model: &Model| telling(model).sentence(&model.run, Language::English).map(str::to_owned);
+        |model: &Model| telling(model).sentence(&model.run, Language::ENGLISH).map(str::to_owned);
     told(&mut model, story::Action::Next);
     assert_eq!(said(&model).as_deref(), Some("It still does."));
     told(&mut model, story::Action::Branch(1));
@@ -294,7 +294,7 @@ fn a_tempo_is_kept_for_the_next_story() {
 fn a_question_stays_where_something_is_selected() {
     let mut model = welcomed();
     act(&mut model, [Action::Select(Some(Selection::Node(NodeId(0))))]);
-    let (language, is_whole) = (Language::English, true);
+    let (language, is_whole) = (Language::ENGLISH, true);
     let page = ui::Page { language, dispatch: Callback::noop(), run: Callback::noop(), is_whole };
     assert!(story::answers::row(telling(&model), &model.run, &page).is_some());
 }
@@ -326,7 +326,7 @@ fn a_question_stands_alone_and_is_answered_by_the_run_or_by_its_author() {
     let mut model = sent(&scenario);
     assert_eq!(model.scenario().title, Wording::one("Who leads?"));
     let said = |model: &Model| {
-        let sentence = telling(model).sentence(&model.run, Language::English);
+        let sentence = telling(model).sentence(&model.run, Language::ENGLISH);
         sentence.map(str::to_owned)
     };
     told(&mut model, story::Action::Back);
@@ -361,7 +361,7 @@ fn a_verdict_does_not_repeat_the_answer_that_its_sentence_opens_with() {
     let before = |said: &str, found: &str, sentence| {
         let (said, found) = (Wording::one(said), Wording::one(found));
         let verdict = Verdict { is_of_run: true, said, found };
-        Language::English.verdict_before(Lab::Raft, &verdict, sentence)
+        Language::ENGLISH.verdict_before(Lab::Raft, &verdict, sentence)
     };
     assert_eq!(before("4", "4", "Four. A quorum of three …"), "✓ Right:");
     assert_eq!(before("yes", "no", "No: it is lost."), "✕ You said yes. The answer:");
@@ -376,7 +376,7 @@ fn the_next_question_waits_until_the_answer_has_been_read() {
     let story = Story::ALL.into_iter().find(|it| it.name() == "commit-blocks").expect("it exists");
     let mut model = sent(&story.scenario());
     let question = |model: &Model| {
-        crate::app::view::story::texts(&model.run, telling(model), Language::English).1
+        crate::app::view::story::texts(&model.run, telling(model), Language::ENGLISH).1
     };
     told(&mut model, story::Action::Guess("aborted".to_owned()));
     assert!(step(&model) == Some(1) && telling(&model).verdict.is_some());

@@ -85,7 +85,7 @@ impl Walk {
 
     /// What somebody says on the screen.
     fn said(&self) -> Option<String> {
-        let language = Language::English;
+        let language = Language::ENGLISH;
         match &self.model.story {
             Some(telling) => Some(sentence(&self.model.run, telling, language)),
             None => self.model.run.said(language).map(str::to_owned),

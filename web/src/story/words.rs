@@ -6,7 +6,7 @@ use lockstep_core::lab::query::{NOBODY, NOTHING};
 
 use crate::run::speed::Tempo;
 use crate::story::Verdict;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text around a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,59 +78,50 @@ pub enum TellWord {
 impl Language {
     /// A fixed text around a story.
     #[must_use]
-    pub const fn telling(self, word: TellWord) -> &'static str {
+    pub fn telling(self, word: TellWord) -> &'static str {
         match word {
-            TellWord::Story => choose!(self, "Show as a story", "Tampilkan sebagai cerita"),
-            TellWord::Laboratory => choose!(self, "Laboratory", "Laboratorium"),
-            TellWord::First => choose!(
-                self,
-                "How does a cluster get its first leader?",
-                "Bagaimana sebuah klaster mendapat leader pertamanya?",
-            ),
-            TellWord::Start => choose!(self, "Start the election", "Mulai pemilihan"),
-            TellWord::Next => choose!(self, "Next", "Lanjut", context = "button in a story"),
-            TellWord::Skip => choose!(self, "Skip ahead", "Lewati"),
-            TellWord::Back => choose!(self, "Back", "Kembali", context = "button in a story"),
-            TellWord::Steps => choose!(self, "Steps", "Langkah"),
-            TellWord::All => choose!(self, "Stories", "Cerita"),
-            TellWord::Guess => choose!(self, "Your guess:", "Tebakan Anda:"),
+            TellWord::Story => tr!(self, "Show as a story"),
+            TellWord::Laboratory => tr!(self, "Laboratory"),
+            TellWord::First => tr!(self, "How does a cluster get its first leader?",),
+            TellWord::Start => tr!(self, "Start the election"),
+            TellWord::Next => tr!(self, "Next", context = "button in a story"),
+            TellWord::Skip => tr!(self, "Skip ahead"),
+            TellWord::Back => tr!(self, "Back", context = "button in a story"),
+            TellWord::Steps => tr!(self, "Steps"),
+            TellWord::All => tr!(self, "Stories"),
+            TellWord::Guess => tr!(self, "Your guess:"),
             // Translators: Buttons with the other answers follow.
-            TellWord::TapServer => choose!(self, "Tap a server, or", "Ketuk sebuah server, atau"),
+            TellWord::TapServer => tr!(self, "Tap a server, or"),
             // Translators: Buttons with the other answers follow.
-            TellWord::TapClient => choose!(self, "Tap a client, or", "Ketuk sebuah klien, atau"),
+            TellWord::TapClient => tr!(self, "Tap a client, or"),
             TellWord::TapTimeline => {
-                choose!(self, "Tap the timeline.", "Ketuk lini masa.")
+                tr!(self, "Tap the timeline.")
             }
-            TellWord::ShowOther => choose!(self, "Show the other outcome", "Tampilkan hasil lain"),
+            TellWord::ShowOther => tr!(self, "Show the other outcome"),
             TellWord::MarkAll => {
-                choose!(self, "Mark all that are possible.", "Tandai semua yang mungkin.")
+                tr!(self, "Mark all that are possible.")
             }
-            TellWord::Check => choose!(self, "Check my guess", "Periksa tebakan"),
-            TellWord::ShowMe => choose!(self, "Just show me", "Tunjukkan saja"),
-            TellWord::NextStory => choose!(self, "Next story", "Cerita berikutnya"),
-            TellWord::BackToList => choose!(self, "Back to the list", "Kembali ke daftar"),
-            TellWord::NextInList => choose!(self, "Next in the list", "Lanjut di daftar"),
-            TellWord::OwnWay => choose!(
-                self,
-                "You changed the run. The original story is unchanged.",
-                "Anda mengubah simulasi. Cerita aslinya tidak berubah.",
-            ),
-            TellWord::Return => choose!(self, "Back to the story", "Kembali ke cerita"),
-            TellWord::GoOn => choose!(self, "Go on", "Teruskan"),
-            TellWord::Halt => choose!(self, "Stop", "Berhenti", context = "button in a story"),
-            TellWord::Again => choose!(self, "Once more", "Sekali lagi"),
-            TellWord::CutOff => choose!(self, "Cut off", "Putuskan", context = "button in a story"),
-            TellWord::LookInside => choose!(self, "Look inside", "Lihat isinya"),
-            TellWord::Hint => choose!(
+            TellWord::Check => tr!(self, "Check my guess"),
+            TellWord::ShowMe => tr!(self, "Just show me"),
+            TellWord::NextStory => tr!(self, "Next story"),
+            TellWord::BackToList => tr!(self, "Back to the list"),
+            TellWord::NextInList => tr!(self, "Next in the list"),
+            TellWord::OwnWay => tr!(self, "You changed the run. The original story is unchanged.",),
+            TellWord::Return => tr!(self, "Back to the story"),
+            TellWord::GoOn => tr!(self, "Go on"),
+            TellWord::Halt => tr!(self, "Stop", context = "button in a story"),
+            TellWord::Again => tr!(self, "Once more"),
+            TellWord::CutOff => tr!(self, "Cut off", context = "button in a story"),
+            TellWord::LookInside => tr!(self, "Look inside"),
+            TellWord::Hint => tr!(
                 self,
                 "Tap anything in the picture: you can crash it, cut it off, or look inside.",
-                "Ketuk apa saja di gambar: bisa dimatikan, diputuskan, atau dilihat isinya.",
             ),
             TellWord::Taller => {
-                choose!(self, "Timeline with messages", "Lini masa dengan pesan")
+                tr!(self, "Timeline with messages")
             }
-            TellWord::Report => choose!(self, "Report", "Laporan", context = "noun"),
-            TellWord::Committed => choose!(self, "committed", "di-commit"),
+            TellWord::Report => tr!(self, "Report", context = "noun"),
+            TellWord::Committed => tr!(self, "committed"),
         }
     }
 
@@ -138,7 +129,7 @@ impl Language {
     #[must_use]
     pub fn tempo(self, tempo: Tempo) -> String {
         let tempo = tempo.text();
-        say!(self, "Speed: {tempo}", "Kecepatan: {tempo}")
+        say!(self, "Speed: {tempo}")
     }
 
     /// A question that is answered later, and when: "Who leads at 2 s?"
@@ -146,7 +137,7 @@ impl Language {
     pub fn asked_at(self, question: &str, at_us: u64) -> String {
         let (question, time) = (question.trim_end_matches(['?', '？']), self.brief(at_us));
         // Translators: {question} is a question without its question mark.
-        say!(self, "{question} at {time} s?", "{question} di {time} s?")
+        say!(self, "{question} at {time} s?")
     }
 
     /// Translates one of a query's possible answers, with a declared lab's own word if it has one.
@@ -161,24 +152,24 @@ impl Language {
     #[must_use]
     pub fn told_answer(self, answer: &str) -> String {
         match answer {
-            NOBODY => choose!(self, "nobody", "tidak ada", context = "answer"),
-            NOTHING => choose!(self, "nothing", "tidak ada", context = "answer"),
-            "yes" => choose!(self, "yes", "ya", context = "answer"),
-            "no" => choose!(self, "no", "tidak", context = "answer"),
-            "more" => choose!(self, "more", "lebih", context = "answer"),
-            "down" => choose!(self, "down", "mati", context = "answer"),
-            "up" => choose!(self, "up", "menyala", context = "answer"),
-            "paused" => choose!(self, "paused", "dijeda", context = "answer"),
-            "cut off" => choose!(self, "cut off", "terputus", context = "answer"),
-            "waiting" => choose!(self, "waiting", "menunggu", context = "answer"),
-            "alive" => choose!(self, "alive", "hidup", context = "answer"),
-            "suspect" => choose!(self, "suspect", "dicurigai", context = "answer"),
-            "failed" => choose!(self, "failed", "gagal", context = "answer"),
-            "forgotten" => choose!(self, "forgotten", "dilupakan", context = "answer"),
-            "out" => choose!(self, "with a consumer", "di consumer", context = "answer"),
-            "done" => choose!(self, "done", "selesai", context = "answer"),
-            "dead" => choose!(self, "dead letter", "dead letter", context = "answer"),
-            "lost" => choose!(self, "lost", "hilang", context = "answer"),
+            NOBODY => tr!(self, "nobody", context = "answer"),
+            NOTHING => tr!(self, "nothing", context = "answer"),
+            "yes" => tr!(self, "yes", context = "answer"),
+            "no" => tr!(self, "no", context = "answer"),
+            "more" => tr!(self, "more", context = "answer"),
+            "down" => tr!(self, "down", context = "answer"),
+            "up" => tr!(self, "up", context = "answer"),
+            "paused" => tr!(self, "paused", context = "answer"),
+            "cut off" => tr!(self, "cut off", context = "answer"),
+            "waiting" => tr!(self, "waiting", context = "answer"),
+            "alive" => tr!(self, "alive", context = "answer"),
+            "suspect" => tr!(self, "suspect", context = "answer"),
+            "failed" => tr!(self, "failed", context = "answer"),
+            "forgotten" => tr!(self, "forgotten", context = "answer"),
+            "out" => tr!(self, "with a consumer", context = "answer"),
+            "done" => tr!(self, "done", context = "answer"),
+            "dead" => tr!(self, "dead letter", context = "answer"),
+            "lost" => tr!(self, "lost", context = "answer"),
             other => other,
         }
         .to_owned()
@@ -197,23 +188,15 @@ impl Language {
     pub fn verdict(self, lab: Lab, verdict: &Verdict) -> String {
         let [said, found] = self.told_answers(lab, verdict);
         if verdict.said.is_empty() {
-            return say!(self, "The answer: {found}.", "Jawabannya: {found}.");
+            return say!(self, "The answer: {found}.");
         }
         if verdict.said == verdict.found {
-            return say!(self, "✓ Right: {found}.", "✓ Benar: {found}.");
+            return say!(self, "✓ Right: {found}.");
         }
         if !verdict.is_of_run {
-            return say!(
-                self,
-                "✕ You said {said}. The answer: {found}.",
-                "✕ Anda menjawab {said}. Yang benar: {found}.",
-            );
+            return say!(self, "✕ You said {said}. The answer: {found}.",);
         }
-        say!(
-            self,
-            "✕ You said {said}. The run says {found}.",
-            "✕ Anda menjawab {said}. Jawabannya {found}.",
-        )
+        say!(self, "✕ You said {said}. The run says {found}.",)
     }
 
     /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that
@@ -232,23 +215,23 @@ impl Language {
         if !opens_with(&found) && !self.spelled_out(&found).is_some_and(opens_with) {
             self.verdict(lab, verdict)
         } else if verdict.said.is_empty() {
-            say!(self, "The answer:", "Jawabannya:")
+            say!(self, "The answer:")
         } else if verdict.said == verdict.found {
-            say!(self, "✓ Right:", "✓ Benar:")
+            say!(self, "✓ Right:")
         } else {
-            say!(self, "✕ You said {said}. The answer:", "✕ Anda menjawab {said}. Jawabannya:")
+            say!(self, "✕ You said {said}. The answer:")
         }
     }
 
     /// Returns a small number as the word that a caption may open with.
     fn spelled_out(self, number: &str) -> Option<&'static str> {
         Some(match number {
-            "0" => choose!(self, "none", "nol", context = "number"),
-            "1" => choose!(self, "one", "satu", context = "number"),
-            "2" => choose!(self, "two", "dua", context = "number"),
-            "3" => choose!(self, "three", "tiga", context = "number"),
-            "4" => choose!(self, "four", "empat", context = "number"),
-            "5" => choose!(self, "five", "lima", context = "number"),
+            "0" => tr!(self, "none", context = "number"),
+            "1" => tr!(self, "one", context = "number"),
+            "2" => tr!(self, "two", context = "number"),
+            "3" => tr!(self, "three", context = "number"),
+            "4" => tr!(self, "four", context = "number"),
+            "5" => tr!(self, "five", context = "number"),
             _ => return None,
         })
     }

@@ -234,7 +234,7 @@ mod tests {
         assert!(picture.strokes.len() > 8, "{}", picture.strokes.len());
         let marks = [(120, "a & <b>".to_owned(), true)];
         let text =
-            svg(Language::English, &picture, session.names(), "Why? <i>", &marks, Some(900.0));
+            svg(Language::ENGLISH, &picture, session.names(), "Why? <i>", &marks, Some(900.0));
         for stroke in &picture.strokes {
             assert!(style(&stroke.class).is_some(), "no style for {:?}", stroke.class);
             assert!(text.contains(&stroke.path), "{:?}", stroke.class);
@@ -251,7 +251,7 @@ mod tests {
     #[test]
     fn elements_are_closed_in_their_order() {
         let session = played();
-        let text = svg(Language::English, &drawn(&session), session.names(), "x", &[], None);
+        let text = svg(Language::ENGLISH, &drawn(&session), session.names(), "x", &[], None);
         let mut open = Vec::new();
         for tag in text.split('<').skip(1) {
             let name = tag.split([' ', '>', '/']).next().unwrap_or_default();

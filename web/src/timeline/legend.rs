@@ -81,7 +81,7 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
     html! {
         <p class="lane-legend" aria-hidden="true">
             <span class="intro">
-                { say!(language, "Rows: {nodes}", "Baris: {nodes}") }
+                { say!(language, "Rows: {nodes}") }
             </span>
             <span>{ for states.into_iter().map(entry) }</span>
         </p>

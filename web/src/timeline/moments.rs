@@ -28,7 +28,7 @@ pub struct KeyMoment {
 /// Returns the moment at which too many liars misled an honest node.
 pub(crate) fn harm_by_liars(language: Language, reports: &[CheckReport]) -> Option<KeyMoment> {
     let (_, failure) = main_failure_by_liars(reports)?;
-    let label = say!(language, "misled", "tertipu");
+    let label = say!(language, "misled");
     Some(KeyMoment { time_us: failure.moment.time_us, node: *failure.nodes.last()?, label })
 }
 

@@ -4,7 +4,7 @@ use lockstep_core::analysis::timeline_data::{Arrow, End};
 use lockstep_core::lab::Session;
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// A fixed text about how the timeline is looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,43 +40,41 @@ pub enum TimelineWord {
 impl Language {
     /// A fixed text about how the timeline is looked at.
     #[must_use]
-    pub const fn timeline(self, word: TimelineWord) -> &'static str {
+    pub fn timeline(self, word: TimelineWord) -> &'static str {
         match word {
             TimelineWord::Row => {
-                choose!(self, "What the timeline shows", "Yang ditampilkan lini masa")
+                tr!(self, "What the timeline shows")
             }
-            TimelineWord::View => choose!(self, "Zoom and filter", "Zoom dan filter"),
-            TimelineWord::Messages => choose!(self, "Messages", "Pesan"),
-            TimelineWord::ZoomIn => choose!(self, "Zoom in", "Perbesar"),
-            TimelineWord::ZoomOut => choose!(self, "Zoom out", "Perkecil"),
-            TimelineWord::Whole => choose!(self, "Whole run", "Seluruhnya"),
-            TimelineWord::Unfold => choose!(self, "Lanes and branches", "Lajur dan cabang"),
-            TimelineWord::Taller => choose!(self, "Height of the timeline", "Tinggi lini masa"),
-            TimelineWord::PanBack => choose!(self, "Earlier on the timeline", "Geser ke awal"),
-            TimelineWord::PanForward => choose!(self, "Later on the timeline", "Geser ke akhir"),
+            TimelineWord::View => tr!(self, "Zoom and filter"),
+            TimelineWord::Messages => tr!(self, "Messages"),
+            TimelineWord::ZoomIn => tr!(self, "Zoom in"),
+            TimelineWord::ZoomOut => tr!(self, "Zoom out"),
+            TimelineWord::Whole => tr!(self, "Whole run"),
+            TimelineWord::Unfold => tr!(self, "Lanes and branches"),
+            TimelineWord::Taller => tr!(self, "Height of the timeline"),
+            TimelineWord::PanBack => tr!(self, "Earlier on the timeline"),
+            TimelineWord::PanForward => tr!(self, "Later on the timeline"),
             TimelineWord::EventBefore => {
-                choose!(self, "Previous event in this lane", "Peristiwa sebelumnya di lajur ini")
+                tr!(self, "Previous event in this lane")
             }
             TimelineWord::EventAfter => {
-                choose!(self, "Next event in this lane", "Peristiwa berikutnya di lajur ini")
+                tr!(self, "Next event in this lane")
             }
-            TimelineWord::Dense => choose!(
-                self,
-                "Too many messages to draw: the bars show activity. Zoom in to see them.",
-                "Pesan terlalu banyak: batang menunjukkan aktivitas. Perbesar untuk melihatnya.",
-            ),
+            TimelineWord::Dense => {
+                tr!(self, "Too many messages to draw: the bars show activity. Zoom in to see them.",)
+            }
         }
     }
 
     /// A group of kinds of messages.
     #[must_use]
-    pub const fn message_group(self, group: Group) -> &'static str {
+    pub fn message_group(self, group: Group) -> &'static str {
         match group {
-            Group::Votes => choose!(self, "votes", "suara"),
-            Group::Entries => choose!(self, "entries", "entri"),
-            Group::Acks => choose!(self, "acks", "konfirmasi"),
-            Group::Clients => choose!(self, "clients", "klien"),
-            Group::Beats => choose!(self, "heartbeats", "heartbeat"),
+            Group::Votes => tr!(self, "votes"),
+            Group::Entries => tr!(self, "entries"),
+            Group::Acks => tr!(self, "acks"),
+            Group::Clients => tr!(self, "clients"),
+            Group::Beats => tr!(self, "heartbeats"),
         }
     }
 
@@ -87,24 +85,14 @@ impl Language {
         let name = session.names().message(arrow.id);
         let (sent, end) = (self.seconds(arrow.sent_us), self.seconds(arrow.end_us));
         match arrow.end {
-            End::Arrived => say!(
-                self,
-                "{name}, {kind}: sent at {sent} s, arrived at {end} s.",
-                "{name}, {kind}: dikirim {sent} s, tiba {end} s.",
-            ),
+            End::Arrived => say!(self, "{name}, {kind}: sent at {sent} s, arrived at {end} s.",),
             End::Lost(reason) => {
                 let why = self.loss_reason(reason);
-                say!(
-                    self,
-                    "{name}, {kind}: sent at {sent} s, lost at {end} s: {why}.",
-                    "{name}, {kind}: dikirim {sent} s, hilang {end} s: {why}.",
-                )
+                say!(self, "{name}, {kind}: sent at {sent} s, lost at {end} s: {why}.",)
             }
-            End::UnderWay | End::Held => say!(
-                self,
-                "{name}, {kind}: sent at {sent} s, in flight.",
-                "{name}, {kind}: sedang dikirim sejak {sent} s.",
-            ),
+            End::UnderWay | End::Held => {
+                say!(self, "{name}, {kind}: sent at {sent} s, in flight.",)
+            }
         }
     }
 }

@@ -41,7 +41,7 @@ fn each_part_has_an_address_and_leads_to_the_next() {
         assert_eq!(model.run.origin, Origin::Gallery(story));
         let fragment = ShortLink::to(story).to_string();
         let telling = model.story.as_ref().expect("it is told");
-        let claims = tour::view::claims(telling, &model.run, Language::English, &Callback::noop());
+        let claims = tour::view::claims(telling, &model.run, Language::ENGLISH, &Callback::noop());
         assert_eq!(claims.is_some(), fragment == "tour=10");
         act(&mut model, [Action::Story(story::Action::Next)]);
         go_to_end(&mut model);
@@ -73,10 +73,10 @@ fn part_4_leads_to_failures_and_recoveries_in_every_language() {
     assert!(model.story.is_none() && model.tab == Tab::Events);
     let (listing, names) = (&model.search.listing, model.run.session.names());
     for words in ["n3 declares n1 failed", "n3 trusts n1 again"] {
-        let says = |event| Language::English.sentence(names, event).contains(words);
+        let says = |event| Language::ENGLISH.sentence(names, event).contains(words);
         assert!(listing.rows().iter().any(says), "{words}");
     }
-    let sieve = listing.filter.sieve(Language::Indonesian, names);
+    let sieve = listing.filter.sieve(Language::indonesian(), names);
     assert!(listing.rows().iter().all(|event| sieve.admits(event)));
 }
 
@@ -121,7 +121,7 @@ fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
     settle(&mut model);
     act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2)))), Command::Crash.into()]);
     settle(&mut model);
-    let said = crate::app::view::said(&model, Language::English);
+    let said = crate::app::view::said(&model, Language::ENGLISH);
     assert!(said.starts_with("You crashed n3. The story crashes n1 and n2"), "{said}");
     assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
 }

@@ -4,112 +4,75 @@ use lockstep_core::scenario::gallery::TourPart;
 
 use crate::quiz::QuizWord;
 use crate::tour::Action;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// A part by its number.
     pub(super) fn tour_part(self, part: TourPart) -> String {
         let number = part.number().to_ascii_uppercase();
-        say!(self, "part {number}", "bagian {number}")
+        say!(self, "part {number}")
     }
 
     /// The way into the tour, for somebody who was at this part last.
     pub(super) fn tour_entry(self, last: Option<TourPart>) -> String {
         match last.map(|part| self.tour_part(part)) {
             // Translators: {part} is a phrase such as "part 3".
-            Some(part) => say!(self, "Continue the tour: {part}", "Lanjutkan tur: {part}"),
-            None => choose!(self, "Take the tour", "Ikuti tur").to_owned(),
+            Some(part) => say!(self, "Continue the tour: {part}"),
+            None => tr!(self, "Take the tour").to_owned(),
         }
     }
 
     /// The way from a part into the laboratory.
-    pub(super) const fn tour_offer(self, action: Action) -> &'static str {
+    pub(super) fn tour_offer(self, action: Action) -> &'static str {
         match action {
-            Action::Events => choose!(self, "Show the events", "Lihat peristiwa"),
-            Action::Metrics => choose!(self, "Show the metrics", "Lihat metrik"),
+            Action::Events => tr!(self, "Show the events"),
+            Action::Metrics => tr!(self, "Show the metrics"),
             Action::Quiz => self.quiz(QuizWord::Title),
         }
     }
 
     /// The claim that a part puts to the test, and what its run shows.
-    pub(super) const fn tour_claim(self, part: TourPart) -> Option<[&'static str; 2]> {
+    pub(super) fn tour_claim(self, part: TourPart) -> Option<[&'static str; 2]> {
         Some(match part {
             TourPart::Introduction => [
-                choose!(self, "It tolerates faults", "Tahan gangguan"),
-                choose!(
-                    self,
-                    "Any one machine may crash, but not the store",
-                    "Satu mesin boleh mati, tetapi store tidak"
-                ),
+                tr!(self, "It tolerates faults"),
+                tr!(self, "Any one machine may crash, but not the store"),
             ],
-            TourPart::StartUp => [
-                choose!(self, "Up means working", "Hidup berarti berfungsi"),
-                choose!(
-                    self,
-                    "Only if a majority can communicate",
-                    "Hanya jika mayoritas saling terhubung"
-                ),
-            ],
+            TourPart::StartUp => {
+                [tr!(self, "Up means working"), tr!(self, "Only if a majority can communicate")]
+            }
             TourPart::Election => [
-                choose!(self, "It elects a leader automatically", "Leader dipilih otomatis"),
-                choose!(self, "Yes, sometimes needlessly", "Ya, kadang padahal tidak perlu"),
+                tr!(self, "It elects a leader automatically"),
+                tr!(self, "Yes, sometimes needlessly"),
             ],
             TourPart::Communication => [
-                choose!(self, "Heartbeats detect failures", "Heartbeat mendeteksi kegagalan"),
-                choose!(
-                    self,
-                    "A pause or a cut link looks like a crash",
-                    "Jeda atau jalur putus tampak seperti crash"
-                ),
+                tr!(self, "Heartbeats detect failures"),
+                tr!(self, "A pause or a cut link looks like a crash"),
             ],
-            TourPart::Client => [
-                choose!(self, "A timeout means failure", "Timeout berarti gagal"),
-                choose!(self, "The request may have succeeded", "Permintaannya mungkin berhasil"),
-            ],
+            TourPart::Client => {
+                [tr!(self, "A timeout means failure"), tr!(self, "The request may have succeeded")]
+            }
             TourPart::Deadlock => [
-                choose!(self, "Deadlock is prevented", "Deadlock dicegah"),
-                choose!(
-                    self,
-                    "It is detected, and a client is aborted",
-                    "Deadlock dideteksi, lalu satu klien di-abort"
-                ),
+                tr!(self, "Deadlock is prevented"),
+                tr!(self, "It is detected, and a client is aborted"),
             ],
             TourPart::Delivery => [
-                choose!(self, "Each message is delivered once", "Tiap pesan dikirim sekali"),
-                choose!(
-                    self,
-                    "At least once, if it reached a disk",
-                    "Setidaknya sekali, bila sudah sampai ke disk"
-                ),
+                tr!(self, "Each message is delivered once"),
+                tr!(self, "At least once, if it reached a disk"),
             ],
             TourPart::Coherence => [
-                choose!(self, "The caches are coherent", "Cache selalu koheren"),
-                choose!(
-                    self,
-                    "Yes: a write invalidates all other copies",
-                    "Ya: penulisan menginvalidasi semua salinan lain"
-                ),
+                tr!(self, "The caches are coherent"),
+                tr!(self, "Yes: a write invalidates all other copies"),
             ],
             TourPart::Failure => [
-                choose!(self, "No data is lost", "Tidak ada data hilang"),
-                choose!(
-                    self,
-                    "A write held in only one cache can be lost",
-                    "Data yang hanya ada di satu cache bisa hilang"
-                ),
+                tr!(self, "No data is lost"),
+                tr!(self, "A write held in only one cache can be lost"),
             ],
             TourPart::Figures => [
-                choose!(self, "It is fast and available", "Cepat dan selalu tersedia"),
-                choose!(
-                    self,
-                    "In a partition, the minority is not served",
-                    "Saat partisi, sisi minoritas tidak dilayani"
-                ),
+                tr!(self, "It is fast and available"),
+                tr!(self, "In a partition, the minority is not served"),
             ],
-            TourPart::Tests => [
-                choose!(self, "All tests pass", "Semua tes lolos"),
-                choose!(self, "There can still be a bug", "Tetap bisa ada bug"),
-            ],
+            TourPart::Tests => [tr!(self, "All tests pass"), tr!(self, "There can still be a bug")],
             TourPart::Conclusion => return None,
         })
     }

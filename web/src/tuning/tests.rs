@@ -38,7 +38,7 @@ fn searching(story: Story) -> (Model, Vec<Action>) {
     let (link, options) = asked(&effects).unwrap();
     let (options, mut findings) = (pack(&Options { steps: 1, ..options }), Vec::new());
     let give = &mut |(packed, _)| findings.push(Action::Found(packed));
-    carry_out(Language::English, &["tune", link, &options], Vec::new(), give).unwrap();
+    carry_out(Language::ENGLISH, &["tune", link, &options], Vec::new(), give).unwrap();
     (model, findings)
 }
 

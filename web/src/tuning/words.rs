@@ -12,46 +12,40 @@ use crate::tuning::{Opened, Status};
 use crate::words::number::grouped;
 use crate::words::{Language, Text, capitalised, plural, say, sentences, text};
 
-pub(super) const BACK: Text = text!("Back to the results", "Kembali ke hasil");
-pub(super) const STOP: Text = text!("Stop", "Hentikan");
-pub(super) const AGAIN: Text = text!("Search again", "Cari lagi");
-pub(super) const PROGRESS: Text = text!("Progress", "Kemajuan");
-pub(super) const TRAFFIC: Text = text!("Heartbeat traffic", "Lalu lintas heartbeat");
-pub(super) const OPEN_RUN: Text = text!("Open a run", "Buka simulasi");
-pub(super) const APPLY: Text = text!("Use in my scenario", "Pakai di skenario saya");
-pub(super) const COPY: Text = text!("Copy", "Salin");
-pub(super) const SELECTED: Text = text!("Selected setting", "Setelan terpilih");
-pub(super) const METHOD: Text = text!("How this is measured", "Cara mengukurnya");
-pub(super) const YOURS: Text = text!("yours", "milik Anda", context = "your setting");
-pub(super) const RECOMMENDED: Text = text!("recommended", "disarankan");
-pub(super) const FRONT: Text = text!("Pareto front", "Pareto front");
-pub(super) const OTHERS: Text = text!("other settings", "setelan lain");
-pub(super) const THIN: Text = text!("thin margin", "margin tipis");
-pub(super) const TRADE_OFF: Text = text!("trade-off", "kompromi");
-pub(super) const WORSE: Text = text!("worse on your script", "lebih buruk di skrip Anda");
-pub(super) const NO_MAJORITY: Text =
-    text!("a majority may not elect", "mayoritas bisa gagal memilih");
-pub(super) const SCRIPT_COLUMN: Text = text!("Elections in your script", "Pemilihan di skrip Anda");
-pub(super) const NOT_FRESH: Text = text!("search seeds", "seed pencarian");
-pub(super) const X_AXIS: Text =
-    text!("Outage after a leader crash", "Downtime setelah leader crash");
-pub(super) const Y_AXIS: Text = text!("Needless elections an hour", "Pemilihan tak perlu per jam");
+pub(super) const BACK: Text = text!("Back to the results");
+pub(super) const STOP: Text = text!("Stop");
+pub(super) const AGAIN: Text = text!("Search again");
+pub(super) const PROGRESS: Text = text!("Progress");
+pub(super) const TRAFFIC: Text = text!("Heartbeat traffic");
+pub(super) const OPEN_RUN: Text = text!("Open a run");
+pub(super) const APPLY: Text = text!("Use in my scenario");
+pub(super) const COPY: Text = text!("Copy");
+pub(super) const SELECTED: Text = text!("Selected setting");
+pub(super) const METHOD: Text = text!("How this is measured");
+pub(super) const YOURS: Text = text!("yours", context = "your setting");
+pub(super) const RECOMMENDED: Text = text!("recommended");
+pub(super) const FRONT: Text = text!("Pareto front");
+pub(super) const OTHERS: Text = text!("other settings");
+pub(super) const THIN: Text = text!("thin margin");
+pub(super) const TRADE_OFF: Text = text!("trade-off");
+pub(super) const WORSE: Text = text!("worse on your script");
+pub(super) const NO_MAJORITY: Text = text!("a majority may not elect");
+pub(super) const SCRIPT_COLUMN: Text = text!("Elections in your script");
+pub(super) const NOT_FRESH: Text = text!("search seeds");
+pub(super) const X_AXIS: Text = text!("Outage after a leader crash");
+pub(super) const Y_AXIS: Text = text!("Needless elections an hour");
 pub(super) const COLUMNS: [Text; 4] = [
-    text!("Election timeout, heartbeat", "Timeout pemilihan, heartbeat"),
-    text!("Outage", "Downtime"),
-    text!("Needless elections/h", "Pemilihan tak perlu/jam"),
-    text!("Heart\u{ad}beats/s", "Heart\u{ad}beat/s"),
+    text!("Election timeout, heartbeat"),
+    text!("Outage"),
+    text!("Needless elections/h"),
+    text!("Heart\u{ad}beats/s"),
 ];
 pub(super) const CAVEAT: Text = text!(
     "The search knows only your scenario. If your real servers stall or lose messages, add that \
      first.",
-    "Pencarian hanya mengenal skenario Anda. Jika server asli tersendat atau kehilangan pesan, \
-     tambahkan itu dahulu.",
 );
-pub(super) const PLOT: Text = text!(
-    "Plot of outage against needless elections. The table lists the same settings.",
-    "Grafik downtime terhadap pemilihan tak perlu. Tabel memuat setelan yang sama.",
-);
+pub(super) const PLOT: Text =
+    text!("Plot of outage against needless elections. The table lists the same settings.",);
 
 /// Writes a measured time in whole milliseconds.
 pub(super) fn milliseconds(time_us: u64) -> String {
@@ -81,62 +75,49 @@ pub(super) fn label(language: Language, setting: Setting) -> String {
 
 fn setting(language: Language, setting: Setting) -> String {
     let [range, heartbeat] = timeouts(language, setting.timeouts);
-    let timeouts = say!(
-        language,
-        "election timeout {range}, heartbeat {heartbeat}",
-        "timeout pemilihan {range}, heartbeat {heartbeat}"
-    );
+    let timeouts = say!(language, "election timeout {range}, heartbeat {heartbeat}");
     with_switches(language, timeouts, setting)
 }
 
 /// Names a limit on heartbeat traffic.
 pub(super) fn traffic(language: Language, factor: u64) -> String {
     match factor {
-        1 => say!(language, "no more than now", "tidak lebih dari sekarang"),
-        _ => say!(language, "up to {factor} times", "hingga {factor} kali"),
+        1 => say!(language, "no more than now"),
+        _ => say!(language, "up to {factor} times"),
     }
 }
 
 /// Labels the switch that lists every setting.
 pub(super) fn show_all(language: Language, count: usize) -> String {
-    say!(language, "List all {count} settings", "Tampilkan semua {count} setelan")
+    say!(language, "List all {count} settings")
 }
 
 /// Says in how many runs a setting elected nobody.
 pub(super) fn no_leader(language: Language, metrics: &Metrics) -> String {
     let Metrics { failed_runs, runs, .. } = metrics;
-    say!(
-        language,
-        "no leader in {failed_runs} of {runs} runs",
-        "tanpa leader pada {failed_runs} dari {runs} simulasi",
-    )
+    say!(language, "no leader in {failed_runs} of {runs} runs",)
 }
 
 /// Counts the settings that the plot cannot show.
 pub(super) fn failed(language: Language, count: usize) -> String {
-    say!(language, "no leader, not drawn: {count}", "tanpa leader, tidak digambar: {count}")
+    say!(language, "no leader, not drawn: {count}")
 }
 
 /// Explains why there is no search.
 pub(super) const fn unsearchable(why: Unsearchable) -> Text {
     match why {
-        Unsearchable::NoRaft => text!(
-            "The search tunes Raft's timeouts, and this lab does not run Raft.",
-            "Pencarian ini menyetel timeout Raft, sedangkan lab ini tidak menjalankan Raft.",
-        ),
-        Unsearchable::TooFewVoters => text!(
-            "A cluster needs at least three voting servers to survive its leader's crash.",
-            "Klaster butuh sedikitnya tiga server pemilih agar bertahan saat leader crash.",
-        ),
-        Unsearchable::TooSlow => text!(
-            "The search needs timeouts, heartbeats and round trips of at most a minute.",
-            "Timeout, heartbeat, dan round trip tidak boleh lebih dari satu menit.",
-        ),
+        Unsearchable::NoRaft => {
+            text!("The search tunes Raft's timeouts, and this lab does not run Raft.",)
+        }
+        Unsearchable::TooFewVoters => {
+            text!("A cluster needs at least three voting servers to survive its leader's crash.",)
+        }
+        Unsearchable::TooSlow => {
+            text!("The search needs timeouts, heartbeats and round trips of at most a minute.",)
+        }
         Unsearchable::TooBusy => text!(
             "One run takes too many steps. Lower the load or the heartbeat rate, or shorten the \
              script.",
-            "Simulasinya butuh terlalu banyak langkah. Kurangi beban atau laju heartbeat, atau \
-             perpendek skrip.",
         ),
     }
 }
@@ -150,32 +131,21 @@ pub(super) fn status(
     let texts = match (status, report.map(|it| (it, it.stage))) {
         (_, Some((report, Stage::Done(result)))) => return verdict(language, report, result),
         (Status::Running, Some((_, Stage::Confirming))) => [
-            text!("Checking on fresh seeds…", "Memeriksa dengan seed baru…"),
-            text!(
-                "The front and your setting run again, on seeds that the search has not seen.",
-                "Front dan setelan Anda dijalankan lagi dengan seed yang belum dipakai.",
-            ),
+            text!("Checking on fresh seeds…"),
+            text!("The front and your setting run again, on seeds that the search has not seen.",),
         ],
         (Status::Running, _) => [
-            text!("Searching…", "Mencari…"),
-            text!(
-                "Short timeouts replace a crashed leader sooner, but also depose healthy ones.",
-                "Timeout pendek lebih cepat mengganti leader yang crash, tetapi juga menurunkan \
-                 leader yang sehat.",
-            ),
+            text!("Searching…"),
+            text!("Short timeouts replace a crashed leader sooner, but also depose healthy ones.",),
         ],
         (Status::Stopped | Status::Done, _) => [
-            text!("Stopped", "Dihentikan", context = "state of a search"),
-            text!(
-                "These are the results so far. A recommendation needs the check on fresh seeds.",
-                "Ini hasil sejauh ini. Saran baru diberikan setelah pemeriksaan dengan seed baru.",
-            ),
+            text!("Stopped", context = "state of a search"),
+            text!("These are the results so far. A recommendation needs the check on fresh seeds.",),
         ],
         (Status::Lost, _) => [
-            text!("The search failed", "Pencarian gagal"),
+            text!("The search failed"),
             text!(
                 "Its program did not load or has stopped. Check the connection and search again.",
-                "Programnya tidak termuat atau berhenti. Periksa koneksi, lalu cari lagi.",
             ),
         ],
     };
@@ -186,20 +156,18 @@ pub(super) fn status(
 fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Vec<String>) {
     let results = summary(language, report.points[0].metrics());
     // Translators: the results are whole sentences, about the user's own setting.
-    let mut paragraphs = vec![say!(language, "Yours: {results}", "Milik Anda: {results}")];
+    let mut paragraphs = vec![say!(language, "Yours: {results}")];
     let headline = match verdict {
         Verdict::Recommended(index) => {
             let point = &report.points[index];
             let best = setting(language, point.setting());
             paragraphs.insert(0, with_it(language, point));
-            say!(language, "Recommended: {best}", "Disarankan: {best}")
+            say!(language, "Recommended: {best}")
         }
-        Verdict::KeepPresent => say!(
-            language,
-            "Found nothing better that is safe and costs nothing",
-            "Tidak ditemukan yang lebih baik, aman, dan tanpa kerugian",
-        ),
-        Verdict::NoneElects => say!(language, "No recommendation", "Tidak ada saran"),
+        Verdict::KeepPresent => {
+            say!(language, "Found nothing better that is safe and costs nothing",)
+        }
+        Verdict::NoneElects => say!(language, "No recommendation"),
     };
     paragraphs.extend(report.trade_off.map(|index| trade_off(language, report, index)));
     (headline, paragraphs)
@@ -212,16 +180,8 @@ fn trade_off(language: Language, report: &Report, index: usize) -> String {
     let outages_us = point.metrics().outage_us.zip(other.metrics().outage_us);
     let more_us = outages_us.and_then(|(own, other)| own.checked_sub(other));
     let steadier = match more_us.map(milliseconds) {
-        Some(time) => say!(
-            language,
-            "Steadier, for {time} more outage: {setting}.",
-            "Lebih stabil, dengan tambahan downtime {time}: {setting}."
-        ),
-        None => say!(
-            language,
-            "Steadier, at a cost: {setting}.",
-            "Lebih stabil, dengan kerugian lain: {setting}."
-        ),
+        Some(time) => say!(language, "Steadier, for {time} more outage: {setting}."),
+        None => say!(language, "Steadier, at a cost: {setting}."),
     };
     sentences([steadier, with_it(language, point)])
 }
@@ -230,7 +190,7 @@ fn trade_off(language: Language, report: &Report, index: usize) -> String {
 fn with_it(language: Language, point: &Point) -> String {
     let results = summary(language, point.metrics());
     // Translators: the results are whole sentences, about a setting that has just been named.
-    say!(language, "With it: {results}", "Dengan ini: {results}")
+    say!(language, "With it: {results}")
 }
 
 /// Sums up a setting's metrics: the watched runs, the whole script, and the slowest majority. The
@@ -239,18 +199,12 @@ fn summary(language: Language, metrics: &Metrics) -> String {
     let Metrics { needless, runs, failed_runs, majority_failed_runs: failed, .. } = *metrics;
     let seconds = metrics.watched_us / SECOND_US;
     let mut all = vec![match metrics.outage_us.map(milliseconds) {
-        None => say!(
-            language,
-            "no leader in {failed_runs} of {runs} runs.",
-            "tanpa leader pada {failed_runs} dari {runs} simulasi."
-        ),
+        None => say!(language, "no leader in {failed_runs} of {runs} runs."),
         Some(outage) => plural!(
             language,
             needless,
             "outage {outage}, {needless} needless election in {seconds}\u{a0}s without faults.",
             "outage {outage}, {needless} needless elections in {seconds}\u{a0}s without faults.",
-            "downtime {outage}, {needless} pemilihan tak perlu dalam {seconds}\u{a0}s tanpa \
-             gangguan.",
         ),
     }];
     if let Some(script) = metrics.script {
@@ -261,16 +215,10 @@ fn summary(language: Language, metrics: &Metrics) -> String {
             language,
             "A run of your script averages {elections} elections, {leaderless} without a leader \
              and {timed_out} timed-out requests.",
-            "Rata-rata skrip Anda: {elections} pemilihan, {leaderless} tanpa leader, dan \
-             {timed_out} permintaan timeout.",
         ));
     }
     if failed > 0 {
-        all.push(say!(
-            language,
-            "The slowest majority elects nobody in {failed} of {runs} runs.",
-            "Mayoritas paling lambat gagal memilih pada {failed} dari {runs} simulasi."
-        ));
+        all.push(say!(language, "The slowest majority elects nobody in {failed} of {runs} runs."));
     }
     sentences(all)
 }
@@ -280,22 +228,20 @@ pub(super) fn remarks(language: Language, report: &Report, index: usize) -> Stri
     let (point, margin) = (&report.points[index], report.plan.margin);
     let mut all = vec![capitalised(&summary(language, point.metrics()))];
     if let Some(longest) = point.metrics().longest_outage_us.map(milliseconds) {
-        all.push(say!(language, "Longest outage: {longest}.", "Downtime terlama: {longest}."));
+        all.push(say!(language, "Longest outage: {longest}."));
     }
     if !report.plan.has_margin(point.timeouts) {
         all.push(say!(
             language,
             "Thin margin: the timeout spans fewer than {margin} heartbeats, so it is never \
              recommended.",
-            "Margin tipis: timeout kurang dari {margin} heartbeat, jadi tidak pernah disarankan.",
         ));
     }
     if lacks_time(point, &report.plan) {
         let round_trip = milliseconds(report.plan.round_trip_us);
         all.push(say!(
             language,
-            "A vote can take {round_trip}, which is longer than the shortest timeout.",
-            "Pemungutan suara bisa butuh {round_trip}, lebih lama dari timeout terpendek."
+            "A vote can take {round_trip}, which is longer than the shortest timeout."
         ));
     }
     sentences(all)
@@ -311,7 +257,7 @@ fn lacks_time(point: &Point, plan: &Plan) -> bool {
 pub(super) fn plotted_seeds(language: Language, report: &Report) -> String {
     let [seeds, _] = report.plan.seed_counts();
     // Translators: this follows the name of an axis, "Needless elections an hour".
-    say!(language, "on the search's {seeds} seeds", "pada {seeds} seed pencarian")
+    say!(language, "on the search's {seeds} seeds")
 }
 
 /// Captions the table.
@@ -319,13 +265,9 @@ pub(super) fn caption(language: Language, report: &Report) -> String {
     let [seeds, fresh] = report.plan.seed_counts();
     match report.points[0].fresh {
         Some(_) => {
-            say!(language, "Measured on {fresh} fresh seeds", "Diukur pada {fresh} seed baru")
+            say!(language, "Measured on {fresh} fresh seeds")
         }
-        None => say!(
-            language,
-            "Measured on the search's {seeds} seeds",
-            "Diukur pada {seeds} seed pencarian",
-        ),
+        None => say!(language, "Measured on the search's {seeds} seeds",),
     }
 }
 
@@ -337,9 +279,6 @@ pub(super) fn script(language: Language, plan: &Plan) -> Option<String> {
         "Every setting also runs your whole script for {length} s on many seeds, and is not \
          recommended if it does worse there. The watched runs keep only its conditions, short \
          stalls and requests ({kept}).",
-        "Setiap setelan juga menjalankan seluruh skrip Anda selama {length} s pada banyak seed, \
-         dan tidak disarankan bila hasilnya lebih buruk. Simulasi yang diamati hanya memakai \
-         kondisi, jeda singkat, dan permintaannya ({kept}).",
     ))
 }
 
@@ -355,10 +294,6 @@ pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
              Each run is watched for {watch} s without a crash, so any election in it is \
              needless. {CRASHES} copies of it lose their leader: the outage is the mean time \
              until a majority has answered a new one.",
-            "Setiap setelan dijalankan pada {seeds} seed yang sama dari skenario Anda; itulah \
-             isi grafik. Simulasi diamati {watch} s tanpa crash, jadi setiap pemilihan di \
-             dalamnya tidak perlu. {CRASHES} salinannya kehilangan leader: downtime adalah waktu \
-             rata-rata sampai mayoritas menjawab leader baru.",
         ),
         say!(
             language,
@@ -366,10 +301,6 @@ pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
              setting beats yours on fresh seeds beyond noise, lets the slowest majority elect, \
              and its timeout spans at least {margin} heartbeats. Heartbeats are at least \
              {heartbeat} apart.",
-            "Pareto front berisi setelan yang tidak kalah pada kedua metrik sekaligus. \
-             Setelan yang disarankan jelas mengungguli milik Anda pada seed baru, mayoritas \
-             paling lambat tetap bisa memilih, dan timeout-nya sedikitnya {margin} heartbeat. \
-             Jarak heartbeat sedikitnya {heartbeat}.",
         ),
     ]
 }
@@ -378,30 +309,19 @@ pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
 pub(crate) fn opened(language: Language, names: Names, opened: Opened) -> String {
     let setting = setting(language, opened.setting);
     let Some(example) = opened.example else {
-        return say!(
-            language,
-            "Your scenario now has {setting}.",
-            "Skenario Anda kini memakai {setting}."
-        );
+        return say!(language, "Your scenario now has {setting}.");
     };
     let Some(Crash { node, outage_us, .. }) = example.crash else {
-        return say!(
-            language,
-            "With {setting}, this run stays without a leader.",
-            "Dengan {setting}, simulasi ini tetap tanpa leader.",
-        );
+        return say!(language, "With {setting}, this run stays without a leader.",);
     };
     let leader = names.name(node);
     match outage_us.map(milliseconds) {
         Some(outage) => say!(
             language,
-            "Leader {leader} is about to crash. With {setting}, the outage lasts {outage}.",
-            "Sebentar lagi leader {leader} crash. Dengan {setting}, downtime berlangsung {outage}."
+            "Leader {leader} is about to crash. With {setting}, the outage lasts {outage}."
         ),
-        None => say!(
-            language,
-            "Leader {leader} is about to crash. With {setting}, nobody succeeds it.",
-            "Sebentar lagi leader {leader} crash. Dengan {setting}, tidak ada penggantinya."
-        ),
+        None => {
+            say!(language, "Leader {leader} is about to crash. With {setting}, nobody succeeds it.")
+        }
     }
 }

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Draws the link. It opens a new tab, so that the run stays as it is.
 pub(crate) fn link(language: Language) -> Html {
     html! {
         <a class="licenses" href="licenses.txt" rel="license noopener" target="_blank">
-            { choose!(language, "Licences", "Lisensi") }
+            { tr!(language, "Licences") }
         </a>
     }
 }

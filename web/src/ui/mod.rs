@@ -43,7 +43,7 @@ impl<A> PartialEq for Page<A> {
 impl<A> Page<A> {
     /// A fixed text.
     #[must_use]
-    pub const fn word(&self, word: Word) -> &'static str {
+    pub fn word(&self, word: Word) -> &'static str {
         self.language.word(word)
     }
 }

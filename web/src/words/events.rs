@@ -12,7 +12,7 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
 use crate::words::liars::named;
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, say, tr, words};
 
 impl Language {
     /// An event in a sentence. Events that only say what the next ones say better have none.
@@ -20,46 +20,30 @@ impl Language {
     pub fn event(self, names: Names, event: &Event) -> Option<String> {
         let node = names.name(event.node);
         Some(match &event.what {
-            What::Started => say!(self, "{node} starts.", "{node} mulai berjalan."),
+            What::Started => say!(self, "{node} starts."),
             What::Delivered { id, message, .. } => {
                 let what = self.kind_of(message);
                 let from = names.name(id.from);
                 // Translators: {what} is a kind of message, such as "heartbeat".
-                say!(
-                    self,
-                    "{node} receives from {from}: {what}.",
-                    "{node} menerima dari {from}: {what}.",
-                )
+                say!(self, "{node} receives from {from}: {what}.",)
             }
             What::Lost { id, message, reason, .. } => {
                 let what = self.kind_of(message);
                 let (from, to) = (names.name(id.from), names.name(id.to));
                 let why = self.loss_reason(*reason);
                 // Translators: {what} is a kind of message. {why} is a clause.
-                say!(
-                    self,
-                    "A message from {from} to {to} is lost ({what}): {why}.",
-                    "Pesan dari {from} ke {to} hilang ({what}): {why}.",
-                )
+                say!(self, "A message from {from} to {to} is lost ({what}): {why}.",)
             }
-            What::Queued => say!(
-                self,
-                "{node} is paused, so an incoming event has to wait.",
-                "{node} sedang dijeda, jadi peristiwa yang masuk harus menunggu.",
-            ),
+            What::Queued => say!(self, "{node} is paused, so an incoming event has to wait.",),
             // The node's own trace event follows, with the timer's name.
             What::TimedOut(_) if names.has_named_timers => {
-                say!(self, "A timer of {node} expires.", "Sebuah timer {node} habis.")
+                say!(self, "A timer of {node} expires.")
             }
             What::TimedOut(timer) => {
                 let timer = self.timer(*timer);
-                say!(self, "{node}'s {timer} expires.", "{timer} {node} habis.")
+                say!(self, "{node}'s {timer} expires.")
             }
-            What::Synced => say!(
-                self,
-                "{node}'s writes have reached its disk.",
-                "Data yang ditulis {node} sudah tersimpan di disk.",
-            ),
+            What::Synced => say!(self, "{node}'s writes have reached its disk.",),
             What::Chosen(choice) => self.choice(names, choice),
             What::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
             What::Sent { .. } | What::Persisted => return None,
@@ -76,35 +60,19 @@ impl Language {
         Some(match &event.what {
             What::Connected { peer, via: Some(via), .. } => {
                 let (peer, via) = (names.name(*peer), names.name(*via));
-                say!(
-                    self,
-                    "{node} reconnects to {peer} through {via}.",
-                    "{node} kembali tersambung dengan {peer} lewat {via}.",
-                )
+                say!(self, "{node} reconnects to {peer} through {via}.",)
             }
             What::Connected { peer, .. } => {
                 let peer = names.name(*peer);
-                say!(
-                    self,
-                    "{node} reconnects to {peer}.",
-                    "{node} kembali tersambung dengan {peer}.",
-                )
+                say!(self, "{node} reconnects to {peer}.",)
             }
             What::Disconnected { peer, .. } => {
                 let peer = names.name(*peer);
-                say!(
-                    self,
-                    "{node} notices that its connection to {peer} is broken.",
-                    "{node} mendapati koneksinya ke {peer} putus.",
-                )
+                say!(self, "{node} notices that its connection to {peer} is broken.",)
             }
             What::Unanswered { peer } => {
                 let peer = names.name(*peer);
-                say!(
-                    self,
-                    "{node} fails to connect to {peer} and retries.",
-                    "{node} gagal tersambung ke {peer} dan mencoba lagi.",
-                )
+                say!(self, "{node} fails to connect to {peer} and retries.",)
             }
             _ => return None,
         })
@@ -117,55 +85,44 @@ impl Language {
         match choice {
             Choice::Crash(node) => {
                 let node = name(node);
-                say!(self, "{node} crashes.", "{node} dimatikan.")
+                say!(self, "{node} crashes.")
             }
             Choice::DestroyDisk(node) => {
                 let node = name(node);
-                say!(self, "{node}'s disk is destroyed.", "Disk {node} dihancurkan.")
+                say!(self, "{node}'s disk is destroyed.")
             }
             Choice::Disk { node, speed } => self.disk_change(name(node), *speed),
-            Choice::Luck(seed) => say!(
-                self,
-                "Reseeded: from here on, delays, losses and timers use seed {seed}.",
-                "Seed diganti: mulai dari sini, penundaan, pesan hilang, dan timer mengikuti seed \
-                 {seed}.",
-            ),
+            Choice::Luck(seed) => {
+                say!(self, "Reseeded: from here on, delays, losses and timers use seed {seed}.",)
+            }
             Choice::Restart(node) => {
                 let node = name(node);
-                say!(self, "{node} restarts.", "{node} hidup lagi.")
+                say!(self, "{node} restarts.")
             }
             Choice::Pause(node) => {
                 let node = name(node);
-                say!(self, "{node} is paused.", "{node} dijeda.")
+                say!(self, "{node} is paused.")
             }
             Choice::Resume(node) => {
                 let node = name(node);
-                say!(self, "{node} resumes.", "{node} aktif lagi.")
+                say!(self, "{node} resumes.")
             }
-            Choice::Manual(true) => say!(
-                self,
-                "By hand: messages and timers now wait for a tap.",
-                "Manual: pesan dan timer kini menunggu diketuk.",
-            ),
-            Choice::Manual(false) => say!(
-                self,
-                "Messages and timers go on by themselves again.",
-                "Pesan dan timer kembali berjalan sendiri.",
-            ),
+            Choice::Manual(true) => say!(self, "By hand: messages and timers now wait for a tap.",),
+            Choice::Manual(false) => say!(self, "Messages and timers go on by themselves again.",),
             Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
                 let node = name(node);
-                say!(self, "{node}'s timer is forced to expire.", "Timer {node} dipaksa habis.")
+                say!(self, "{node}'s timer is forced to expire.")
             }
             Choice::Operate { node, operation: Ask::Connect(server) } => {
                 let (node, server) = (name(node), name(server));
-                say!(self, "{node} connects to {server}.", "{node} tersambung ke {server}.")
+                say!(self, "{node} connects to {server}.")
             }
             Choice::Operate { node, operation } => {
                 let node = name(node);
                 let own = words(operation.lab()).asked(self, node, operation);
                 own.unwrap_or_else(|| {
                     // Translators: {operation} is an untranslated command, such as "put x 1".
-                    say!(self, "{node} is asked to {operation}.", "{node} diminta {operation}.")
+                    say!(self, "{node} is asked to {operation}.")
                 })
             }
             Choice::Plant { planted, bug } => self.planted(*bug, *planted),
@@ -173,7 +130,7 @@ impl Language {
                 let Some(setting) = AnySetting::numbered(*setting) else { return String::new() };
                 let value = self.setting_value(setting, *value);
                 let setting = self.setting(setting);
-                say!(self, "{setting} is now: {value}.", "{setting} kini: {value}.")
+                say!(self, "{setting} is now: {value}.")
             }
             Choice::Instruct { node, instruction, operand } => {
                 let instruction = Instruction::from_numbers(*instruction, *operand);
@@ -181,7 +138,7 @@ impl Language {
             }
             Choice::ClockRate { node, .. } | Choice::ClockJump { node, .. } => {
                 let node = name(node);
-                say!(self, "{node}'s clock is changed.", "Jam {node} diubah.")
+                say!(self, "{node}'s clock is changed.")
             }
             Choice::Twin { node, sides } => {
                 self.twin(name(node), &sides.each_ref().map(|side| named(names, side)))
@@ -191,7 +148,7 @@ impl Language {
             }
             Choice::StopLying(node) => {
                 let node = name(node);
-                say!(self, "{node} stops lying.", "{node} berhenti berbohong.")
+                say!(self, "{node} stops lying.")
             }
             Choice::AtPlace { place, action } => self.at_place(*place, *action),
             Choice::Locate { node, place } => self.located(name(node), *place),
@@ -206,13 +163,13 @@ impl Language {
         let rule = named.map(|bug| self.any_bug_rule(bug));
         match (rule, planted) {
             (Some(rule), true) => {
-                say!(self, "A bug is planted: {rule}.", "Sebuah bug ditanam: {rule}.")
+                say!(self, "A bug is planted: {rule}.")
             }
             (Some(rule), false) => {
-                say!(self, "A bug is fixed: {rule}.", "Sebuah bug diperbaiki: {rule}.")
+                say!(self, "A bug is fixed: {rule}.")
             }
-            (None, true) => choose!(self, "A bug is planted.", "Sebuah bug ditanam.").to_owned(),
-            (None, false) => choose!(self, "A bug is fixed.", "Sebuah bug diperbaiki.").to_owned(),
+            (None, true) => tr!(self, "A bug is planted.").to_owned(),
+            (None, false) => tr!(self, "A bug is fixed.").to_owned(),
         }
     }
 
@@ -226,27 +183,17 @@ impl Language {
             None => String::new(),
             Some(Instruction::Transfer(to)) => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{told} is asked to transfer leadership to {to}.",
-                    "{told} diminta mengalihkan peran leader ke {to}.",
-                )
+                say!(self, "{told} is asked to transfer leadership to {to}.",)
             }
             Some(Instruction::Reconfigure { voters, learners }) if learners.is_empty() => {
                 let voters = list(voters);
-                say!(
-                    self,
-                    "{told} is asked to change the members to {voters}.",
-                    "{told} diminta mengubah anggota menjadi {voters}.",
-                )
+                say!(self, "{told} is asked to change the members to {voters}.",)
             }
             Some(Instruction::Reconfigure { voters, learners }) => {
                 let (voters, learners) = (list(voters), list(learners));
                 say!(
                     self,
                     "{told} is asked to change the members to {voters}, and the learners to \
-                     {learners}.",
-                    "{told} diminta mengubah anggota menjadi {voters}, dan learner menjadi \
                      {learners}.",
                 )
             }
@@ -259,38 +206,25 @@ impl Language {
             Choice::Cut { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
                 let arrow = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {arrow} {to} is cut.", "Jalur {from} {arrow} {to} diputus.")
+                say!(self, "Link {from} {arrow} {to} is cut.")
             }
             Choice::Heal { from, to, both_ways } => {
                 let (from, to) = (name(from), name(to));
                 let arrow = if *both_ways { "↔" } else { "→" };
-                say!(
-                    self,
-                    "Link {from} {arrow} {to} is healed.",
-                    "Jalur {from} {arrow} {to} dipulihkan."
-                )
+                say!(self, "Link {from} {arrow} {to} is healed.")
             }
-            Choice::HealAll => {
-                choose!(self, "All links are healed.", "Semua jalur dipulihkan.").to_owned()
-            }
+            Choice::HealAll => tr!(self, "All links are healed.").to_owned(),
             Choice::Partition(groups) => {
                 let group =
                     |group: &Vec<NodeId>| self.list(&group.iter().map(name).collect::<Vec<_>>());
                 let sides = groups.iter().map(group).collect::<Vec<_>>().join(" | ");
-                say!(self, "The network is partitioned: {sides}.", "Jaringan terpartisi: {sides}.")
+                say!(self, "The network is partitioned: {sides}.")
             }
-            Choice::Network(_) => {
-                choose!(self, "The network settings change.", "Pengaturan jaringan diubah.")
-                    .to_owned()
-            }
+            Choice::Network(_) => tr!(self, "The network settings change.").to_owned(),
             Choice::Link { from, to, both_ways, .. } => {
                 let (from, to) = (name(from), name(to));
                 let arrow = if *both_ways { "↔" } else { "→" };
-                say!(
-                    self,
-                    "Link {from} {arrow} {to} gets its own settings.",
-                    "Jalur {from} {arrow} {to} mendapat pengaturan sendiri.",
-                )
+                say!(self, "Link {from} {arrow} {to} gets its own settings.",)
             }
             _ => self.message_choice(names, choice),
         }
@@ -301,23 +235,23 @@ impl Language {
         match choice {
             Choice::Lose(id) => {
                 let id = name(id);
-                say!(self, "Message {id} is lost.", "Pesan {id} dihilangkan.")
+                say!(self, "Message {id} is lost.")
             }
             Choice::Duplicate(id) => {
                 let id = name(id);
-                say!(self, "Message {id} is duplicated.", "Pesan {id} terduplikasi.")
+                say!(self, "Message {id} is duplicated.")
             }
             Choice::Delay { message, by_us } => {
                 let (id, longer) = (name(message), self.duration(*by_us));
-                say!(self, "Message {id} is delayed by {longer}.", "Pesan {id} tertunda {longer}.")
+                say!(self, "Message {id} is delayed by {longer}.")
             }
             Choice::Hold(id) => {
                 let id = name(id);
-                say!(self, "Message {id} is held back.", "Pesan {id} ditahan.")
+                say!(self, "Message {id} is held back.")
             }
             Choice::Deliver(id) => {
                 let id = name(id);
-                say!(self, "Message {id} is delivered.", "Pesan {id} diantarkan.")
+                say!(self, "Message {id} is delivered.")
             }
             _ => String::new(),
         }
@@ -356,49 +290,49 @@ impl Language {
     #[must_use]
     pub fn choice_icon(self, choice: &Choice) -> &'static str {
         match choice {
-            Choice::Crash(_) => choose!(self, "crash", "mati", context = "intervention"),
+            Choice::Crash(_) => tr!(self, "crash", context = "intervention"),
             Choice::DestroyDisk(_) => {
-                choose!(self, "disk lost", "disk hilang", context = "intervention")
+                tr!(self, "disk lost", context = "intervention")
             }
             Choice::Disk { speed, .. } => self.disk_speed(*speed),
-            Choice::Luck(_) => choose!(self, "reseed", "ganti seed", context = "intervention"),
-            Choice::Restart(_) => choose!(self, "restart", "hidup", context = "intervention"),
-            Choice::Pause(_) => choose!(self, "pause", "jeda", context = "intervention"),
-            Choice::Resume(_) => choose!(self, "resume", "lanjut", context = "intervention"),
+            Choice::Luck(_) => tr!(self, "reseed", context = "intervention"),
+            Choice::Restart(_) => tr!(self, "restart", context = "intervention"),
+            Choice::Pause(_) => tr!(self, "pause", context = "intervention"),
+            Choice::Resume(_) => tr!(self, "resume", context = "intervention"),
             Choice::Fire { .. } | Choice::FireTwin { .. } => {
-                choose!(self, "time out", "timeout", context = "intervention")
+                tr!(self, "time out", context = "intervention")
             }
-            Choice::Manual(true) => choose!(self, "by hand", "manual", context = "intervention"),
+            Choice::Manual(true) => tr!(self, "by hand", context = "intervention"),
             Choice::Manual(false) => {
-                choose!(self, "automatic", "otomatis", context = "intervention")
+                tr!(self, "automatic", context = "intervention")
             }
-            Choice::Cut { .. } => choose!(self, "cut", "putus", context = "intervention"),
+            Choice::Cut { .. } => tr!(self, "cut", context = "intervention"),
             Choice::Heal { .. } | Choice::HealAll => {
-                choose!(self, "heal", "pulih", context = "intervention")
+                tr!(self, "heal", context = "intervention")
             }
-            Choice::Partition(_) => choose!(self, "partition", "partisi", context = "intervention"),
-            Choice::Lose(_) => choose!(self, "lose", "hilang", context = "intervention"),
+            Choice::Partition(_) => tr!(self, "partition", context = "intervention"),
+            Choice::Lose(_) => tr!(self, "lose", context = "intervention"),
             Choice::Duplicate(_) => {
-                choose!(self, "duplicate", "duplikat", context = "intervention")
+                tr!(self, "duplicate", context = "intervention")
             }
-            Choice::Delay { .. } => choose!(self, "delay", "tunda", context = "intervention"),
-            Choice::Hold(_) => choose!(self, "hold", "tahan", context = "intervention"),
-            Choice::Deliver(_) => choose!(self, "deliver", "antar", context = "intervention"),
-            Choice::Network(_) => choose!(self, "network", "jaringan", context = "intervention"),
-            Choice::Link { .. } => choose!(self, "link", "jalur", context = "intervention"),
+            Choice::Delay { .. } => tr!(self, "delay", context = "intervention"),
+            Choice::Hold(_) => tr!(self, "hold", context = "intervention"),
+            Choice::Deliver(_) => tr!(self, "deliver", context = "intervention"),
+            Choice::Network(_) => tr!(self, "network", context = "intervention"),
+            Choice::Link { .. } => tr!(self, "link", context = "intervention"),
             Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
-                choose!(self, "clock", "jam", context = "intervention")
+                tr!(self, "clock", context = "intervention")
             }
             Choice::Operate { .. } => {
-                choose!(self, "operation", "operasi", context = "intervention")
+                tr!(self, "operation", context = "intervention")
             }
-            Choice::Plant { .. } => choose!(self, "bug", "bug", context = "intervention"),
+            Choice::Plant { .. } => tr!(self, "bug", context = "intervention"),
             Choice::AtPlace { action, .. } => self.place_action(*action),
-            Choice::Locate { .. } => choose!(self, "move", "pindah", context = "intervention"),
-            Choice::Twin { .. } => choose!(self, "lies", "berbohong", context = "intervention"),
-            Choice::Tamper { .. } => choose!(self, "alters", "mengubah", context = "intervention"),
+            Choice::Locate { .. } => tr!(self, "move", context = "intervention"),
+            Choice::Twin { .. } => tr!(self, "lies", context = "intervention"),
+            Choice::Tamper { .. } => tr!(self, "alters", context = "intervention"),
             Choice::StopLying(_) => {
-                choose!(self, "stops lying", "jujur lagi", context = "intervention")
+                tr!(self, "stops lying", context = "intervention")
             }
             Choice::Set { setting, .. } => {
                 AnySetting::numbered(*setting).map_or("", |setting| self.setting(setting))
@@ -406,9 +340,9 @@ impl Language {
             Choice::Instruct { instruction, operand, .. } => {
                 match Instruction::from_numbers(*instruction, *operand) {
                     Some(Instruction::Transfer(_)) => {
-                        choose!(self, "transfer", "alihkan", context = "intervention")
+                        tr!(self, "transfer", context = "intervention")
                     }
-                    _ => choose!(self, "members", "anggota", context = "intervention"),
+                    _ => tr!(self, "members", context = "intervention"),
                 }
             }
         }
@@ -420,63 +354,48 @@ impl Language {
         match timer {
             Timer::Lodged(_) => self.timer(timer.split().1),
             Timer::Election => {
-                choose!(self, "election timer", "Timer pemilihan", context = "timer as a subject")
+                tr!(self, "election timer", context = "timer as a subject")
             }
             Timer::Heartbeat => {
-                choose!(self, "heartbeat timer", "Timer heartbeat", context = "timer as a subject")
+                tr!(self, "heartbeat timer", context = "timer as a subject")
             }
-            Timer::RequestTimeout => choose!(
-                self,
-                "request timeout",
-                "Timeout permintaan",
-                context = "timer as a subject"
-            ),
+            Timer::RequestTimeout => tr!(self, "request timeout", context = "timer as a subject"),
             Timer::Retry => {
-                choose!(self, "retry timer", "Timer coba lagi", context = "timer as a subject")
+                tr!(self, "retry timer", context = "timer as a subject")
             }
             Timer::Load => {
-                choose!(self, "workload timer", "Timer beban kerja", context = "timer as a subject")
+                tr!(self, "workload timer", context = "timer as a subject")
             }
-            Timer::Duty => choose!(
-                self,
-                "leader task timer",
-                "Timer tugas leader",
-                context = "timer as a subject"
-            ),
+            Timer::Duty => tr!(self, "leader task timer", context = "timer as a subject"),
             Timer::Work => {
-                choose!(self, "work timer", "Timer kerja", context = "timer as a subject")
+                tr!(self, "work timer", context = "timer as a subject")
             }
             Timer::Renewal => {
-                choose!(self, "renewal timer", "Timer pembaruan", context = "timer as a subject")
+                tr!(self, "renewal timer", context = "timer as a subject")
             }
             Timer::Retransmission => {
-                choose!(
-                    self,
-                    "retransmission timer",
-                    "Timer pengiriman ulang",
-                    context = "timer as a subject"
-                )
+                tr!(self, "retransmission timer", context = "timer as a subject")
             }
             Timer::Silence => {
-                choose!(self, "silence timer", "Timer keheningan", context = "timer as a subject")
+                tr!(self, "silence timer", context = "timer as a subject")
             }
             Timer::Probe => {
-                choose!(self, "probe timer", "Timer probe", context = "timer as a subject")
+                tr!(self, "probe timer", context = "timer as a subject")
             }
             Timer::OtherProbe => {
-                choose!(self, "Lifeguard timer", "Timer Lifeguard", context = "timer as a subject")
+                tr!(self, "Lifeguard timer", context = "timer as a subject")
             }
         }
     }
 
-    pub(crate) const fn loss_reason(self, reason: LossReason) -> &'static str {
+    pub(crate) fn loss_reason(self, reason: LossReason) -> &'static str {
         match reason {
-            LossReason::Chance => choose!(self, "the network dropped it", "dibuang jaringan"),
-            LossReason::Cut => choose!(self, "the link is cut", "jalur terputus"),
-            LossReason::Choice => choose!(self, "it was dropped on purpose", "sengaja dihilangkan"),
-            LossReason::Down => choose!(self, "the receiver is down", "penerima sedang mati"),
+            LossReason::Chance => tr!(self, "the network dropped it"),
+            LossReason::Cut => tr!(self, "the link is cut"),
+            LossReason::Choice => tr!(self, "it was dropped on purpose"),
+            LossReason::Down => tr!(self, "the receiver is down"),
             LossReason::Disconnected => {
-                choose!(self, "the connection is broken", "koneksinya putus")
+                tr!(self, "the connection is broken")
             }
         }
     }
@@ -486,52 +405,40 @@ impl Language {
         let choice = self.choice(names, choice);
         let (choice, why) = (choice.trim_end_matches(['.', '。']), self.refusal(refusal));
         // Translators: {choice} is a sentence without its full stop. {why} is a clause.
-        say!(self, "Ignored ({why}): {choice}.", "Diabaikan ({why}): {choice}.")
+        say!(self, "Ignored ({why}): {choice}.")
     }
 
-    const fn refusal(self, refusal: Refusal) -> &'static str {
+    fn refusal(self, refusal: Refusal) -> &'static str {
         match refusal {
-            Refusal::Down => choose!(self, "the node is down", "node sedang mati"),
-            Refusal::Up => choose!(self, "the node is up", "node sedang hidup"),
-            Refusal::Paused => choose!(self, "the node is paused", "node sedang dijeda"),
+            Refusal::Down => tr!(self, "the node is down"),
+            Refusal::Up => tr!(self, "the node is up"),
+            Refusal::Paused => tr!(self, "the node is paused"),
             Refusal::NotPaused => {
-                choose!(self, "the node is not paused", "node tidak sedang dijeda")
+                tr!(self, "the node is not paused")
             }
             Refusal::TimerStopped => {
-                choose!(self, "the timer is not running", "timer tidak berjalan")
+                tr!(self, "the timer is not running")
             }
             Refusal::NoSuchMessage => {
-                choose!(self, "the message is not in flight", "pesan itu tidak sedang dikirim")
+                tr!(self, "the message is not in flight")
             }
             Refusal::TooManyCopies => {
-                choose!(self, "the message has too many copies", "salinannya sudah terlalu banyak")
+                tr!(self, "the message has too many copies")
             }
             Refusal::NoClient => {
-                choose!(self, "the node accepts no operations", "node tidak menerima operasi")
+                tr!(self, "the node accepts no operations")
             }
             Refusal::Unwilling => {
-                choose!(
-                    self,
-                    "not allowed, at least for now",
-                    "tidak diizinkan, setidaknya saat ini"
-                )
+                tr!(self, "not allowed, at least for now")
             }
-            Refusal::EmptyPlace => choose!(self, "no node is there", "tidak ada node di sana"),
-            Refusal::NoRoundTrip => choose!(
-                self,
-                "the round trip to another node's place is unknown",
-                "waktu pulang-pergi ke tempat node lain tidak diketahui",
-            ),
-            Refusal::AlreadySo => choose!(self, "it is already so", "keadaannya sudah begitu"),
+            Refusal::EmptyPlace => tr!(self, "no node is there"),
+            Refusal::NoRoundTrip => tr!(self, "the round trip to another node's place is unknown",),
+            Refusal::AlreadySo => tr!(self, "it is already so"),
             Refusal::Honest => {
-                choose!(self, "the node is not lying", "node tidak sedang berbohong")
+                tr!(self, "the node is not lying")
             }
             Refusal::OnStream => {
-                choose!(
-                    self,
-                    "a stream never duplicates messages",
-                    "stream tidak pernah menduplikasi pesan"
-                )
+                tr!(self, "a stream never duplicates messages")
             }
         }
     }

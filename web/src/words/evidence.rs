@@ -25,10 +25,10 @@ impl Language {
         let shown = shown.unwrap_or_else(|| self.concerned(check, failure, names));
         let check = self.check(check);
         if shown.is_empty() {
-            return say!(self, "“{check}” fails", "“{check}” dilanggar");
+            return say!(self, "“{check}” fails");
         }
         // Translators: {shown} is a clause with the evidence, or a list of nodes.
-        say!(self, "“{check}” fails: {shown}", "“{check}” dilanggar: {shown}")
+        say!(self, "“{check}” fails: {shown}")
     }
 
     /// What shows a failure, where its check tells.
@@ -45,13 +45,12 @@ impl Language {
         if let Some(place) = words(check.lab()).place(self, failure) {
             parts.push(place);
         } else {
-            parts.extend(failure.term.map(|term| say!(self, "term {term}", "term {term}")));
-            parts.extend(failure.index.map(|index| say!(self, "entry {index}", "entri {index}")));
+            parts.extend(failure.term.map(|term| say!(self, "term {term}")));
+            parts.extend(failure.index.map(|index| say!(self, "entry {index}")));
         }
         parts.retain(|part| !part.is_empty());
-        let join = |first, second| {
-            say!(self, "{first}, {second}", "{first}, {second}", context = "details of a failure")
-        };
+        let join =
+            |first, second| say!(self, "{first}, {second}", context = "details of a failure");
         parts.into_iter().reduce(join).unwrap_or_default()
     }
 }
@@ -87,7 +86,7 @@ mod tests {
             let session = at_end(Story::Cache(CacheStory::Broken(bug)));
             language.first_failure(&session.checks(), session.names()).expect("a check fails")
         };
-        let english = |bug: Bug| told(bug, Language::English);
+        let english = |bug: Bug| told(bug, Language::ENGLISH);
         assert_eq!(
             english(Bug::SwapOnShared),
             "“Data value” fails: n2 read x = 0, the last write was 1"
@@ -101,7 +100,7 @@ mod tests {
             "“The directory agrees” fails: h1 lists x as I, but it is M in n1"
         );
         assert_eq!(
-            told(Bug::StalledForgotten, Language::Indonesian),
+            told(Bug::StalledForgotten, Language::indonesian()),
             "“Setiap permintaan dijawab” dilanggar: n2 menunggu sejak 0,061 s"
         );
         assert_eq!(
@@ -115,7 +114,7 @@ mod tests {
     fn the_first_check_that_failed_is_told_and_a_sound_run_has_nothing_to_tell() {
         let told = |story: Story| {
             let session = at_end(story);
-            Language::English.first_failure(&session.checks(), session.names())
+            Language::ENGLISH.first_failure(&session.checks(), session.names())
         };
         let text = "“Leader completeness” fails: n5, term 5, entry 2";
         assert_eq!(told(Story::OldTermCounted).as_deref(), Some(text));

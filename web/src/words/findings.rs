@@ -5,88 +5,22 @@ use lockstep_core::labs::code::{Cause, Exchange, Finding, Halt, Limit, Loss, Rea
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, Text, choose, say, sentences, text};
+use crate::words::{Language, Text, say, sentences, text, tr};
 
 /// The predicate of each reason for a stop, except a thrown error. Its subject is a server.
 const REASONS: [(Reason, Text); 12] = [
-    (
-        Reason::Sandbox(Cause::Fuel),
-        text!(
-            "did not finish one event within its limit on work",
-            "tidak menyelesaikan satu peristiwa dalam batas kerjanya"
-        ),
-    ),
-    (
-        Reason::Sandbox(Cause::Depth),
-        text!(
-            "nested its calls or values too deeply",
-            "menyarangkan panggilan atau nilai terlalu dalam"
-        ),
-    ),
-    (
-        Reason::Sandbox(Cause::Memory),
-        text!("used up its 16 MB of memory", "menghabiskan 16 MB memorinya"),
-    ),
-    (
-        Reason::Sandbox(Cause::Output),
-        text!(
-            "sent, saved and printed over 256 KB in one event",
-            "mengirim, menyimpan, dan mencetak lebih dari 256 KB dalam satu peristiwa"
-        ),
-    ),
-    (
-        Reason::Sandbox(Cause::Trap),
-        text!(
-            "broke the JavaScript engine or the node API",
-            "merusak mesin JavaScript atau API node"
-        ),
-    ),
-    (
-        Reason::Sandbox(Cause::NoEngine),
-        text!(
-            "could not start: the JavaScript engine is missing",
-            "tidak dapat mulai: mesin JavaScript tidak ada"
-        ),
-    ),
-    (
-        Reason::Limit(Limit::Work),
-        text!(
-            "kept computing for too many events in a row",
-            "terus menghitung dalam terlalu banyak peristiwa beruntun"
-        ),
-    ),
-    (
-        Reason::Limit(Limit::TotalWork),
-        text!(
-            "used up the work that a node has for one run",
-            "menghabiskan jatah kerja sebuah node untuk satu run"
-        ),
-    ),
-    (
-        Reason::Limit(Limit::Messages),
-        text!(
-            "kept sending over 1,000 messages or 1 MB a second",
-            "terus mengirim lebih dari 1.000 pesan atau 1 MB per detik"
-        ),
-    ),
-    (
-        Reason::Limit(Limit::Disk),
-        text!(
-            "saved more than the 1 MB that its disk holds",
-            "menyimpan lebih dari 1 MB, kapasitas disknya"
-        ),
-    ),
-    (
-        Reason::Limit(Limit::Timers),
-        text!("had more than 1,000 timers running", "menjalankan lebih dari 1.000 timer sekaligus"),
-    ),
-    (
-        Reason::Limit(Limit::Fields),
-        text!(
-            "showed more than 32 fields or 100,000 log entries",
-            "menampilkan lebih dari 32 field atau 100.000 entri log"
-        ),
-    ),
+    (Reason::Sandbox(Cause::Fuel), text!("did not finish one event within its limit on work")),
+    (Reason::Sandbox(Cause::Depth), text!("nested its calls or values too deeply")),
+    (Reason::Sandbox(Cause::Memory), text!("used up its 16 MB of memory")),
+    (Reason::Sandbox(Cause::Output), text!("sent, saved and printed over 256 KB in one event")),
+    (Reason::Sandbox(Cause::Trap), text!("broke the JavaScript engine or the node API")),
+    (Reason::Sandbox(Cause::NoEngine), text!("could not start: the JavaScript engine is missing")),
+    (Reason::Limit(Limit::Work), text!("kept computing for too many events in a row")),
+    (Reason::Limit(Limit::TotalWork), text!("used up the work that a node has for one run")),
+    (Reason::Limit(Limit::Messages), text!("kept sending over 1,000 messages or 1 MB a second")),
+    (Reason::Limit(Limit::Disk), text!("saved more than the 1 MB that its disk holds")),
+    (Reason::Limit(Limit::Timers), text!("had more than 1,000 timers running")),
+    (Reason::Limit(Limit::Fields), text!("showed more than 32 fields or 100,000 log entries")),
 ];
 
 impl Language {
@@ -98,21 +32,17 @@ impl Language {
             Finding::Halted { node, halt } => {
                 let (node, stopped) = (name(node), self.halt(halt));
                 // Translators: {stopped} is a predicate, such as "used up its 16 MB of memory".
-                say!(self, "{node} {stopped}.", "{node} {stopped}.")
+                say!(self, "{node} {stopped}.")
             }
             Finding::TooManyEchoes { sent, allowed, requests, open } => say!(
                 self,
                 "n1 sent {sent} messages to n2, where the budget allowed {allowed}. Requests so \
                  far: {requests}; still without a reply: {open}.",
-                "n1 mengirim {sent} pesan ke n2, padahal anggarannya {allowed}. Permintaan sejauh \
-                 ini: {requests}; yang belum dibalas: {open}.",
             ),
             Finding::WrongToken { id, token, expected } => say!(
                 self,
                 "n1 answered request {id} with the token {token}, but n2's token for its text is \
                  \"{expected}\".",
-                "n1 menjawab permintaan {id} dengan token {token}, padahal token n2 untuk teksnya \
-                 adalah \"{expected}\".",
             ),
             Finding::NoReply { id, arrived_us } => {
                 let ms = arrived_us / 1_000;
@@ -120,31 +50,17 @@ impl Language {
                     self,
                     "n1 got request {id} at {ms} ms, and had sent no reply 5 s after the last \
                      fault.",
-                    "n1 menerima permintaan {id} pada {ms} ms, dan belum mengirim balasan 5 s \
-                     setelah gangguan terakhir.",
                 )
             }
             Finding::FieldMissing { node, field } => {
                 let node = name(node);
                 let kind = match *field {
-                    "role" => choose!(
-                        self,
-                        "\"follower\", \"candidate\" or \"leader\"",
-                        "\"follower\", \"candidate\", atau \"leader\""
-                    ),
-                    "log" => choose!(
-                        self,
-                        "an array whose entries each have a term of 1 or more",
-                        "array yang tiap entrinya punya term 1 atau lebih"
-                    ),
-                    _ => choose!(self, "a whole number from 0", "bilangan bulat mulai dari 0"),
+                    "role" => tr!(self, "\"follower\", \"candidate\" or \"leader\""),
+                    "log" => tr!(self, "an array whose entries each have a term of 1 or more"),
+                    _ => tr!(self, "a whole number from 0"),
                 };
                 // Translators: {kind} is a noun phrase, such as "a whole number from 0".
-                say!(
-                    self,
-                    "{node} does not show the field {field} as {kind}.",
-                    "{node} tidak menampilkan field {field} sebagai {kind}."
-                )
+                say!(self, "{node} does not show the field {field} as {kind}.")
             }
             _ => Writer { language: self, names }.answer(finding),
         }
@@ -152,70 +68,66 @@ impl Language {
 
     /// Names a finding in a few words, in lower case.
     #[must_use]
-    pub const fn finding_title(self, finding: &Finding) -> &'static str {
+    pub fn finding_title(self, finding: &Finding) -> &'static str {
         match finding {
             Finding::Halted { halt, .. } => match halt.reason {
                 Reason::Sandbox(Cause::Thrown(_) | Cause::Trap | Cause::NoEngine) => {
-                    choose!(self, "the code stopped with an error", "kode berhenti karena galat")
+                    tr!(self, "the code stopped with an error")
                 }
-                _ => choose!(self, "the code reached a limit", "kode mencapai batas"),
+                _ => tr!(self, "the code reached a limit"),
             },
             Finding::TooManyEchoes { .. } => {
-                choose!(self, "too many messages", "terlalu banyak pesan")
+                tr!(self, "too many messages")
             }
             Finding::WrongToken { .. }
             | Finding::NotLinearizable { .. }
             | Finding::TotalTooHigh { .. }
-            | Finding::NotProposed { .. } => choose!(self, "a wrong answer", "jawaban yang salah"),
+            | Finding::NotProposed { .. } => tr!(self, "a wrong answer"),
             Finding::NoReply { .. } | Finding::Unserved { .. } => {
-                choose!(self, "a request without a reply", "permintaan tanpa balasan")
+                tr!(self, "a request without a reply")
             }
             Finding::AppliedTwice { .. } => {
-                choose!(self, "a write applied twice", "penulisan diterapkan dua kali")
+                tr!(self, "a write applied twice")
             }
-            Finding::TwoDecisions(_) => choose!(self, "two decisions", "dua keputusan"),
+            Finding::TwoDecisions(_) => tr!(self, "two decisions"),
             Finding::NeverPosted { .. } => {
-                choose!(self, "a value that nobody posted", "nilai yang tidak pernah diposting")
+                tr!(self, "a value that nobody posted")
             }
             Finding::DeliveredTwice { .. } => {
-                choose!(self, "a value delivered twice", "nilai disampaikan dua kali")
+                tr!(self, "a value delivered twice")
             }
             Finding::OutOfOrder { .. } => {
-                choose!(self, "posts out of order", "urutan posting salah")
+                tr!(self, "posts out of order")
             }
             Finding::OwnPostLate { .. } | Finding::NotDelivered { .. } => {
-                choose!(self, "a value not delivered", "nilai tidak disampaikan")
+                tr!(self, "a value not delivered")
             }
             Finding::FieldMissing { .. } => {
-                choose!(self, "a field is missing", "ada field yang kurang")
+                tr!(self, "a field is missing")
             }
             Finding::TwoLeaders { .. } => {
-                choose!(self, "two leaders in one term", "dua leader dalam satu term")
+                tr!(self, "two leaders in one term")
             }
             Finding::MinorityLeader { .. } => {
-                choose!(self, "a leader without a majority", "leader tanpa mayoritas")
+                tr!(self, "a leader without a majority")
             }
             Finding::NoStableLeader(_) => {
-                choose!(self, "no stable leader", "tidak ada leader yang stabil")
+                tr!(self, "no stable leader")
             }
             Finding::CommitBeyondLog { .. } | Finding::CommitWithoutLeader { .. } => {
-                choose!(self, "a commit that came too early", "commit yang terlalu dini")
+                tr!(self, "a commit that came too early")
             }
             Finding::TermBehindLog { .. } => {
-                choose!(self, "a term behind the log", "term tertinggal dari log")
+                tr!(self, "a term behind the log")
             }
             Finding::CommitsDiffer { .. } => {
-                choose!(self, "committed entries differ", "entri yang di-commit berbeda")
+                tr!(self, "committed entries differ")
             }
             Finding::CommitCanBeLost { .. } => {
-                choose!(self, "a committed entry can be lost", "entri yang di-commit bisa hilang")
+                tr!(self, "a committed entry can be lost")
             }
             Finding::WriteNotCommitted { .. } => {
-                choose!(
-                    self,
-                    "an answered write is not committed",
-                    "penulisan yang dijawab belum di-commit"
-                )
+                tr!(self, "an answered write is not committed")
             }
         }
     }
@@ -231,13 +143,13 @@ impl Language {
         let thrown = Reason::Sandbox(Cause::Thrown(String::new())).predicate();
         let stopped = if let Some(error) = predicate.strip_prefix(&thrown) {
             // Translators: This follows a server's name. {error} is a JavaScript error message.
-            say!(self, "stopped with {error}", "berhenti dengan {error}")
+            say!(self, "stopped with {error}")
         } else {
             let known = REASONS.into_iter().find(|(reason, _)| reason.predicate() == predicate);
             known.map_or(predicate, |(_, text)| self.translate(text)).to_owned()
         };
         match line {
-            Some(line) => say!(self, "{stopped} (line {line})", "{stopped} (baris {line})"),
+            Some(line) => say!(self, "{stopped} (line {line})"),
             None => stopped,
         }
     }
@@ -258,11 +170,7 @@ impl Writer {
             Finding::NotLinearizable { wrong, others } if others.is_empty() => {
                 let wrong = self.clause(wrong);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(
-                    language,
-                    "{wrong}, which no order of the requests explains.",
-                    "{wrong}. Tidak ada urutan permintaan yang menjelaskannya.",
-                )
+                say!(language, "{wrong}, which no order of the requests explains.",)
             }
             Finding::NotLinearizable { wrong, others } => {
                 let others: Vec<_> = others.iter().map(|other| self.clause(other)).collect();
@@ -271,34 +179,21 @@ impl Writer {
                 say!(
                     language,
                     "{wrong}. No order of the requests explains that, given that {others}.",
-                    "{wrong}. Tidak ada urutan permintaan yang menjelaskannya, mengingat {others}.",
                 )
             }
             Finding::TotalTooHigh { wrong, sum } => {
                 let wrong = self.clause(wrong);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(
-                    language,
-                    "{wrong}, but all requests so far add up to only {sum}.",
-                    "{wrong}, padahal jumlah semua permintaan sejauh ini hanya {sum}.",
-                )
+                say!(language, "{wrong}, but all requests so far add up to only {sum}.",)
             }
             Finding::AppliedTwice { read, write } => {
                 let wrong = self.clause(read);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(
-                    language,
-                    "{wrong}, but \"{write}\" was written only once.",
-                    "{wrong}, padahal \"{write}\" hanya ditulis sekali.",
-                )
+                say!(language, "{wrong}, but \"{write}\" was written only once.",)
             }
             Finding::NotProposed { client, value } => {
                 let client = self.name(*client);
-                say!(
-                    language,
-                    "{client} was told the decision {value}, which nobody had proposed.",
-                    "{client} diberi tahu keputusan {value}, yang tidak pernah diusulkan.",
-                )
+                say!(language, "{client} was told the decision {value}, which nobody had proposed.",)
             }
             Finding::TwoDecisions([(first, one), (second, other)]) => {
                 let (first, second) = (self.name(*first), self.name(*second));
@@ -306,7 +201,6 @@ impl Writer {
                 say!(
                     language,
                     "{first} answered that {one} was decided, and later {second} answered {other}.",
-                    "{first} menjawab bahwa {one} diputuskan, lalu {second} menjawab {other}.",
                 )
             }
             _ => self.delivery(finding),
@@ -319,19 +213,11 @@ impl Writer {
         match finding {
             Finding::NeverPosted { node, value } => {
                 let node = self.name(*node);
-                say!(
-                    language,
-                    "{node} delivered {value}, which nobody had posted.",
-                    "{node} menyampaikan {value}, yang tidak pernah diposting.",
-                )
+                say!(language, "{node} delivered {value}, which nobody had posted.",)
             }
             Finding::DeliveredTwice { node, value } => {
                 let node = self.name(*node);
-                say!(
-                    language,
-                    "{node} delivered {value} a second time.",
-                    "{node} menyampaikan {value} untuk kedua kalinya.",
-                )
+                say!(language, "{node} delivered {value} a second time.",)
             }
             Finding::OutOfOrder { node, value, origin, earlier } => {
                 let (node, origin) = (self.name(*node), self.name(*origin));
@@ -339,45 +225,25 @@ impl Writer {
                     language,
                     "{node} delivered {value} before {earlier}, but {origin} already had \
                      {earlier} when {value} was posted there.",
-                    "{node} menyampaikan {value} sebelum {earlier}, padahal {origin} sudah punya \
-                     {earlier} saat {value} diposting di sana.",
                 )
             }
             Finding::OwnPostLate { node, value } => {
                 let node = self.name(*node);
-                say!(
-                    language,
-                    "{node} had not delivered its own post {value} after 100 ms.",
-                    "{node} belum menyampaikan postingnya sendiri, {value}, setelah 100 ms.",
-                )
+                say!(language, "{node} had not delivered its own post {value} after 100 ms.",)
             }
             Finding::NotDelivered { node, value, origin, has_crashed, by } => {
                 let (node, origin, others) = (self.name(*node), self.name(*origin), self.list(*by));
                 let posted = if *has_crashed {
-                    say!(
-                        language,
-                        "{value} was posted at {origin}, which then crashed.",
-                        "{value} diposting di {origin}, yang kemudian crash.",
-                    )
+                    say!(language, "{value} was posted at {origin}, which then crashed.",)
                 } else {
-                    say!(
-                        language,
-                        "{value} was posted at {origin}.",
-                        "{value} diposting di {origin}.",
-                    )
+                    say!(language, "{value} was posted at {origin}.",)
                 };
                 let missed = if by.is_empty() {
-                    say!(
-                        language,
-                        "{node} had not delivered it 5 s after the last fault.",
-                        "{node} belum menyampaikannya 5 s setelah gangguan terakhir.",
-                    )
+                    say!(language, "{node} had not delivered it 5 s after the last fault.",)
                 } else {
                     say!(
                         language,
                         "{node} had not delivered it 5 s after the last fault, unlike {others}.",
-                        "{node} belum menyampaikannya 5 s setelah gangguan terakhir, tidak \
-                         seperti {others}.",
                     )
                 };
                 sentences([posted, missed])
@@ -396,15 +262,11 @@ impl Writer {
                     say!(
                         language,
                         "{client} got no reply for 5 s, with no faults and all servers up.",
-                        "{client} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan \
-                         dan semua server hidup.",
                     )
                 } else {
                     say!(
                         language,
                         "{client} got no reply for 5 s, with no faults and only {servers} down.",
-                        "{client} tidak mendapat balasan selama 5 s, padahal tidak ada gangguan \
-                         dan hanya {servers} yang mati.",
                     )
                 };
                 sentences([unserved, self.roles(roles)])
@@ -415,8 +277,6 @@ impl Writer {
                     language,
                     "{second} became leader in term {term}, in which {first} had already been \
                      leader.",
-                    "{second} menjadi leader di term {term}, padahal {first} sudah menjadi leader \
-                     di term itu.",
                 )
             }
             Finding::MinorityLeader { node, term, heard } if heard.is_empty() => {
@@ -425,8 +285,6 @@ impl Writer {
                     language,
                     "{node} became leader in term {term}, in which it had heard from nobody: no \
                      majority.",
-                    "{node} menjadi leader di term {term}, padahal di term itu ia tidak mendengar \
-                     siapa pun: bukan mayoritas.",
                 )
             }
             Finding::MinorityLeader { node, term, heard } => {
@@ -435,8 +293,6 @@ impl Writer {
                     language,
                     "{node} became leader in term {term}, in which it had heard from only \
                      {others}: no majority.",
-                    "{node} menjadi leader di term {term}, padahal di term itu ia hanya mendengar \
-                     {others}: bukan mayoritas.",
                 )
             }
             Finding::NoStableLeader(roles) => {
@@ -444,8 +300,6 @@ impl Writer {
                     language,
                     "For 5 s without faults, no leader lasted a second with all running servers \
                      in its term.",
-                    "Selama 5 s tanpa gangguan, tidak ada leader yang bertahan sedetik dengan \
-                     semua server hidup di term-nya.",
                 );
                 sentences([unstable, self.roles(roles)])
             }
@@ -463,8 +317,6 @@ impl Writer {
                     language,
                     "{node} is in term {term}, but its log already holds an entry of term \
                      {entry_term}.",
-                    "{node} berada di term {term}, padahal log-nya sudah memuat entri dari term \
-                     {entry_term}.",
                 )
             }
             Finding::CommitBeyondLog { node, commit, length } => {
@@ -472,8 +324,6 @@ impl Writer {
                 say!(
                     language,
                     "{node} shows entry {commit} as committed, but its log has length {length}.",
-                    "{node} menampilkan entri {commit} sebagai sudah di-commit, padahal panjang \
-                     log-nya {length}.",
                 )
             }
             Finding::CommitsDiffer { index, entries: [(first, one), (second, other)] } => {
@@ -483,8 +333,6 @@ impl Writer {
                     language,
                     "{first} committed {one} at index {index}, and later {second} committed \
                      {other} there.",
-                    "{first} meng-commit {one} di indeks {index}, lalu {second} meng-commit \
-                     {other} di sana.",
                 )
             }
             Finding::CommitWithoutLeader { node, index } => {
@@ -492,8 +340,6 @@ impl Writer {
                 say!(
                     language,
                     "{node} is not the leader, but committed entry {index} before any leader had.",
-                    "{node} bukan leader, tetapi meng-commit entri {index} sebelum leader mana \
-                     pun.",
                 )
             }
             Finding::CommitCanBeLost { index, term, by, in_term, node, voters, loss } => {
@@ -501,13 +347,9 @@ impl Writer {
                 let committed = say!(
                     language,
                     "In term {in_term}, {by} committed entry {index} of term {term}.",
-                    "Di term {in_term}, {by} meng-commit entri {index} dari term {term}.",
                 );
-                let lacks = say!(
-                    language,
-                    "Now {node} lacks it, and could be elected by {voters}.",
-                    "Sekarang {node} tidak memilikinya, dan bisa dipilih oleh {voters}.",
-                );
+                let lacks =
+                    say!(language, "Now {node} lacks it, and could be elected by {voters}.",);
                 sentences([committed, loss.map(|loss| self.loss(loss)).unwrap_or_default(), lacks])
             }
             Finding::WriteNotCommitted { client, server, request } => {
@@ -516,8 +358,6 @@ impl Writer {
                     language,
                     "{server} answered {client}'s {request}, but no committed entry of any \
                      server's log holds that value.",
-                    "{server} menjawab {request} dari {client}, tetapi nilai itu tidak ada di \
-                     entri yang sudah di-commit pada log server mana pun.",
                 )
             }
             _ => String::new(),
@@ -528,17 +368,9 @@ impl Writer {
     fn loss(self, Loss { node, time_us, is_restart }: Loss) -> String {
         let (language, node, ms) = (self.language, self.name(node), time_us / 1_000);
         if is_restart {
-            say!(
-                language,
-                "{node} restarted without it at {ms} ms.",
-                "{node} restart tanpa entri itu pada {ms} ms."
-            )
+            say!(language, "{node} restarted without it at {ms} ms.")
         } else {
-            say!(
-                language,
-                "{node} removed it at {ms} ms.",
-                "{node} menghapus entri itu pada {ms} ms."
-            )
+            say!(language, "{node} removed it at {ms} ms.")
         }
     }
 
@@ -547,21 +379,11 @@ impl Writer {
         let (language, client) = (self.language, self.name(exchange.client));
         let (request, from) = (&exchange.request, exchange.asked_us / 1_000);
         match (&exchange.answer, exchange.answered_us.map(|time_us| time_us / 1_000)) {
-            (Some(answer), Some(to)) => say!(
-                language,
-                "{client}'s {request} ({from}–{to} ms) returned {answer}",
-                "{request} dari {client} ({from}–{to} ms) menghasilkan {answer}"
-            ),
-            (None, Some(to)) => say!(
-                language,
-                "{client}'s {request} ({from}–{to} ms) was done",
-                "{request} dari {client} ({from}–{to} ms) selesai"
-            ),
-            (_, None) => say!(
-                language,
-                "{client}'s {request} (from {from} ms) had no reply",
-                "{request} dari {client} (sejak {from} ms) tidak dibalas"
-            ),
+            (Some(answer), Some(to)) => {
+                say!(language, "{client}'s {request} ({from}–{to} ms) returned {answer}")
+            }
+            (None, Some(to)) => say!(language, "{client}'s {request} ({from}–{to} ms) was done"),
+            (_, None) => say!(language, "{client}'s {request} (from {from} ms) had no reply"),
         }
     }
 
@@ -570,16 +392,16 @@ impl Writer {
         let language = self.language;
         let clause = |(node, role, term): &(NodeId, State, u64)| {
             let (node, role) = (self.name(*node), role.name());
-            say!(language, "{node} is {role} in term {term}", "{node} {role} di term {term}")
+            say!(language, "{node} is {role} in term {term}")
         };
         match roles.iter().map(clause).collect::<Vec<_>>().as_slice() {
             [] => String::new(),
             // Translators: {clause} is "n1 is leader in term 2".
-            [clause] => say!(language, "Now {clause}.", "Sekarang: {clause}."),
+            [clause] => say!(language, "Now {clause}."),
             [others @ .., last] => {
                 let others = language.enumerated(others);
                 // Translators: {others} and {last} are clauses such as "n1 is leader in term 2".
-                say!(language, "Now {others} and {last}.", "Sekarang: {others}, {last}.")
+                say!(language, "Now {others} and {last}.")
             }
         }
     }
@@ -601,12 +423,12 @@ mod tests {
     fn a_stop_is_translated_but_its_error_is_not() {
         let thrown = Reason::Sandbox(Cause::Thrown("Error: leader".to_owned()));
         let halt = Halt { reason: thrown, line: Some(3) };
-        assert_eq!(Language::English.halt(&halt), "stopped with Error: leader (line 3)");
-        assert_eq!(Language::Indonesian.halt(&halt), "berhenti dengan Error: leader (baris 3)");
+        assert_eq!(Language::ENGLISH.halt(&halt), "stopped with Error: leader (line 3)");
+        assert_eq!(Language::indonesian().halt(&halt), "berhenti dengan Error: leader (baris 3)");
         for (reason, text) in REASONS {
-            assert_eq!(Language::English.translate(text), reason.predicate());
+            assert_eq!(Language::ENGLISH.translate(text), reason.predicate());
             let halt = Halt { reason, line: None };
-            assert_eq!(Language::Indonesian.halt(&halt), Language::Indonesian.translate(text));
+            assert_eq!(Language::indonesian().halt(&halt), Language::indonesian().translate(text));
         }
     }
 
@@ -676,7 +498,7 @@ mod tests {
     fn the_english_sentences_are_those_of_the_core() {
         let names = Names { servers: 3, clients: 1, ..Names::default() };
         for finding in samples() {
-            assert_eq!(Language::English.finding(&finding, names), finding.sentence(names));
+            assert_eq!(Language::ENGLISH.finding(&finding, names), finding.sentence(names));
         }
     }
 }

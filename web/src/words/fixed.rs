@@ -1,11 +1,10 @@
 //! Fixed texts.
 
-use crate::words::Language;
+use crate::words::{Language, Text, text};
 
-/// Makes the enumeration of fixed texts and their table. A line without its translation does not
-/// parse.
+/// Defines the enumeration of fixed texts and their table.
 macro_rules! words {
-    ($($name:ident: $english:literal, $indonesian:literal;)*) => {
+    ($($name:ident: text!($english:literal $($context:tt)*);)*) => {
         /// A fixed text of the page.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Word {
@@ -13,14 +12,9 @@ macro_rules! words {
         }
 
         impl Word {
-            /// The text in a language.
-            #[must_use]
-            pub const fn text(self, language: Language) -> &'static str {
+            const fn text(self) -> Text {
                 match self {
-                    $(Self::$name => match language {
-                        Language::English => $english,
-                        Language::Indonesian => $indonesian,
-                    },)*
+                    $(Self::$name => text!($english $($context)*),)*
                 }
             }
 
@@ -30,179 +24,182 @@ macro_rules! words {
     };
 }
 
+impl Language {
+    /// Returns a fixed text.
+    #[must_use]
+    pub fn word(self, word: Word) -> &'static str {
+        self.translate(word.text())
+    }
+}
+
 words! {
     // The header.
-    Tagline: "A simulator of distributed systems: watch them run, make them fail.",
-        "Simulator sistem terdistribusi: amati, lalu buat gagal.";
-    Labs: "Labs", "Lab";
-    Scenario: "Scenario", "Skenario";
-    FromLink: "From a link", "Dari tautan";
-    FromFile: "From a file", "Dari berkas";
-    OwnRun: "Your own run", "Simulasi Anda";
-    NewRun: "New run", "Simulasi baru";
-    ThemeLight: "Light theme", "Tema terang";
-    ThemeDark: "Dark theme", "Tema gelap";
-    Projector: "Projector mode", "Mode proyektor";
-    Keys: "Keys", "Tombol pintas";
-    Share: "Share", "Bagikan";
-    ShareMoment: "Share this moment", "Bagikan momen ini";
+    Tagline: text!("A simulator of distributed systems: watch them run, make them fail.");
+    Labs: text!("Labs");
+    Scenario: text!("Scenario");
+    FromLink: text!("From a link");
+    FromFile: text!("From a file");
+    OwnRun: text!("Your own run");
+    NewRun: text!("New run");
+    ThemeLight: text!("Light theme");
+    ThemeDark: text!("Dark theme");
+    Projector: text!("Projector mode");
+    Keys: text!("Keys");
+    Share: text!("Share");
+    ShareMoment: text!("Share this moment");
 
     // The stage.
-    Stage: "Stage", "Panggung";
-    Legend: "Legend", "Legenda";
-    Follower: "follower", "follower";
-    Candidate: "candidate", "candidate";
-    Leader: "leader", "leader";
-    PreCandidate: "pre-candidate", "pre-candidate";
-    Down: "down", "mati";
-    Paused: "paused", "dijeda";
-    Client: "client", "klien";
-    Server: "server", "server";
-    Term: "term", "term";
-    Idle: "idle", "diam";
-    WritingToDisk: "writing to disk", "menulis ke disk";
-    Actions: "Interventions", "Intervensi";
+    Stage: text!("Stage");
+    Legend: text!("Legend");
+    Follower: text!("follower");
+    Candidate: text!("candidate");
+    Leader: text!("leader");
+    PreCandidate: text!("pre-candidate");
+    Down: text!("down");
+    Paused: text!("paused");
+    Client: text!("client");
+    Server: text!("server");
+    Term: text!("term");
+    Idle: text!("idle");
+    WritingToDisk: text!("writing to disk");
+    Actions: text!("Interventions");
 
     // Interventions.
-    Crash: "Crash", "Matikan";
-    Restart: "Restart", "Hidupkan";
-    PauseNode: "Pause", "Jeda";
-    ResumeNode: "Resume", "Lanjutkan";
-    TimeOut: "Time out", "Timeout";
-    CutLink: "Cut link", "Putus";
-    Partition: "Partition", "Partisi";
-    Heal: "Heal", "Pulihkan";
-    Lose: "Lose", "Hilangkan";
-    Duplicate: "Duplicate", "Gandakan";
-    Operate: "Operation", "Operasi";
-    Cancel: "Cancel", "Batal";
-    BothWays: "Both ways", "Dua arah";
-    OneWay: "One way", "Satu arah";
-    Split: "Split here", "Pisahkan";
-    Send: "Send", "Kirim";
-    Operation: "Operation", "Operasi";
-    Key: "Key", "Key";
-    Value: "Value", "Nilai";
-    OldValue: "Expected value", "Nilai yang diharapkan";
-    NewValue: "New value", "Nilai baru";
+    Crash: text!("Crash");
+    Restart: text!("Restart");
+    PauseNode: text!("Pause");
+    ResumeNode: text!("Resume");
+    TimeOut: text!("Time out");
+    CutLink: text!("Cut link");
+    Partition: text!("Partition");
+    Heal: text!("Heal");
+    Lose: text!("Lose");
+    Duplicate: text!("Duplicate");
+    Operate: text!("Operation");
+    Cancel: text!("Cancel");
+    BothWays: text!("Both ways");
+    OneWay: text!("One way");
+    Split: text!("Split here");
+    Send: text!("Send");
+    Operation: text!("Operation");
+    Key: text!("Key");
+    Value: text!("Value");
+    OldValue: text!("Expected value");
+    NewValue: text!("New value");
 
     // The timeline.
-    Timeline: "Timeline", "Lini masa";
-    Play: "Play", "Putar";
-    Pause: "Pause", "Jeda";
-    StepBack: "One event back", "Mundur satu peristiwa";
-    StepForward: "One event forward", "Maju satu peristiwa";
-    Step: "step", "langkah";
-    Speed: "Speed", "Kecepatan";
-    Moment: "Moment", "Momen";
-    Branch: "Branch", "Cabang";
-    ReplayVerified: "Replay verified", "Pemutaran ulang cocok";
-    ReplayDiffers: "Replay differs", "Pemutaran ulang berbeda";
-    OtherEngine: "Made by another engine version", "Dibuat oleh versi mesin lain";
-    TodaysRules: "Use current rules", "Pakai aturan terkini";
-    Replaying: "Replaying…", "Memutar ulang…";
-    Digest: "digest", "digest";
+    Timeline: text!("Timeline");
+    Play: text!("Play");
+    Pause: text!("Pause");
+    StepBack: text!("One event back");
+    StepForward: text!("One event forward");
+    Step: text!("step");
+    Speed: text!("Speed");
+    Moment: text!("Moment");
+    Branch: text!("Branch");
+    ReplayVerified: text!("Replay verified");
+    ReplayDiffers: text!("Replay differs");
+    OtherEngine: text!("Made by another engine version");
+    TodaysRules: text!("Use current rules");
+    Replaying: text!("Replaying…");
+    Digest: text!("digest");
 
     // The side panel.
-    Panel: "Details", "Rincian";
-    Inspect: "Inspect", "Inspeksi";
-    Logs: "Logs", "Log";
-    Events: "Events", "Peristiwa";
-    Checks: "Checks", "Uji";
-    Clients: "Clients", "Klien";
-    Rules: "Rules", "Aturan";
-    ClosePanel: "Close details", "Tutup rincian";
-    WholePicture: "Whole picture", "Seluruh gambar";
-    LargerPicture: "Larger", "Perbesar";
-    ClearSelection: "Clear selection", "Hapus pilihan";
-    Durable: "durable", "di disk";
-    Log: "log", "log";
-    Empty: "empty", "kosong";
-    Nobody: "nobody", "belum ada";
-    Peers: "Peers", "Rekan";
-    Match: "match", "match";
-    Next: "next", "next";
-    LastHeard: "last heard", "kabar terakhir";
-    Never: "never", "belum";
-    Store: "Store", "Isi penyimpanan";
-    Votes: "votes", "suara";
-    Target: "sends to", "mengirim ke";
-    Now: "now", "sekarang";
-    Waiting: "waiting", "menunggu";
-    Last: "last", "terakhir";
-    WillBreak: "will be lost", "akan hilang";
-    Held: "held back", "ditahan";
-    Gone: "No longer in flight.", "Sudah tiba atau hilang.";
-    Sent: "sent", "dikirim";
-    Due: "due", "tiba";
-    About: "About this scenario", "Tentang skenario ini";
-    Hint: "Select a server, a client or a message to look inside.",
-        "Pilih server, klien, atau pesan untuk melihat isinya.";
-    ElectionTimeout: "election timeout", "timeout pemilihan";
-    HeartbeatInterval: "heartbeat interval", "interval heartbeat";
-    Delay: "message delay", "latensi pesan";
-    LocalDelay: "local delay", "latensi lokal";
-    Committed: "committed", "di-commit";
-    NotCommitted: "not committed", "belum di-commit";
-    Missing: "missing", "tidak ada";
-    NoEntries: "No server has an entry yet.", "Belum ada server yang memiliki entri.";
-    NoOperations: "No client has sent a request yet.", "Belum ada permintaan dari klien.";
-    NoEvents: "Nothing has happened yet. Press play, or step forward.",
-        "Belum ada yang terjadi. Tekan putar, atau maju satu peristiwa.";
-    ChecksIntro: "Checked after every step, from outside the nodes.",
-        "Diuji setelah setiap langkah, dari luar node.";
-    Holds: "holds", "terpenuhi";
-    Fails: "fails", "dilanggar";
-    NotReached: "not reached", "belum tercapai";
-    AssumptionVoid: "not applicable", "tidak berlaku";
-    ShowFailure: "Show the moment", "Lihat momennya";
-    Pending: "pending", "berjalan";
-    Unknown: "unknown", "tidak diketahui";
-    Done: "done", "selesai";
-    SaveFile: "Save as a file", "Simpan sebagai berkas";
-    OpenFile: "Open a file", "Buka berkas";
+    Panel: text!("Details");
+    Inspect: text!("Inspect");
+    Logs: text!("Logs");
+    Events: text!("Events");
+    Checks: text!("Checks");
+    Clients: text!("Clients");
+    Rules: text!("Rules");
+    ClosePanel: text!("Close details");
+    WholePicture: text!("Whole picture");
+    LargerPicture: text!("Larger");
+    ClearSelection: text!("Clear selection");
+    Durable: text!("durable");
+    Log: text!("log");
+    Empty: text!("empty");
+    Nobody: text!("nobody");
+    Peers: text!("Peers");
+    Match: text!("match");
+    Next: text!("next");
+    LastHeard: text!("last heard");
+    Never: text!("never");
+    Store: text!("Store");
+    Votes: text!("votes");
+    Target: text!("sends to");
+    Now: text!("now");
+    Waiting: text!("waiting");
+    Last: text!("last");
+    WillBreak: text!("will be lost");
+    Held: text!("held back");
+    Gone: text!("No longer in flight.");
+    Sent: text!("sent");
+    Due: text!("due");
+    About: text!("About this scenario");
+    Hint: text!("Select a server, a client or a message to look inside.");
+    ElectionTimeout: text!("election timeout");
+    HeartbeatInterval: text!("heartbeat interval");
+    Delay: text!("message delay");
+    LocalDelay: text!("local delay");
+    Committed: text!("committed");
+    NotCommitted: text!("not committed");
+    Missing: text!("missing");
+    NoEntries: text!("No server has an entry yet.");
+    NoOperations: text!("No client has sent a request yet.");
+    NoEvents: text!("Nothing has happened yet. Press play, or step forward.");
+    ChecksIntro: text!("Checked after every step, from outside the nodes.");
+    Holds: text!("holds");
+    Fails: text!("fails");
+    NotReached: text!("not reached");
+    AssumptionVoid: text!("not applicable");
+    ShowFailure: text!("Show the moment");
+    Pending: text!("pending");
+    Unknown: text!("unknown");
+    Done: text!("done");
+    SaveFile: text!("Save as a file");
+    OpenFile: text!("Open a file");
 
     // Dialogs and notices.
-    Close: "Close", "Tutup";
-    Dismiss: "Dismiss", "Abaikan";
-    Loading: "Loading …", "Memuat …";
-    NotLoaded: "Part of the page could not be loaded. Check your connection.",
-        "Sebagian halaman gagal dimuat. Periksa koneksi Anda.";
-    TryAgain: "Try again", "Coba lagi";
-    KeysTitle: "Keys", "Tombol pintas";
-    KeysWatch: "Watch", "Mengamati";
-    KeysAct: "Intervene", "Mengintervensi";
-    KeysPage: "Page", "Halaman";
-    FilmTitle: "Export a five-second video", "Ekspor video lima detik";
-    StillTitle: "Save a picture", "Simpan gambar";
-    Code: "QR code", "Kode QR";
-    ShareTitle: "A link to this moment", "Tautan ke momen ini";
-    Link: "Link", "Tautan";
-    NewRunTitle: "A new run", "Simulasi baru";
-    Loss: "messages lost", "pesan hilang";
-    Seed: "seed", "seed";
-    OtherSeed: "Another seed", "Seed lain";
-    Begin: "Begin", "Mulai";
-    TableTitle: "Transition table", "Tabel transisi";
-    SettingsTitle: "Same seed, one change", "Seed sama, satu perubahan";
-    TuningTitle: "Find better settings", "Cari setelan lebih baik";
-    HandOver: "Transfer to", "Alihkan ke";
-    Member: "member", "anggota";
-    Learner: "learner", "learner";
-    Outside: "outside", "di luar";
-    Joining: "joining", "masuk";
-    Leaving: "leaving", "keluar";
-    Members: "members", "anggota";
-    Snapshot: "snapshot", "snapshot";
-    BlankEntry: "no-op", "no-op";
-    Lease: "lease", "lease";
-    HeldReads: "reads held", "baca tertahan";
-    WaitsFor: "next members", "anggota berikut";
-    Effects: "commands run", "perintah selesai";
-    SessionTable: "Sessions", "Sesi";
-    CutIt: "Cut", "Putus";
-    Clog: "Slow down", "Perlambat";
-    KeepTitle: "Save, open, export", "Simpan, buka, ekspor";
+    Close: text!("Close");
+    Dismiss: text!("Dismiss");
+    Loading: text!("Loading …");
+    NotLoaded: text!("Part of the page could not be loaded. Check your connection.");
+    TryAgain: text!("Try again");
+    KeysTitle: text!("Keys");
+    KeysWatch: text!("Watch");
+    KeysAct: text!("Intervene");
+    KeysPage: text!("Page");
+    FilmTitle: text!("Export a five-second video");
+    StillTitle: text!("Save a picture");
+    Code: text!("QR code");
+    ShareTitle: text!("A link to this moment");
+    Link: text!("Link");
+    NewRunTitle: text!("A new run");
+    Loss: text!("messages lost");
+    Seed: text!("seed");
+    OtherSeed: text!("Another seed");
+    Begin: text!("Begin");
+    TableTitle: text!("Transition table");
+    SettingsTitle: text!("Same seed, one change");
+    TuningTitle: text!("Find better settings");
+    HandOver: text!("Transfer to");
+    Member: text!("member");
+    Learner: text!("learner");
+    Outside: text!("outside");
+    Joining: text!("joining");
+    Leaving: text!("leaving");
+    Members: text!("members");
+    Snapshot: text!("snapshot");
+    BlankEntry: text!("no-op");
+    Lease: text!("lease");
+    HeldReads: text!("reads held");
+    WaitsFor: text!("next members");
+    Effects: text!("commands run");
+    SessionTable: text!("Sessions");
+    CutIt: text!("Cut");
+    Clog: text!("Slow down");
+    KeepTitle: text!("Save, open, export");
 }
 
 #[cfg(test)]
@@ -212,8 +209,8 @@ mod tests {
     #[test]
     fn every_word_says_something_in_every_language() {
         for word in Word::ALL {
-            for language in Language::ALL {
-                let text = word.text(language);
+            for language in Language::all() {
+                let text = language.word(*word);
                 assert!(!text.is_empty() && text.trim() == text, "{word:?}");
             }
         }

@@ -7,7 +7,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::liar::Edit;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 /// The letters of a liar's first and second copy.
 pub(crate) const COPIES: [&str; 2] = ["a", "b"];
@@ -41,18 +41,10 @@ impl Language {
         if !is_agreement(check) {
             let check = self.check(check);
             // Translators: {concerned} lists nodes, and may add a term or an entry.
-            return say!(
-                self,
-                "“{check}” was violated at {time} s ({concerned})",
-                "“{check}” dilanggar pada {time} s ({concerned})"
-            );
+            return say!(self, "“{check}” was violated at {time} s ({concerned})");
         }
         // Translators: {concerned} lists nodes, and may add a term or an entry.
-        say!(
-            self,
-            "Honest servers disagreed at {time} s ({concerned})",
-            "Server jujur tidak sepakat pada {time} s ({concerned})",
-        )
+        say!(self, "Honest servers disagreed at {time} s ({concerned})",)
     }
 
     /// Says what the liars have done, and that the protocol is not to blame.
@@ -77,17 +69,13 @@ impl Language {
     }
 
     /// Returns the label of the button that makes a server lie, or stop if it `is_lying`.
-    pub(crate) const fn lie_button(self, is_lying: bool) -> &'static str {
-        if is_lying {
-            choose!(self, "Stop lying", "Berhenti berbohong")
-        } else {
-            choose!(self, "Make it lie", "Buat berbohong")
-        }
+    pub(crate) fn lie_button(self, is_lying: bool) -> &'static str {
+        if is_lying { tr!(self, "Stop lying") } else { tr!(self, "Make it lie") }
     }
 
     /// Returns the label of a server that lies.
-    pub(crate) const fn lying(self) -> &'static str {
-        choose!(self, "lying", "berbohong")
+    pub(crate) fn lying(self) -> &'static str {
+        tr!(self, "lying")
     }
 
     /// Says with which peers each copy of a split server talks.
@@ -95,11 +83,7 @@ impl Language {
         let [a, b] = [0, 1].map(|copy| copy_name(liar, copy));
         let [first, second] = sides.each_ref().map(|side| self.side(side));
         // Translators: {a} and {b} are the copies' names. {first} and {second} list nodes.
-        say!(
-            self,
-            "{liar} lies: its copy {a} talks to {first}, and {b} to {second}.",
-            "{liar} berbohong: kembaran {a} bicara dengan {first}, dan {b} dengan {second}.",
-        )
+        say!(self, "{liar} lies: its copy {a} talks to {first}, and {b} to {second}.",)
     }
 
     /// Says how a server alters its messages, and to whom.
@@ -107,39 +91,31 @@ impl Language {
         let censors = edit == Edit::Censor;
         let (edit, receivers) = (self.edit(edit), self.list(towards));
         if towards.is_empty() {
-            say!(self, "{liar} alters no messages.", "{liar} tidak mengubah pesan apa pun.")
+            say!(self, "{liar} alters no messages.")
         } else if censors {
-            say!(
-                self,
-                "{liar} ignores the requests of {receivers}.",
-                "{liar} mengabaikan permintaan dari {receivers}.",
-            )
+            say!(self, "{liar} ignores the requests of {receivers}.",)
         } else {
-            say!(
-                self,
-                "{liar} alters its messages to {receivers}: {edit}.",
-                "{liar} mengubah pesannya ke {receivers}: {edit}.",
-            )
+            say!(self, "{liar} alters its messages to {receivers}: {edit}.",)
         }
     }
 
     /// Lists the peers of one copy.
     pub(crate) fn side(self, peers: &[NodeName]) -> String {
         match peers {
-            [] => choose!(self, "no node", "tak satu node pun").to_owned(),
+            [] => tr!(self, "no node").to_owned(),
             _ => self.list(peers),
         }
     }
 
     /// Returns the name of a way to alter messages.
-    pub(crate) const fn edit(self, edit: Edit) -> &'static str {
+    pub(crate) fn edit(self, edit: Edit) -> &'static str {
         match edit {
-            Edit::OtherRequest => choose!(self, "another request", "permintaan lain"),
-            Edit::OffByOne => choose!(self, "number off by one", "nomor selisih satu"),
-            Edit::WrongResult => choose!(self, "wrong result", "hasil salah"),
-            Edit::DamagedCertificate => choose!(self, "damaged certificate", "sertifikat rusak"),
-            Edit::Replay => choose!(self, "old statement", "pernyataan lama"),
-            Edit::Censor => choose!(self, "censored client", "klien disensor"),
+            Edit::OtherRequest => tr!(self, "another request"),
+            Edit::OffByOne => tr!(self, "number off by one"),
+            Edit::WrongResult => tr!(self, "wrong result"),
+            Edit::DamagedCertificate => tr!(self, "damaged certificate"),
+            Edit::Replay => tr!(self, "old statement"),
+            Edit::Censor => tr!(self, "censored client"),
         }
     }
 }

@@ -8,7 +8,7 @@ use lockstep_core::lab::view::{
 };
 use lockstep_core::raft::message::Message;
 
-use crate::words::{Language, Word, choose, say, words};
+use crate::words::{Language, Word, say, tr, words};
 
 impl Language {
     /// Returns the name that a kind of message has in a lab.
@@ -34,33 +34,33 @@ impl Language {
 
     /// What kind a message is.
     #[must_use]
-    pub const fn message_kind(self, kind: MessageKind) -> &'static str {
+    pub fn message_kind(self, kind: MessageKind) -> &'static str {
         match kind {
-            MessageKind::VoteRequest => choose!(self, "vote request", "permintaan suara"),
+            MessageKind::VoteRequest => tr!(self, "vote request"),
             MessageKind::VoteGranted => {
-                choose!(self, "vote", "suara diberikan", context = "message")
+                tr!(self, "vote", context = "message")
             }
-            MessageKind::VoteRefused => choose!(self, "vote refused", "suara ditolak"),
-            MessageKind::Heartbeat => choose!(self, "heartbeat", "heartbeat"),
-            MessageKind::Entries => choose!(self, "entries", "entri", context = "message"),
-            MessageKind::Accepted => choose!(self, "acknowledgement", "konfirmasi"),
-            MessageKind::Refused => choose!(self, "entries refused", "entri ditolak"),
-            MessageKind::Request => choose!(self, "request", "permintaan", context = "message"),
-            MessageKind::Answer => choose!(self, "answer", "jawaban", context = "message"),
-            MessageKind::Redirect => choose!(self, "redirect", "pengalihan", context = "message"),
+            MessageKind::VoteRefused => tr!(self, "vote refused"),
+            MessageKind::Heartbeat => tr!(self, "heartbeat"),
+            MessageKind::Entries => tr!(self, "entries", context = "message"),
+            MessageKind::Accepted => tr!(self, "acknowledgement"),
+            MessageKind::Refused => tr!(self, "entries refused"),
+            MessageKind::Request => tr!(self, "request", context = "message"),
+            MessageKind::Answer => tr!(self, "answer", context = "message"),
+            MessageKind::Redirect => tr!(self, "redirect", context = "message"),
             MessageKind::PreVoteRequest => {
-                choose!(self, "pre-vote request", "permintaan pre-vote")
+                tr!(self, "pre-vote request")
             }
             MessageKind::PreVoteGranted => {
-                choose!(self, "pre-vote", "pre-vote diberikan", context = "message")
+                tr!(self, "pre-vote", context = "message")
             }
-            MessageKind::PreVoteRefused => choose!(self, "pre-vote refused", "pre-vote ditolak"),
-            MessageKind::Snapshot => choose!(self, "snapshot", "snapshot"),
-            MessageKind::TimeoutNow => choose!(self, "campaign now", "segera berkampanye"),
-            MessageKind::Access => choose!(self, "access", "akses", context = "message"),
-            MessageKind::Allowed => choose!(self, "allowed", "diizinkan", context = "message"),
-            MessageKind::Barred => choose!(self, "refused by the store", "ditolak penyimpanan"),
-            MessageKind::Issued => choose!(self, "token issued", "token diterbitkan"),
+            MessageKind::PreVoteRefused => tr!(self, "pre-vote refused"),
+            MessageKind::Snapshot => tr!(self, "snapshot"),
+            MessageKind::TimeoutNow => tr!(self, "campaign now"),
+            MessageKind::Access => tr!(self, "access", context = "message"),
+            MessageKind::Allowed => tr!(self, "allowed", context = "message"),
+            MessageKind::Barred => tr!(self, "refused by the store"),
+            MessageKind::Issued => tr!(self, "token issued"),
             MessageKind::LineRequest
             | MessageKind::LinePut
             | MessageKind::PutAck
@@ -73,67 +73,67 @@ impl Language {
             | MessageKind::Recovery
             | MessageKind::Lease
             | MessageKind::LinkAck => self.coherence_kind(kind),
-            MessageKind::Want => choose!(self, "fetch request", "minta pesan"),
-            MessageKind::Delivery => choose!(self, "delivery", "pengiriman", context = "message"),
+            MessageKind::Want => tr!(self, "fetch request"),
+            MessageKind::Delivery => tr!(self, "delivery", context = "message"),
             MessageKind::Receipt => {
-                choose!(self, "ack, refusal or extension", "ack, tolak, atau perpanjang")
+                tr!(self, "ack, refusal or extension")
             }
-            MessageKind::Copy => choose!(self, "copies", "salinan", context = "message"),
-            MessageKind::Copied => choose!(self, "copies stored", "salinan tersimpan"),
-            MessageKind::Ring => choose!(self, "ring", "ring", context = "message"),
-            MessageKind::Ping => choose!(self, "ping", "ping", context = "message"),
-            MessageKind::PingAck => choose!(self, "ack", "ack", context = "message"),
-            MessageKind::PingRequest => choose!(self, "ping request", "minta ping"),
-            MessageKind::FullSync => choose!(self, "full sync", "sinkronisasi penuh"),
+            MessageKind::Copy => tr!(self, "copies", context = "message"),
+            MessageKind::Copied => tr!(self, "copies stored"),
+            MessageKind::Ring => tr!(self, "ring", context = "message"),
+            MessageKind::Ping => tr!(self, "ping", context = "message"),
+            MessageKind::PingAck => tr!(self, "ack", context = "message"),
+            MessageKind::PingRequest => tr!(self, "ping request"),
+            MessageKind::FullSync => tr!(self, "full sync"),
         }
     }
 
     /// What a message says, in a word, where that is worth saying in a story.
     #[must_use]
-    pub const fn message_word(self, kind: MessageKind) -> Option<&'static str> {
+    pub fn message_word(self, kind: MessageKind) -> Option<&'static str> {
         Some(match kind {
-            MessageKind::VoteRequest => choose!(self, "vote?", "suara?"),
-            MessageKind::PreVoteRequest => choose!(self, "pre-vote?", "pre-vote?"),
+            MessageKind::VoteRequest => tr!(self, "vote?"),
+            MessageKind::PreVoteRequest => tr!(self, "pre-vote?"),
             MessageKind::VoteGranted | MessageKind::PreVoteGranted => {
-                choose!(self, "yes", "ya", context = "message")
+                tr!(self, "yes", context = "message")
             }
             MessageKind::VoteRefused | MessageKind::PreVoteRefused | MessageKind::Refused => {
-                choose!(self, "no", "tidak", context = "message")
+                tr!(self, "no", context = "message")
             }
-            MessageKind::Entries => choose!(self, "entry", "entri", context = "message"),
-            MessageKind::Request => choose!(self, "request", "permintaan", context = "message"),
-            MessageKind::Answer => choose!(self, "answer", "jawaban", context = "message"),
-            MessageKind::Snapshot => choose!(self, "snapshot", "snapshot"),
+            MessageKind::Entries => tr!(self, "entry", context = "message"),
+            MessageKind::Request => tr!(self, "request", context = "message"),
+            MessageKind::Answer => tr!(self, "answer", context = "message"),
+            MessageKind::Snapshot => tr!(self, "snapshot"),
             MessageKind::TimeoutNow => {
-                choose!(self, "take over", "ambil alih", context = "message")
+                tr!(self, "take over", context = "message")
             }
-            MessageKind::Ring => choose!(self, "ring", "ring", context = "message"),
+            MessageKind::Ring => tr!(self, "ring", context = "message"),
             _ => return None,
         })
     }
 
     /// What kind a message of the cache is. Its very name, as the primer has it, is that of the
     /// message; this is what several names have in common.
-    const fn coherence_kind(self, kind: MessageKind) -> &'static str {
+    fn coherence_kind(self, kind: MessageKind) -> &'static str {
         match kind {
-            MessageKind::LineRequest => choose!(self, "request (Get)", "permintaan (Get)"),
-            MessageKind::LinePut => choose!(self, "copy released (Put)", "salinan dilepas (Put)"),
+            MessageKind::LineRequest => tr!(self, "request (Get)"),
+            MessageKind::LinePut => tr!(self, "copy released (Put)"),
             MessageKind::PutAck => "Put-Ack",
-            MessageKind::Forward => choose!(self, "forward (Fwd)", "terusan (Fwd)"),
-            MessageKind::Invalidate => choose!(self, "invalidation (Inv)", "invalidasi (Inv)"),
+            MessageKind::Forward => tr!(self, "forward (Fwd)"),
+            MessageKind::Invalidate => tr!(self, "invalidation (Inv)"),
             MessageKind::InvalidateAck => "Inv-Ack",
-            MessageKind::Data => choose!(self, "data", "data"),
-            MessageKind::Snoop => choose!(self, "bus broadcast", "siaran di bus"),
-            MessageKind::Snooped => choose!(self, "snoop answer", "jawaban snoop"),
-            MessageKind::Recovery => choose!(self, "recovery", "pemulihan"),
-            MessageKind::Lease => choose!(self, "lease renewal", "pembaruan lease"),
-            _ => choose!(self, "link acknowledgement", "konfirmasi jalur"),
+            MessageKind::Data => tr!(self, "data"),
+            MessageKind::Snoop => tr!(self, "bus broadcast"),
+            MessageKind::Snooped => tr!(self, "snoop answer"),
+            MessageKind::Recovery => tr!(self, "recovery"),
+            MessageKind::Lease => tr!(self, "lease renewal"),
+            _ => tr!(self, "link acknowledgement"),
         }
     }
 
     /// A role, in a word.
     #[must_use]
-    pub const fn role(self, role: RoleView) -> &'static str {
+    pub fn role(self, role: RoleView) -> &'static str {
         self.word(match role {
             RoleView::Follower => Word::Follower,
             RoleView::Candidate => Word::Candidate,
@@ -144,7 +144,7 @@ impl Language {
 
     /// What a lane is painted with, in a word.
     #[must_use]
-    pub const fn lane_state(self, state: LaneState) -> &'static str {
+    pub fn lane_state(self, state: LaneState) -> &'static str {
         self.word(match state {
             LaneState::Follower => Word::Follower,
             LaneState::Candidate => Word::Candidate,
@@ -154,45 +154,45 @@ impl Language {
             LaneState::Paused => Word::Paused,
             LaneState::Client => Word::Client,
             LaneState::Waiting => {
-                return choose!(self, "waiting", "menunggu", context = "node state");
+                return tr!(self, "waiting", context = "node state");
             }
-            LaneState::Holding => return choose!(self, "holds a lock", "memegang lock"),
-            LaneState::BackingOff => return choose!(self, "backing off", "mundur dulu"),
+            LaneState::Holding => return tr!(self, "holds a lock"),
+            LaneState::BackingOff => return tr!(self, "backing off"),
             LaneState::Serving => {
-                return choose!(self, "fenced store", "penyimpanan ber-fencing");
+                return tr!(self, "fenced store");
             }
-            LaneState::Invalid => return choose!(self, "I, invalid", "I, invalid"),
-            LaneState::Shared => return choose!(self, "S, shared", "S, shared"),
-            LaneState::Exclusive => return choose!(self, "E, exclusive", "E, exclusive"),
-            LaneState::Modified => return choose!(self, "M, modified", "M, modified"),
+            LaneState::Invalid => return tr!(self, "I, invalid"),
+            LaneState::Shared => return tr!(self, "S, shared"),
+            LaneState::Exclusive => return tr!(self, "E, exclusive"),
+            LaneState::Modified => return tr!(self, "M, modified"),
             LaneState::AwaitingCopy => {
-                return choose!(self, "waiting for a copy", "menunggu salinan");
+                return tr!(self, "waiting for a copy");
             }
             LaneState::AwaitingWrite => {
-                return choose!(self, "waiting to write", "menunggu izin menulis");
+                return tr!(self, "waiting to write");
             }
-            LaneState::GivingUp => return choose!(self, "releasing its copy", "melepas salinan"),
+            LaneState::GivingUp => return tr!(self, "releasing its copy"),
             LaneState::Attacking => {
-                return choose!(self, "attacks", "menyerang", context = "node state");
+                return tr!(self, "attacks", context = "node state");
             }
-            LaneState::StayingBack => return choose!(self, "stays back", "menahan diri"),
+            LaneState::StayingBack => return tr!(self, "stays back"),
             LaneState::Idle => {
-                return choose!(self, "idle", "tak ada tugas", context = "node state");
+                return tr!(self, "idle", context = "node state");
             }
-            LaneState::Lined => return choose!(self, "messages waiting", "ada pesan menunggu"),
+            LaneState::Lined => return tr!(self, "messages waiting"),
             LaneState::Working => {
-                return choose!(self, "processing", "memproses", context = "node state");
+                return tr!(self, "processing", context = "node state");
             }
             LaneState::Settling => {
-                return choose!(self, "taking over messages", "mengambil alih pesan");
+                return tr!(self, "taking over messages");
             }
             LaneState::Away => {
-                return choose!(self, "has left", "sudah keluar", context = "node state");
+                return tr!(self, "has left", context = "node state");
             }
-            LaneState::Doubting => return choose!(self, "doubts a node", "meragukan node"),
-            LaneState::Trusting => return choose!(self, "trusts all others", "percaya semua"),
+            LaneState::Doubting => return tr!(self, "doubts a node"),
+            LaneState::Trusting => return tr!(self, "trusts all others"),
             LaneState::Missing => {
-                return choose!(self, "sure of a failure", "yakin ada yang gagal");
+                return tr!(self, "sure of a failure");
             }
         })
     }
@@ -201,11 +201,7 @@ impl Language {
     pub(crate) fn answer_received(self, answered: &OperationView) -> String {
         let (client, answer) = (answered.client, self.outcome(answered));
         let operation = &answered.operation;
-        say!(
-            self,
-            "{client} accepts the answer to “{operation}”: {answer}.",
-            "{client} menerima jawaban untuk “{operation}”: {answer}.",
-        )
+        say!(self, "{client} accepts the answer to “{operation}”: {answer}.",)
     }
 
     /// What became of an operation: its answer, or a word.

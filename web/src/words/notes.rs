@@ -5,7 +5,7 @@ use lockstep_core::raft::note::{Topic, Unwillingness, VoteRefusal};
 use lockstep_core::sim::process::NodeId;
 
 use crate::words::situation::without_reason;
-use crate::words::{Language, choose, plural, say, words};
+use crate::words::{Language, plural, say, tr, words};
 
 impl Language {
     pub(crate) fn note(self, names: Names, node: NodeId, note: &Note) -> String {
@@ -35,47 +35,30 @@ impl Language {
     fn election_note(self, names: Names, node: NodeId, note: &Note) -> String {
         let node = names.name(node);
         match *note {
-            Note::BecameCandidate { term } => say!(
-                self,
-                "{node} becomes a candidate in term {term} and votes for itself.",
-                "{node} menjadi candidate pada term {term} dan memilih dirinya sendiri.",
-            ),
+            Note::BecameCandidate { term } => {
+                say!(self, "{node} becomes a candidate in term {term} and votes for itself.",)
+            }
             Note::BecameLeader { term, votes } => plural!(
                 self,
                 votes,
                 "{node} becomes the leader of term {term} with {votes} vote.",
                 "{node} becomes the leader of term {term} with {votes} votes.",
-                "{node} menjadi leader term {term} dengan {votes} suara.",
             ),
             Note::BecameFollower { term, leader: Some(leader) } => {
                 let leader = names.name(leader);
-                say!(
-                    self,
-                    "{node} follows {leader} in term {term}.",
-                    "{node} mengikuti {leader} pada term {term}.",
-                )
+                say!(self, "{node} follows {leader} in term {term}.",)
             }
-            Note::BecameFollower { term, leader: None } => say!(
-                self,
-                "{node} becomes a follower in term {term}.",
-                "{node} menjadi follower pada term {term}.",
-            ),
+            Note::BecameFollower { term, leader: None } => {
+                say!(self, "{node} becomes a follower in term {term}.",)
+            }
             Note::Voted { term, candidate, .. } => {
                 let candidate = names.name(candidate);
-                say!(
-                    self,
-                    "{node} votes for {candidate} in term {term}.",
-                    "{node} memberi suara kepada {candidate} pada term {term}.",
-                )
+                say!(self, "{node} votes for {candidate} in term {term}.",)
             }
             Note::RefusedVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
-                say!(
-                    self,
-                    "{node} refuses to vote for {candidate}: {why}.",
-                    "{node} menolak memberi suara kepada {candidate}: {why}.",
-                )
+                say!(self, "{node} refuses to vote for {candidate}: {why}.",)
             }
             _ => self.office_note(names, node, note),
         }
@@ -84,45 +67,31 @@ impl Language {
     fn log_note(self, names: Names, node: NodeId, note: &Note) -> String {
         let node = names.name(node);
         match *note {
-            Note::Proposed { index } => say!(
-                self,
-                "{node} appends a command to its log as entry {index}.",
-                "{node} mencatat perintah di log-nya sebagai entri {index}.",
-            ),
-            Note::Stored { index } => say!(
-                self,
-                "{node} stores entries up to {index}.",
-                "{node} menyimpan entri sampai {index}.",
-            ),
+            Note::Proposed { index } => {
+                say!(self, "{node} appends a command to its log as entry {index}.",)
+            }
+            Note::Stored { index } => say!(self, "{node} stores entries up to {index}.",),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Note::Truncated { from, .. } => say!(
                 self,
                 "{node} removes its entries from {from} on: they conflict with the leader's log.",
-                "{node} menghapus entrinya mulai {from}: bertentangan dengan log leader.",
             ),
             Note::RefusedEntries { previous_index } => say!(
                 self,
                 "{node} rejects entries: its log does not match at index {previous_index}.",
-                "{node} menolak entri: log-nya tidak cocok di indeks {previous_index}.",
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
-            Note::Committed { index, .. } => say!(
-                self,
-                "{node} commits up to entry {index}: a majority stores it.",
-                "{node} meng-commit sampai entri {index}: mayoritas sudah menyimpannya.",
-            ),
+            Note::Committed { index, .. } => {
+                say!(self, "{node} commits up to entry {index}: a majority stores it.",)
+            }
             Note::DidNotCount { index, term } => say!(
                 self,
                 "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
                  earlier term ({term}).",
-                "{node} belum meng-commit entri {index}: mayoritas menyimpannya, tetapi entri itu \
-                 dari term lama ({term}).",
             ),
-            Note::Applied { index } => say!(
-                self,
-                "{node} applies entries up to {index} to its store.",
-                "{node} menerapkan entri sampai {index} ke penyimpanannya.",
-            ),
+            Note::Applied { index } => {
+                say!(self, "{node} applies entries up to {index} to its store.",)
+            }
             _ => self.snapshot_note(names, node, note),
         }
     }
@@ -131,30 +100,18 @@ impl Language {
         let node = names.name(node);
         match *note {
             Note::Invoked { request } => {
-                say!(
-                    self,
-                    "{node} starts operation {request}.",
-                    "{node} memulai operasi {request}."
-                )
+                say!(self, "{node} starts operation {request}.")
             }
-            Note::Completed { request } => say!(
-                self,
-                "{node} gets the answer to operation {request}.",
-                "{node} mendapat jawaban operasi {request}.",
-            ),
+            Note::Completed { request } => {
+                say!(self, "{node} gets the answer to operation {request}.",)
+            }
             Note::Redirected { request, to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{node} is turned away and will send operation {request} to {to}.",
-                    "{node} ditolak dan akan mengirim operasi {request} ke {to}.",
-                )
+                say!(self, "{node} is turned away and will send operation {request} to {to}.",)
             }
-            Note::GaveUp { request } => say!(
-                self,
-                "{node} gives up waiting for operation {request}.",
-                "{node} berhenti menunggu operasi {request}.",
-            ),
+            Note::GaveUp { request } => {
+                say!(self, "{node} gives up waiting for operation {request}.",)
+            }
             _ => self.read_note(names, node, note),
         }
     }
@@ -162,64 +119,34 @@ impl Language {
     /// Asking beforehand, and handing over (dissertation §9.6, §6.2, §3.10).
     fn office_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match *note {
-            Note::BecamePreCandidate { term } => say!(
-                self,
-                "{node} asks whether it would be elected in term {term}.",
-                "{node} bertanya apakah ia akan terpilih pada term {term}.",
-            ),
+            Note::BecamePreCandidate { term } => {
+                say!(self, "{node} asks whether it would be elected in term {term}.",)
+            }
             Note::PreVoted { term, candidate } => {
                 let candidate = names.name(candidate);
-                say!(
-                    self,
-                    "{node} would vote for {candidate} in term {term}.",
-                    "{node} bersedia memilih {candidate} pada term {term}.",
-                )
+                say!(self, "{node} would vote for {candidate} in term {term}.",)
             }
             Note::RefusedPreVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
-                say!(
-                    self,
-                    "{node} would not vote for {candidate}: {why}.",
-                    "{node} tak bersedia memilih {candidate}: {why}.",
-                )
+                say!(self, "{node} would not vote for {candidate}: {why}.",)
             }
-            Note::LostTouch => say!(
-                self,
-                "{node} has not heard from a majority and steps down.",
-                "{node} tidak mendapat kabar dari mayoritas, lalu mundur.",
-            ),
+            Note::LostTouch => say!(self, "{node} has not heard from a majority and steps down.",),
             Note::TransferBegan { to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{node} starts transferring leadership to {to}.",
-                    "{node} mulai mengalihkan peran leader ke {to}."
-                )
+                say!(self, "{node} starts transferring leadership to {to}.")
             }
             Note::TransferSent { to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{to} is up to date: {node} tells it to start an election now.",
-                    "Log {to} sudah lengkap: {node} memintanya segera memulai pemilihan.",
-                )
+                say!(self, "{to} is up to date: {node} tells it to start an election now.",)
             }
             Note::TransferGivenUp { to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{node} stays leader: the transfer to {to} timed out.",
-                    "{node} tetap menjadi leader: pengalihan ke {to} timeout.",
-                )
+                say!(self, "{node} stays leader: the transfer to {to} timed out.",)
             }
             Note::TransferDropped { to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{node} is no longer leader and cancels the transfer to {to}.",
-                    "{node} bukan leader lagi dan membatalkan pengalihan ke {to}.",
-                )
+                say!(self, "{node} is no longer leader and cancels the transfer to {to}.",)
             }
             _ => String::new(),
         }
@@ -229,47 +156,30 @@ impl Language {
     fn member_note(self, names: Names, node: NodeId, note: &Note) -> String {
         let node = names.name(node);
         match *note {
-            Note::LeftCluster => say!(
-                self,
-                "{node} is no longer a member and steps down.",
-                "{node} bukan anggota lagi dan mundur.",
-            ),
+            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down.",),
             Note::Unwilling { reason } => {
                 let why = self.unwillingness(reason);
-                say!(self, "{node} refuses: {why}.", "{node} menolak: {why}.")
+                say!(self, "{node} refuses: {why}.")
             }
-            Note::ChangeBegan { index } => say!(
-                self,
-                "{node} starts a membership change with entry {index}.",
-                "{node} memulai perubahan anggota dengan entri {index}.",
-            ),
-            Note::ChangeCommitted { index } => say!(
-                self,
-                "{node}: the membership change in entry {index} is committed.",
-                "{node}: perubahan anggota di entri {index} sudah di-commit.",
-            ),
+            Note::ChangeBegan { index } => {
+                say!(self, "{node} starts a membership change with entry {index}.",)
+            }
+            Note::ChangeCommitted { index } => {
+                say!(self, "{node}: the membership change in entry {index} is committed.",)
+            }
             Note::CaughtUp { server } => {
                 let server = names.name(server);
-                say!(
-                    self,
-                    "{node}: {server} has caught up and may vote.",
-                    "{node}: {server} sudah menyusul dan boleh memilih.",
-                )
+                say!(self, "{node}: {server} has caught up and may vote.",)
             }
             Note::FellBehind { server } => {
                 let server = names.name(server);
-                say!(
-                    self,
-                    "{node}: {server} is not catching up, so the change is cancelled.",
-                    "{node}: {server} tak kunjung menyusul, perubahan dibatalkan.",
-                )
+                say!(self, "{node}: {server} is not catching up, so the change is cancelled.",)
             }
             Note::ChangeDropped { server } => {
                 let server = names.name(server);
                 say!(
                     self,
                     "{node} is no longer leader: the change to make {server} a voter is cancelled.",
-                    "{node} bukan leader lagi: {server} batal dijadikan pemilih.",
                 )
             }
             _ => String::new(),
@@ -279,45 +189,33 @@ impl Language {
     /// Snapshots, and batches on their way (paper §7, dissertation §10.2.2).
     fn snapshot_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match *note {
-            Note::SnapshotTaken { index } => say!(
-                self,
-                "{node} takes a snapshot and drops its log up to entry {index}.",
-                "{node} membuat snapshot dan membuang log sampai entri {index}.",
-            ),
+            Note::SnapshotTaken { index } => {
+                say!(self, "{node} takes a snapshot and drops its log up to entry {index}.",)
+            }
             Note::SnapshotSent { to, index } => {
                 let to = names.name(to);
                 say!(
                     self,
                     "{node} has dropped the entries {to} needs, so it sends its snapshot up to \
                      entry {index}.",
-                    "{node} sudah membuang entri yang dibutuhkan {to}, jadi ia mengirim snapshot \
-                     sampai entri {index}.",
                 )
             }
             Note::SnapshotInstalled { index, kept: true, .. } => say!(
                 self,
                 "{node} installs the snapshot up to entry {index} and keeps later entries.",
-                "{node} memasang snapshot sampai entri {index} dan mempertahankan entri \
-                 sesudahnya.",
             ),
-            Note::SnapshotInstalled { index, kept: false, .. } => say!(
-                self,
-                "{node} replaces its log with the snapshot up to entry {index}.",
-                "{node} mengganti log-nya dengan snapshot sampai entri {index}.",
-            ),
-            Note::SnapshotIgnored { index } => say!(
-                self,
-                "{node} ignores the snapshot up to entry {index}: it is stale.",
-                "{node} mengabaikan snapshot sampai entri {index}: sudah usang.",
-            ),
+            Note::SnapshotInstalled { index, kept: false, .. } => {
+                say!(self, "{node} replaces its log with the snapshot up to entry {index}.",)
+            }
+            Note::SnapshotIgnored { index } => {
+                say!(self, "{node} ignores the snapshot up to entry {index}: it is stale.",)
+            }
             Note::StreamBroken { follower } => {
                 let follower = names.name(follower);
                 say!(
                     self,
                     "{node}: {follower} missed a batch and gets one at a time until their logs \
                      match.",
-                    "{node}: {follower} kehilangan satu batch, jadi dikirimi satu per satu sampai \
-                     log cocok.",
                 )
             }
             _ => String::new(),
@@ -333,8 +231,6 @@ impl Language {
                     self,
                     "{node} holds {client}'s read {request} until it has confirmed its leadership \
                      and applied entry {index}.",
-                    "{node} menahan pembacaan {request} dari {client} sampai yakin masih leader \
-                     dan entri {index} diterapkan.",
                 )
             }
             Note::ReadServed { client, request, index, lease: true, .. } => {
@@ -343,42 +239,23 @@ impl Language {
                     self,
                     "{node} answers {client}'s read {request} as of entry {index}, using its \
                      lease.",
-                    "{node} menjawab pembacaan {request} dari {client} sesuai entri {index}, \
-                     dengan lease.",
                 )
             }
             Note::ReadServed { client, request, index, lease: false, .. } => {
                 let client = names.name(client);
-                say!(
-                    self,
-                    "{node} answers {client}'s read {request} as of entry {index}.",
-                    "{node} menjawab pembacaan {request} dari {client} sesuai entri {index}.",
-                )
+                say!(self, "{node} answers {client}'s read {request} as of entry {index}.",)
             }
             Note::ReadLocally { client, request, index } => {
                 let client = names.name(client);
-                say!(
-                    self,
-                    "{node} answers {client}'s read {request} locally, as of entry {index}.",
-                    "{node} menjawab pembacaan {request} dari {client} secara lokal, sesuai entri \
-                     {index}.",
-                )
+                say!(self, "{node} answers {client}'s read {request} locally, as of entry {index}.",)
             }
             Note::Skipped { client, request } => {
                 let client = names.name(client);
-                say!(
-                    self,
-                    "{node} skips {client}'s command {request}: it is already applied.",
-                    "{node} melewati perintah {request} dari {client}: sudah diterapkan.",
-                )
+                say!(self, "{node} skips {client}'s command {request}: it is already applied.",)
             }
             Note::Retried { request, to } => {
                 let to = names.name(to);
-                say!(
-                    self,
-                    "{node} has no answer to operation {request} and retries at {to}.",
-                    "{node} belum mendapat jawaban operasi {request} dan mengirim ulang ke {to}.",
-                )
+                say!(self, "{node} has no answer to operation {request} and retries at {to}.",)
             }
             _ => String::new(),
         }
@@ -386,54 +263,35 @@ impl Language {
 
     fn vote_refusal(self, names: Names, reason: VoteRefusal) -> String {
         match reason {
-            VoteRefusal::OldTerm => {
-                choose!(self, "the candidate's term is stale", "term candidate sudah lewat")
-                    .to_owned()
-            }
+            VoteRefusal::OldTerm => tr!(self, "the candidate's term is stale").to_owned(),
             VoteRefusal::Voted(other) => {
                 let other = names.name(other);
-                say!(
-                    self,
-                    "it already voted for {other} in this term",
-                    "ia sudah memilih {other} pada term ini",
-                )
+                say!(self, "it already voted for {other} in this term",)
             }
-            VoteRefusal::StaleLog => {
-                choose!(self, "the candidate's log is behind", "log candidate tertinggal",)
-                    .to_owned()
-            }
-            VoteRefusal::HearsLeader(None) => {
-                choose!(self, "it still hears from a leader", "ia masih mendengar leader")
-                    .to_owned()
-            }
+            VoteRefusal::StaleLog => tr!(self, "the candidate's log is behind",).to_owned(),
+            VoteRefusal::HearsLeader(None) => tr!(self, "it still hears from a leader").to_owned(),
             VoteRefusal::HearsLeader(Some(leader)) => {
                 let leader = names.name(leader);
-                say!(self, "it still hears from {leader}", "ia masih mendengar {leader}")
+                say!(self, "it still hears from {leader}")
             }
         }
     }
 
-    const fn unwillingness(self, reason: Unwillingness) -> &'static str {
+    fn unwillingness(self, reason: Unwillingness) -> &'static str {
         match reason {
-            Unwillingness::NotLeader => choose!(self, "it is not the leader", "ia bukan leader"),
+            Unwillingness::NotLeader => tr!(self, "it is not the leader"),
             Unwillingness::UnderWay => {
-                choose!(self, "another change is in progress", "perubahan lain masih berlangsung")
+                tr!(self, "another change is in progress")
             }
-            Unwillingness::NothingCommitted => choose!(
-                self,
-                "it has committed nothing in its term yet",
-                "belum ada yang di-commit di term-nya",
-            ),
+            Unwillingness::NothingCommitted => {
+                tr!(self, "it has committed nothing in its term yet",)
+            }
             Unwillingness::TooMany => {
-                choose!(
-                    self,
-                    "only one server can change at a time",
-                    "server harus diubah satu per satu"
-                )
+                tr!(self, "only one server can change at a time")
             }
-            Unwillingness::Impossible => choose!(self, "that is not possible", "itu tidak mungkin"),
+            Unwillingness::Impossible => tr!(self, "that is not possible"),
             Unwillingness::NoChange => {
-                choose!(self, "nothing would change", "tidak ada yang berubah")
+                tr!(self, "nothing would change")
             }
         }
     }
@@ -456,7 +314,7 @@ mod tests {
         let events = session.events(0, session.steps()).into_iter();
         let told = events.filter_map(|event| match &event.what {
             What::Noted(note @ (Note::Committed { .. } | Note::Truncated { .. })) => {
-                Some(Language::English.note(session.names(), event.node, note))
+                Some(Language::ENGLISH.note(session.names(), event.node, note))
             }
             _ => None,
         });

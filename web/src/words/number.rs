@@ -5,7 +5,7 @@
 //! cannot be seen, equal texts let Yew skip an attribute, and the float formatter stays out of the
 //! program.
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A length with one decimal, as an SVG attribute takes it.
 #[must_use]
@@ -82,7 +82,7 @@ impl Language {
     /// A number that is written with a decimal point, as this language writes it: `1.8`, `1,8`.
     #[must_use]
     pub fn decimal(self, number: &str) -> String {
-        let sign = choose!(self, ".", ",", context = "decimal separator");
+        let sign = tr!(self, ".", context = "decimal separator");
         let sign = sign.chars().next().unwrap_or('.');
         number.chars().map(|letter| if letter == '.' { sign } else { letter }).collect()
     }
@@ -162,7 +162,7 @@ mod tests {
 
     #[test]
     fn times_read_as_people_write_them() {
-        let english = Language::English;
+        let english = Language::ENGLISH;
         assert_eq!(english.seconds(3_018_204), "3.018");
         let brief = [0, 2_000_000, 1_040_000, 10_300_000].map(|time_us| english.brief(time_us));
         assert_eq!(brief, ["0", "2", "1.04", "10.3"]);
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn indonesian_has_a_decimal_comma() {
-        let indonesian = Language::Indonesian;
+        let indonesian = Language::indonesian();
         assert_eq!(indonesian.seconds(3_018_204), "3,018");
         assert_eq!([indonesian.brief(1_040_000), indonesian.brief(20_000_000)], ["1,04", "20"]);
         assert_eq!(indonesian.duration(1_250), "1,2 ms");

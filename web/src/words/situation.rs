@@ -3,7 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::cluster::situation::{Remark, Situation};
 
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 impl Language {
     /// The headline: the term, who leads it, how much is committed.
@@ -16,14 +16,12 @@ impl Language {
                 *committed,
                 "Term {term} · {leader} leads · {committed} entry committed",
                 "Term {term} · {leader} leads · {committed} entries committed",
-                "Term {term} · leader {leader} · {committed} entri di-commit",
             ),
             None => plural!(
                 self,
                 *committed,
                 "Term {term} has no leader · {committed} entry committed",
                 "Term {term} has no leader · {committed} entries committed",
-                "Term {term} tanpa leader · {committed} entri di-commit",
             ),
         }
     }
@@ -50,18 +48,10 @@ impl Language {
             | Remark::OldTermEntry { .. }
             | Remark::Replicating { .. }
             | Remark::Behind { .. } => self.replication(remark),
-            Remark::Steady => choose!(
-                self,
-                "Every running member has the leader's full log.",
-                "Semua anggota yang hidup memiliki seluruh log leader.",
-            )
-            .to_owned(),
-            Remark::Idle => choose!(
-                self,
-                "No running server can become leader.",
-                "Tidak ada server hidup yang dapat menjadi leader.",
-            )
-            .to_owned(),
+            Remark::Steady => {
+                tr!(self, "Every running member has the leader's full log.",).to_owned()
+            }
+            Remark::Idle => tr!(self, "No running server can become leader.",).to_owned(),
         }
     }
 
@@ -75,34 +65,23 @@ impl Language {
                  committed.",
                 "A majority needs {majority} members, with only {up} running: nothing can be \
                  committed.",
-                "Mayoritas butuh {majority} anggota, hanya {up} yang hidup: tidak ada yang bisa \
-                 di-commit.",
             ),
-            Remark::SameTerm { one, other, term } => say!(
-                self,
-                "{one} and {other} both lead term {term}, which must never happen.",
-                "{one} dan {other} sama-sama menjadi leader term {term}; ini tak boleh terjadi.",
-            ),
-            Remark::TwoLeaders { old, new } => say!(
-                self,
-                "{old} still thinks it is the leader, but {new} leads a newer term.",
-                "{old} masih mengira dirinya leader, padahal {new} menjadi leader term yang lebih \
-                 baru.",
-            ),
+            Remark::SameTerm { one, other, term } => {
+                say!(self, "{one} and {other} both lead term {term}, which must never happen.",)
+            }
+            Remark::TwoLeaders { old, new } => {
+                say!(self, "{old} still thinks it is the leader, but {new} leads a newer term.",)
+            }
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::MinorityLeader { leader, reaches, majority } => say!(
                 self,
                 "{leader} reaches {reaches} of the {majority} servers it needs: it cannot commit \
                  anything.",
-                "{leader} menjangkau {reaches} dari {majority} server yang diperlukan: ia tak \
-                 bisa meng-commit.",
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::CutOffCandidate { candidate, reaches, majority } => say!(
                 self,
                 "{candidate} reaches {reaches} of the {majority} servers it needs: it cannot win.",
-                "{candidate} menjangkau {reaches} dari {majority} server yang diperlukan: ia tak \
-                 bisa menang.",
             ),
             _ => String::new(),
         }
@@ -113,22 +92,13 @@ impl Language {
             Remark::SplitVote { candidates } => {
                 let candidates = self.list(candidates);
                 // Translators: Keep the colon. The part after it is left out in a run with a bug.
-                say!(
-                    self,
-                    "{candidates} are candidates in the same term: the vote may split.",
-                    "{candidates} menjadi candidate pada term yang sama: suara bisa terpecah.",
-                )
+                say!(self, "{candidates} are candidates in the same term: the vote may split.",)
             }
             Remark::Electing { candidate, votes, majority } => say!(
                 self,
                 "{candidate} is requesting votes and has {votes} of the {majority} it needs.",
-                "{candidate} meminta suara dan punya {votes} dari {majority} yang diperlukan.",
             ),
-            Remark::Waiting { next } => say!(
-                self,
-                "{next}'s election timer will expire first.",
-                "Timer pemilihan {next} akan habis lebih dulu.",
-            ),
+            Remark::Waiting { next } => say!(self, "{next}'s election timer will expire first.",),
             _ => String::new(),
         }
     }
@@ -140,35 +110,25 @@ impl Language {
                 self,
                 "{follower}'s log differs from the leader's from entry {index} on: it will be \
                  overwritten.",
-                "Log {follower} berbeda dari log leader mulai entri {index}: bagian itu akan \
-                 ditimpa.",
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::OldTermEntry { index, term } => say!(
                 self,
                 "A majority stores entry {index}, but it is from an earlier term ({term}): that \
                  alone does not commit it.",
-                "Mayoritas menyimpan entri {index}, tetapi dari term lama ({term}): itu belum \
-                 cukup untuk commit.",
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::Replicating { index, copies, majority } => say!(
                 self,
                 "Entry {index} is not committed yet: the leader knows of {copies} of the \
                  {majority} copies it needs.",
-                "Entri {index} belum di-commit: leader baru tahu {copies} dari {majority} salinan \
-                 yang diperlukan.",
             ),
-            Remark::Behind { follower, lacks: 1 } => say!(
-                self,
-                "{follower} is missing one committed entry.",
-                "{follower} kekurangan satu entri yang sudah di-commit.",
-            ),
-            Remark::Behind { follower, lacks } => say!(
-                self,
-                "{follower} is missing {lacks} committed entries.",
-                "{follower} kekurangan {lacks} entri yang sudah di-commit.",
-            ),
+            Remark::Behind { follower, lacks: 1 } => {
+                say!(self, "{follower} is missing one committed entry.",)
+            }
+            Remark::Behind { follower, lacks } => {
+                say!(self, "{follower} is missing {lacks} committed entries.",)
+            }
             _ => String::new(),
         }
     }
@@ -188,26 +148,25 @@ impl Language {
             [others @ .., last] => {
                 let others = self.enumerated(others);
                 // Translators: {others} is one item, or several with commas between them.
-                say!(self, "{others} and {last}", "{others} dan {last}", context = "list")
+                say!(self, "{others} and {last}", context = "list")
             }
         }
     }
 
     /// Lists texts without a conjunction: "a, b, c".
     pub(crate) fn enumerated(self, items: &[String]) -> String {
-        let join =
-            |first, second| say!(self, "{first}, {second}", "{first}, {second}", context = "list");
+        let join = |first, second| say!(self, "{first}, {second}", context = "list");
         items.iter().cloned().reduce(join).unwrap_or_default()
     }
 
     /// Puts a label and a colon before a text.
     pub(crate) fn with_label(self, label: &str, text: &str) -> String {
-        say!(self, "{label}: {text}", "{label}: {text}")
+        say!(self, "{label}: {text}")
     }
 
     /// Ends a clause with a full stop.
     pub(crate) fn with_full_stop(self, clause: &str) -> String {
-        say!(self, "{clause}.", "{clause}.")
+        say!(self, "{clause}.")
     }
 }
 
@@ -232,7 +191,7 @@ mod tests {
             remark: Remark::Steady,
             sound: true,
         };
-        let headline = Language::English.headline(&situation);
+        let headline = Language::ENGLISH.headline(&situation);
         assert_eq!(headline, "Term 4 · n1 leads · 1 entry committed");
     }
 
@@ -255,7 +214,7 @@ mod tests {
             Remark::Idle,
         ];
         for remark in remarks {
-            for language in Language::ALL {
+            for language in Language::all() {
                 assert!(language.told(&remark).ends_with('.'), "{remark:?}");
             }
         }
@@ -267,7 +226,7 @@ mod tests {
         let said = |sound| {
             let remark = remark.clone();
             let situation = Situation { term: 4, leader: Some(N1), committed: 1, remark, sound };
-            Language::English.remark(&situation)
+            Language::ENGLISH.remark(&situation)
         };
         assert_eq!(
             said(true),
@@ -280,8 +239,8 @@ mod tests {
     #[test]
     fn names_are_listed_as_people_list_them() {
         let names = [1, 2, 3].map(NodeName::Server);
-        assert_eq!(Language::English.list(&names), "n1, n2 and n3");
-        assert_eq!(Language::Indonesian.list(&names[..2]), "n1 dan n2");
-        assert_eq!(Language::English.list(&[]), "");
+        assert_eq!(Language::ENGLISH.list(&names), "n1, n2 and n3");
+        assert_eq!(Language::indonesian().list(&names[..2]), "n1 dan n2");
+        assert_eq!(Language::ENGLISH.list(&[]), "");
     }
 }

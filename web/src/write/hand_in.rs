@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::ui::Page;
 use crate::ui::dropdown::Dropdown;
-use crate::words::choose;
+use crate::words::tr;
 use crate::write::{self, Request, Writing};
 
 /// An input to the form.
@@ -58,20 +58,17 @@ fn link(writing: &Writing) -> Option<String> {
 
 /// Draws the button, and the form while it is open.
 pub(crate) fn view(writing: &Writing, page: &Page<write::Action>) -> Html {
-    let hand_in = choose!(page.language, "Hand in", "Kumpulkan");
-    let number = choose!(page.language, "Student number (required)", "NIM (wajib)");
-    let reason = choose!(page.language, "Explanation (optional)", "Penjelasan (opsional)");
-    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
-    let save = choose!(page.language, "Save as a file", "Simpan sebagai berkas");
-    let explains = choose!(
+    let hand_in = tr!(page.language, "Hand in");
+    let number = tr!(page.language, "Student number (required)");
+    let reason = tr!(page.language, "Explanation (optional)");
+    let copy = tr!(page.language, "Copy my link");
+    let save = tr!(page.language, "Save as a file");
+    let explains = tr!(
         page.language,
         "Both hold your number and your code as it is now. Give one to your lecturer: nothing is \
          sent from here. The link can be too long for a form's field.",
-        "Keduanya berisi NIM dan kode Anda saat ini. Berikan salah satu kepada dosen: tidak ada \
-         yang dikirim dari sini. Tautannya bisa terlalu panjang untuk isian formulir.",
     );
-    let mark =
-        choose!(page.language, "For lecturers: mark a class", "Untuk dosen: nilai satu kelas");
+    let mark = tr!(page.language, "For lecturers: mark a class");
     let dispatch = page.dispatch.reform(write::Action::HandIn);
     let on_number = dispatch.reform(|event: InputEvent| {
         Action::Student(event.target_unchecked_into::<HtmlInputElement>().value())

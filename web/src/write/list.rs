@@ -5,7 +5,7 @@ use lockstep_core::labs::code::Challenge;
 use yew::prelude::*;
 
 use crate::exercise::list::tick;
-use crate::words::{Language, Text, choose, text, words};
+use crate::words::{Language, Text, text, tr, words};
 
 /// The fragment of the editor's address. A challenge's own adds `=` and its name.
 pub(crate) const ADDRESS: &str = "write";
@@ -20,8 +20,6 @@ pub(crate) const TERMS: Text =
     text!(
         "write your own, implement implementation, test my code, coding, program, programming, \
          JavaScript JS editor, challenge, Maelstrom, Glomers",
-        "tulis menulis sendiri, implementasi mengimplementasikan, uji menguji tes kode saya, \
-         pemrograman, koding, tantangan",
         context = "search terms"
     );
 
@@ -31,7 +29,6 @@ pub(crate) const SUBJECTS: Text =
     text!(
         "Raft, Paxos, consensus, protocol, node, echo, broadcast, election, leader, register, \
          store",
-        "konsensus, protokol, pemilihan, buat membuat",
         context = "search terms"
     );
 
@@ -58,78 +55,41 @@ pub(crate) fn record(challenge: Challenge) -> String {
 }
 
 /// Returns the name of the feature, and a line about it.
-pub(crate) const fn door(language: Language) -> [&'static str; 2] {
-    [
-        choose!(language, "Write your own", "Tulis sendiri"),
-        choose!(language, "Code it, then test it", "Tulis kode, lalu uji"),
-    ]
+pub(crate) fn door(language: Language) -> [&'static str; 2] {
+    [tr!(language, "Write your own"), tr!(language, "Code it, then test it")]
 }
 
 /// Returns the title of a challenge.
 pub(crate) fn title(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
         Challenge::Blank => {
-            choose!(language, "Blank", "Bebas", context = "challenge without a task")
+            tr!(language, "Blank", context = "challenge without a task")
         }
         _ => words(Lab::Code).term(language, challenge.name()),
     }
 }
 
 /// Returns the goal of a challenge in one line.
-pub(crate) const fn goal(challenge: Challenge, language: Language) -> &'static str {
+pub(crate) fn goal(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
         Challenge::Blank => {
-            choose!(
-                language,
-                "Write any protocol, and assert its rules.",
-                "Tulis protokol apa pun, dengan assert."
-            )
+            tr!(language, "Write any protocol, and assert its rules.")
         }
-        Challenge::Echo => choose!(
-            language,
-            "Answer every request, though messages get lost.",
-            "Jawab setiap permintaan, meski pesan hilang.",
-        ),
-        Challenge::ExactlyOnce => choose!(
-            language,
-            "Count each request once, however often it comes.",
-            "Hitung tiap permintaan sekali, meski diulang.",
-        ),
-        Challenge::Broadcast => choose!(
-            language,
-            "Deliver every value on every living node.",
-            "Sampaikan tiap nilai di semua node yang hidup.",
-        ),
-        Challenge::CausalOrder => choose!(
-            language,
-            "Never deliver an answer before its question.",
-            "Jangan sampaikan jawaban sebelum pertanyaannya.",
-        ),
+        Challenge::Echo => tr!(language, "Answer every request, though messages get lost.",),
+        Challenge::ExactlyOnce => {
+            tr!(language, "Count each request once, however often it comes.",)
+        }
+        Challenge::Broadcast => tr!(language, "Deliver every value on every living node.",),
+        Challenge::CausalOrder => tr!(language, "Never deliver an answer before its question.",),
         Challenge::Register => {
-            choose!(
-                language,
-                "Always read the latest write.",
-                "Selalu baca hasil penulisan terakhir."
-            )
+            tr!(language, "Always read the latest write.")
         }
-        Challenge::Election => choose!(
-            language,
-            "Elect a leader, and never two in one term.",
-            "Pilih leader, dan jangan dua dalam satu term.",
-        ),
+        Challenge::Election => tr!(language, "Elect a leader, and never two in one term.",),
         Challenge::Decision => {
-            choose!(
-                language,
-                "Agree on one value, for good.",
-                "Sepakati satu nilai, untuk selamanya."
-            )
+            tr!(language, "Agree on one value, for good.")
         }
         Challenge::RaftStore => {
-            choose!(
-                language,
-                "Replicate a key-value store with Raft.",
-                "Replikasi key-value store dengan Raft."
-            )
+            tr!(language, "Replicate a key-value store with Raft.")
         }
     }
 }
@@ -151,10 +111,9 @@ pub(crate) fn cards(language: Language, is_solved: &dyn Fn(&str) -> bool) -> Htm
         <section class="exercise-list challenge-list">
             <h3>{ door(language)[0] }</h3>
             <p>
-                { choose!(
+                { tr!(
                     language,
                     "Implement a node in JavaScript. Test finds a run that breaks it.",
-                    "Implementasikan node dalam JavaScript, lalu cari simulasi yang gagal.",
                 ) }
             </p>
             <ul class="exercise-cards">{ for in_order().map(card) }</ul>

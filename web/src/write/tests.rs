@@ -94,7 +94,7 @@ impl Tab {
     fn work(&mut self) {
         let job = self.jobs.remove(0);
         let errand = Errand::Test(pack(&job));
-        let answer = carry_out(Language::English, &errand.parts(), Vec::new(), &mut |_| ());
+        let answer = carry_out(Language::ENGLISH, &errand.parts(), Vec::new(), &mut |_| ());
         self.act(Action::Done(Box::new(job), answer));
     }
 
@@ -103,7 +103,7 @@ impl Tab {
     }
 
     fn banner(&self) -> Option<Banner> {
-        Banner::of(self.writing(), &self.model.run, Language::English)
+        Banner::of(self.writing(), &self.model.run, Language::ENGLISH)
     }
 
     fn marks(&self) -> Marks {
@@ -304,7 +304,7 @@ fn lines_are_marked_only_while_the_text_is_the_runs_program() {
 fn each_task_has_a_story_and_the_same_code_in_both_languages() {
     for challenge in Challenge::ALL {
         assert!(Story::ALL.iter().any(|story| story.name() == tasks::story(challenge)));
-        let [english, indonesian] = Language::ALL.map(|language| {
+        let [english, indonesian] = Language::complete().map(|language| {
             let task = tasks::task(challenge, language);
             let text = [task.input, task.output, task.checks].concat();
             Vec::from_iter(text.split('`').skip(1).step_by(2).map(str::to_owned))
@@ -315,7 +315,7 @@ fn each_task_has_a_story_and_the_same_code_in_both_languages() {
 
 #[test]
 fn every_name_that_is_completed_exists_in_the_sandbox() {
-    let completions = api::completions(Language::English);
+    let completions = api::completions(Language::ENGLISH);
     let names: Vec<_> = completions.lines().filter_map(|line| line.split('\t').next()).collect();
     let mut tab = Tab::echo();
     tab.edit(&format!("for (const it of [{}]) assert(it);", names.join(", ")));

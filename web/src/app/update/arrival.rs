@@ -136,6 +136,16 @@ pub(crate) fn arrived(model: &mut Model, part: Part) -> Vec<Effect> {
     effects
 }
 
+/// Adds the translations for a part, unless the user has chosen another language meanwhile.
+pub(crate) fn add_texts(model: &mut Model, tables: String) -> Vec<Effect> {
+    let language = &mut model.preferences.language;
+    let extended = language.with(tables);
+    if extended.tag() == language.tag() {
+        *language = extended;
+    }
+    Vec::new()
+}
+
 /// Fetches the lazy UI once no run waits for a part: before, it would take that part's bandwidth.
 fn in_background(model: &mut Model, is_here: impl Fn(Part) -> bool) -> Vec<Effect> {
     // After a failure of its own files, it waits for the user's "Try again".

@@ -75,6 +75,7 @@ pub fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Arrived(part) => arrival::arrived(model, part),
         Action::Missed(part) => arrival::missed(model, part),
         Action::Fetch(part) => arrival::fetch(model, part),
+        Action::Texts(tables) => arrival::add_texts(model, tables),
         action => {
             if arrival::opens(&action) {
                 model.arrivals.give_up();
@@ -246,7 +247,8 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         | Action::Story(_)
         | Action::Arrived(_)
         | Action::Missed(_)
-        | Action::Fetch(_) => Vec::new(),
+        | Action::Fetch(_)
+        | Action::Texts(_) => Vec::new(),
         Action::Select(selection) => select(model, selection),
         Action::Touch(node) => {
             let answered = features::story::touch(model, node);

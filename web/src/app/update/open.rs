@@ -10,6 +10,7 @@ use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
+use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::parts::lazy_ui;
 use crate::app::recordings;
@@ -80,6 +81,9 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
         }
         Open::Visit(state, fragment) => visit(model, state.as_deref(), &fragment),
+        Open::Chosen(files, _) if files.iter().all(|it| languages::is_catalogue(&it.name())) => {
+            vec![Effect::ReadCatalogues(files)]
+        }
         Open::Chosen(files, bytes) if let Some(name) = writing::program_in(&files) => {
             writing::load(model, &name, bytes)
         }

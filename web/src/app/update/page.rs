@@ -3,6 +3,7 @@
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::features;
+use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{say, update};
 use crate::branches;
@@ -12,17 +13,10 @@ use crate::inspect::Tab;
 use crate::interventions::Tool;
 use crate::new_run::NewRun;
 use crate::saved::link::LONGEST_LINK;
-use crate::words::Language;
 
 pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
     match page {
-        Page::Language(language) => return prefer_language(model, language),
-        Page::NextLanguage => {
-            let all = Language::ALL;
-            let current = all.iter().position(|other| *other == model.preferences.language);
-            let next = all[(current.unwrap_or(0) + 1) % all.len()];
-            return prefer_language(model, next);
-        }
+        Page::Language(action) => return languages::update(model, action),
         Page::OtherTheme => {
             model.preferences.theme = Some(model.theme().other());
             model.host_theme = None;
@@ -64,11 +58,6 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         Page::Window(_) => {}
     }
     Vec::new()
-}
-
-fn prefer_language(model: &mut Model, language: Language) -> Vec<Effect> {
-    model.preferences.language = language;
-    prefer(model)
 }
 
 fn prefer(model: &Model) -> Vec<Effect> {

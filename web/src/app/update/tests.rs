@@ -317,7 +317,7 @@ fn a_link_that_was_not_copied_is_shown() {
     assert_eq!(model.notice, Some(Notice::LinkCopied { characters: 22 }));
     let (lab, names) = (model.run.scene.lab, model.run.session.names());
     let said =
-        |characters| Language::English.notice(lab, names, &Notice::LinkCopied { characters });
+        |characters| Language::ENGLISH.notice(lab, names, &Notice::LinkCopied { characters });
     assert!(!said(2_000).contains("file") && said(2_001).contains("a file is safer"));
 }
 
@@ -341,11 +341,8 @@ fn escape_closes_one_thing_at_a_time() {
 #[test]
 fn preferences_are_shown_and_remembered() {
     let mut model = page();
-    let effects = act(&mut model, [Action::Page(Page::Language(Language::Indonesian))]);
-    let mut preferences = Preferences { language: Language::Indonesian, ..Preferences::default() };
-    assert_eq!(effects, [Effect::Prefer(preferences, Theme::Light)]);
     let effects = act(&mut model, [Action::Page(Page::OtherTheme)]);
-    preferences.theme = Some(Theme::Dark);
+    let preferences = Preferences { theme: Some(Theme::Dark), ..Preferences::default() };
     assert_eq!(effects, [Effect::Prefer(preferences, Theme::Dark)]);
 }
 
@@ -437,7 +434,7 @@ fn a_link_with_a_condition_that_cannot_be_meant_opens_with_a_warning() {
         settle(&mut model);
         assert_eq!(model.search.breakpoints, scenario.breakpoints);
         let notice = model.notice.as_ref().expect("a warning");
-        let said = Language::English.notice(Lab::Raft, model.run.session.names(), notice);
+        let said = Language::ENGLISH.notice(Lab::Raft, model.run.session.names(), notice);
         let end = "in breakpoints[0]: the answer is never “leder”; did you mean “leader”?";
         assert!(said.ends_with(end), "{said}");
         assert_eq!(said.contains("earlier version"), is_older, "{said}");
@@ -475,7 +472,7 @@ fn a_choice_without_effect_gets_one_note() {
     assert_eq!(model.notice, None);
     seek(&mut model, 1_100_000);
     let notice = model.notice.take().expect("a note");
-    let said = Language::English.notice(Lab::Raft, model.run.session.names(), &notice);
+    let said = Language::ENGLISH.notice(Lab::Raft, model.run.session.names(), &notice);
     assert!(said.contains("Ignored (the node is up)") && said.contains("n2"), "{said}");
     seek(&mut model, 1_200_000);
     assert_eq!(model.notice, None);

@@ -12,7 +12,7 @@ use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
 use crate::tour::view::{Entry, entry};
 use crate::ui::icons::{icon, paths};
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 use crate::write;
 
 const TARGET: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 2a6 6 0 1 1 0 12 6 6 0 0 1 0-12z\
@@ -55,13 +55,11 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
-    let about_tour = choose!(language, "The system, step by step", "Sistem, tahap demi tahap");
-    let about_outages =
-        choose!(language, "Replay GitHub, AWS and others", "GitHub, AWS, dan lainnya");
-    let about_exercises = choose!(language, "Homework and practice", "Tugas dan latihan soal");
-    let stories = choose!(language, "All stories", "Semua cerita");
-    let about_stories =
-        choose!(language, "Search, or follow the course", "Cari, atau ikuti urutan kuliah");
+    let about_tour = tr!(language, "The system, step by step");
+    let about_outages = tr!(language, "Replay GitHub, AWS and others");
+    let about_exercises = tr!(language, "Homework and practice");
+    let stories = tr!(language, "All stories");
+    let about_stories = tr!(language, "Search, or follow the course");
     let show = |shown| Action::Find(find::Action::Show(shown));
     let start_tour = Action::Open(Open::Story(tour.story));
     let (outages, exercises) = (find::outages(language), exercise::list::heading(language));

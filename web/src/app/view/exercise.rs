@@ -8,7 +8,7 @@ use crate::app::view::{Context, by_hand, dialogs, header, notice, spoken, stage_
 use crate::exercise::Solving;
 use crate::exercise::view::{self, Additions};
 use crate::find::{self, Shown};
-use crate::words::choose;
+use crate::words::tr;
 
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
@@ -41,6 +41,6 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
 pub(super) fn way_back(model: &Model, page: &Context) -> Html {
     let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
     let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
-    let label = choose!(page.language, "Back to marking", "Kembali ke penilaian");
+    let label = tr!(page.language, "Back to marking");
     html! { if is_watching { <button class="button" {onclick}>{ label }</button> } }
 }

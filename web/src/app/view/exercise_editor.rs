@@ -6,7 +6,9 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::view::{Context, dialogs, header, spoken, stage_card, timeline_card};
+use crate::app::view::{
+    Context, dialogs, header, language_menu, spoken, stage_card, timeline_card,
+};
 use crate::exercise_editor::{self, Editor, view, words};
 
 /// Draws the page.
@@ -19,7 +21,7 @@ pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {
                 { header::home(page) }
                 <h1>{ page.language.translate(words::MAKE) }</h1>
                 <div class="page-tools">
-                    { header::language(page) }
+                    { language_menu::menu(model, page) }
                     <button class="button" onclick={close}>
                         { page.language.translate(words::CLOSE) }
                     </button>

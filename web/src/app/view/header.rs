@@ -6,14 +6,14 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::app::view::Context;
+use crate::app::view::{Context, language_menu};
 use crate::exercise;
 use crate::find::{self, Shown};
 use crate::story;
 use crate::story::strip;
 use crate::story::words::TellWord;
 use crate::ui::icons::{icon, paths};
-use crate::words::{Language, Word, choose};
+use crate::words::{Language, Word, plural};
 
 /// The part of the page that is shown below the bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,8 +60,15 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     let (stories, laboratory) =
         (page.language.telling(TellWord::All), page.language.telling(TellWord::Laboratory));
     let exercises = exercise::list::heading(page.language);
-    // The menu keeps its room until its chunk has loaded.
-    let awaited = || html! { <span class="icon-button">{ icon(paths::MORE) }</span> };
+    // The menus keep their room until their chunk has loaded.
+    let awaited = || {
+        html! {
+            <>
+                { language_menu::awaited(page.language) }
+                <span class="icon-button">{ icon(paths::MORE) }</span>
+            </>
+        }
+    };
     html! {
         <header class="bar">
             if place == Place::Home {
@@ -77,7 +84,6 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
             }
             { part(laboratory, place == Place::Laboratory, to_laboratory) }
             <div class="page-tools">
-                { language(page) }
                 { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
                 if matches!(place, Place::Story | Place::Comparison | Place::Laboratory) {
                     { share(model, page, place) }
@@ -125,32 +131,10 @@ pub(crate) fn logo() -> Html {
     }
 }
 
-/// Draws the button that switches to the other language. A narrow bar shows a globe and the
-/// language's tag in place of its name.
-pub(crate) fn language(page: &Context) -> Html {
-    let other = match page.language {
-        Language::English => Language::Indonesian,
-        Language::Indonesian => Language::English,
-    };
-    html! {
-        <button
-            class="language"
-            lang={other.tag()}
-            title={other.own_name()}
-            onclick={page.click(|| Action::Page(Page::NextLanguage))}
-        >
-            <span>{ other.own_name() }</span>
-        </button>
-    }
-}
-
 /// Names the planted bugs, so that a failure is not taken for the protocol's own.
 pub(crate) fn planted(class: &'static str, language: Language, bugs: &[AnyBug]) -> Html {
     let rules: Vec<&str> = bugs.iter().map(|bug| language.any_bug_rule(*bug)).collect();
-    let label = match bugs.len() {
-        1 => choose!(language, "Planted bug: ", "Bug yang ditanam: "),
-        _ => choose!(language, "Planted bugs: ", "Bug yang ditanam: "),
-    };
+    let label = plural!(language, bugs.len(), "Planted bug:", "Planted bugs:");
     let rules = rules.join(" · ");
-    html! { <p {class} title={rules.clone()}><b>{ label }</b>{ rules }</p> }
+    html! { <p {class} title={rules.clone()}><b>{ label }</b>{ " " }{ rules }</p> }
 }

@@ -13,6 +13,7 @@ pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod finder;
 pub(crate) mod header;
+pub(crate) mod language_menu;
 pub(crate) mod node_menu;
 pub(crate) mod notice;
 pub(crate) mod page_menu;

@@ -47,18 +47,14 @@ pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
     let is_now = run.applied().last().is_some_and(|it| it.0.time_us == run.scene.moment.time_us);
     let is_paused = is_now && run.rests_at_step() && !run.scene.view.manual;
     if is_paused && matches!(run.own_moves().last(), Some(Choice::Operate { .. })) {
-        return Some(say!(language, "Press Play to go on.", "Tekan Putar untuk melanjutkan."));
+        return Some(say!(language, "Press Play to go on."));
     }
     if !is_idle || !shows(run.window.embed, Control::Act) {
         return None;
     }
     run.session.names().nodes().find_map(|(node, name)| {
         let label = verbs(run, language, node).into_iter().next()?.label;
-        Some(say!(
-            language,
-            "Select a node such as {name}, and choose “{label}”.",
-            "Pilih node seperti {name}, lalu tekan “{label}”.",
-        ))
+        Some(say!(language, "Select a node such as {name}, and choose “{label}”.",))
     })
 }
 

@@ -1,23 +1,27 @@
 //! The top bar's menu: the page's own settings and tools.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
+use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
-use crate::app::view::Context;
-use crate::app::view::header::{Place, language, place};
+use crate::app::view::header::{Place, place};
+use crate::app::view::{Context, language_menu};
 use crate::author;
 use crate::exercise_editor;
 use crate::paper::words::PaperWord;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::{icon, paths};
 use crate::ui::licenses;
-use crate::words::{Word, choose};
+use crate::words::{Word, tr};
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
     let is_embedded = model.run.window.embed.is_some();
-    html! { <Menu page={page.clone()} theme={model.theme()} place={place(model)} {is_embedded} /> }
+    let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));
+    html! { <Menu page={page.clone()} {theme} place={place(model)} {is_embedded} {offers} /> }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -26,12 +30,13 @@ struct Props {
     theme: Theme,
     place: Place,
     is_embedded: bool,
+    offers: Rc<Vec<Offer>>,
 }
 
 /// Draws the items that apply to this part of the page. As a component, it is skipped in frames.
 #[component]
 fn Menu(props: &Props) -> Html {
-    let Props { page, theme, place, is_embedded } = props;
+    let Props { page, theme, place, is_embedded, offers } = props;
     let item = |class: &'static str, label: &'static str, picture: Html, action: Action| {
         html! {
             <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(action)}>
@@ -48,16 +53,15 @@ fn Menu(props: &Props) -> Html {
     let has_run = matches!(place, Place::Story | Place::Laboratory) && !is_embedded;
     let can_project = has_run || *place == Place::Comparison;
     let print = if *place == Place::Story { PaperWord::PrintHandout } else { PaperWord::Print };
-    let (projector, editor) =
-        (page.word(Word::Projector), choose!(page.language, "Story editor", "Editor cerita"));
+    let (projector, editor) = (page.word(Word::Projector), tr!(page.language, "Story editor"));
     let (write, key) = (Action::Author(author::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
     let make_exercise = Action::ExerciseEditor(exercise_editor::Action::Begin);
     let make = page.language.translate(exercise_editor::words::MAKE);
-    let name = choose!(page.language, "More", "Lainnya");
+    let name = tr!(page.language, "More");
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
             if *place != Place::Home {
-                <span class="narrow-only">{ language(page) }</span>
+                <div class="narrow-only">{ language_menu::items(offers, page) }</div>
             }
             { of_page("", page.word(theme), icon(paths::THEME), Page::OtherTheme) }
             if can_project {

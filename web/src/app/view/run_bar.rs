@@ -26,7 +26,7 @@ use crate::story::words::TellWord;
 use crate::tuning;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::icons::icon;
-use crate::words::{Word, choose};
+use crate::words::{Word, tr};
 
 /// A window with a panel at its right.
 const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
@@ -131,7 +131,7 @@ fn Run(props: &RunProps) -> Html {
                     <>{ for offers.iter().map(|offer| offered(&own, *offer, false)) }</>
                     if !is_draft {
                         { tuning::view::way_in(&page.of(Action::Tuning), "") }
-                        { about::open_file(page, choose!(language, "Open…", "Buka…")) }
+                        { about::open_file(page, tr!(language, "Open…")) }
                         { button(language.saved(SavedWord::Button), save) }
                         { button(language.telling(TellWord::Story), tell) }
                     }
@@ -148,9 +148,9 @@ fn Run(props: &RunProps) -> Html {
 /// Draws the button that says whether a check fails, and opens the checks.
 fn checks(model: &Model, page: &Context) -> Html {
     let (class, label) = if panel::alarms(model).is_empty() {
-        ("holds", choose!(page.language, "✓ No check fails", "✓ Tak ada uji dilanggar"))
+        ("holds", tr!(page.language, "✓ No check fails"))
     } else {
-        ("fails", choose!(page.language, "✕ A check fails", "✕ Ada uji dilanggar"))
+        ("fails", tr!(page.language, "✕ A check fails"))
     };
     let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
     html! { <button class={classes!("check-state", class)} {onclick}>{ label }</button> }
@@ -163,7 +163,7 @@ fn view_menu(model: &Model, page: &Context) -> Html {
     if model.run.window.prints {
         return legend;
     }
-    let label = choose!(page.language, "View", "Tampilan", context = "noun: menu of pictures");
+    let label = tr!(page.language, "View", context = "noun: menu of pictures");
     html! {
         <Dropdown class="pictures" {label}>
             if model.run.window.embed.is_none() {

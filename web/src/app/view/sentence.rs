@@ -10,7 +10,7 @@ use crate::app::words::stated;
 use crate::interventions::lie;
 use crate::run::narration::Narrated;
 use crate::stage;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The texts above and below the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl Sentence {
                 { stage::liars::legend(&model.run, language) }
                 if let Some(rule) = self.rule {
                     <p class={rule_class}>
-                        <b>{ choose!(language, "Rule:", "Aturan:") }</b>{ " " }{ rule }
+                        <b>{ tr!(language, "Rule:") }</b>{ " " }{ rule }
                     </p>
                 }
                 if let Some(caption) = caption {
@@ -108,7 +108,7 @@ mod tests {
         seek(&mut model, 0);
         act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
         act(&mut model, taps.iter().cloned().map(Action::ByHand));
-        Sentence::of(&model, Language::English)
+        Sentence::of(&model, Language::ENGLISH)
     }
 
     #[test]
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn a_round_of_the_cache_is_told_by_a_cache_and_not_by_the_directory() {
-        let (mut model, language) = (page(), Language::English);
+        let (mut model, language) = (page(), Language::ENGLISH);
         act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
         act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
         for (node, rounds) in [(0, 2), (1, 3)] {
@@ -140,7 +140,7 @@ mod tests {
 
     #[test]
     fn a_request_in_a_paused_run_asks_for_play() {
-        let (mut model, language) = (page(), Language::English);
+        let (mut model, language) = (page(), Language::ENGLISH);
         act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
         let call = verbs(&model.run, language, NodeId(0)).remove(0).call;
         act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn a_new_run_says_what_to_do_and_then_tells_the_move_with_its_rule() {
-        let (mut model, language) = (page(), Language::English);
+        let (mut model, language) = (page(), Language::ENGLISH);
         act(&mut model, [Action::Open(Open::Lab(Lab::Paxos))]);
         let invited = invitation(&model, language);
         assert_eq!(invited.as_deref(), Some("Select a node such as n1, and choose “Propose”."));

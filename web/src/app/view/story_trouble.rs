@@ -78,8 +78,8 @@ mod tests {
         settle(&mut model);
         assert!(model.is_told());
         let failure =
-            Language::English.first_failure(&model.run.scene.checks, model.run.session.names());
-        (said(&model, Language::English), failure)
+            Language::ENGLISH.first_failure(&model.run.scene.checks, model.run.session.names());
+        (said(&model, Language::ENGLISH), failure)
     }
 
     #[test]

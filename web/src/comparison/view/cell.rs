@@ -12,7 +12,7 @@ use crate::comparison::{Board, Counting, heading, words};
 use crate::ui::icons::icon;
 use crate::ui::slots::{SLOT, filled};
 use crate::words::number::{fraction, tenths};
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// The width of a strip in its own units. It is stretched to the cell.
 const WIDTH: f64 = 200.0;
@@ -37,7 +37,7 @@ pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) 
     let is_known = to_us <= cursor.known_us;
     let x = percent(fraction(from_us, to_us, cursor.time_us) * 100.0);
     let servers = || words::machines(language, names, &phase.machines);
-    let unknown = choose!(language, "Not reached yet.", "Belum tercapai.");
+    let unknown = tr!(language, "Not reached yet.");
     html! {
         <td {key} class={is_known.then(|| look(phase.verdict.kind()).0)}>
             <div class="phase-cell">
@@ -68,7 +68,7 @@ fn seeds(board: &Board, run: usize, phase: usize, language: Language) -> Option<
     let all = (board.counting == Counting::Done).then(|| board.figures.seeds())?;
     let kind = board.comparison.runs[run].phases[phase].verdict.kind();
     let same = board.figures.summary(run, phase).seeds_with(kind);
-    let text = say!(language, "in {same} of {all} seeds", "pada {same} dari {all} seed");
+    let text = say!(language, "in {same} of {all} seeds");
     (same < all).then(|| html! { <small class="seed-share">{ text }</small> })
 }
 
@@ -123,7 +123,7 @@ fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html 
             viewBox={format!("0 -22 {} 44", tenths(WIDTH))}
             preserveAspectRatio="none"
             role="img"
-            aria-label={say!(language, "Writes answered: {count}.", "Penulisan dijawab: {count}.")}
+            aria-label={say!(language, "Writes answered: {count}.")}
         >
             <path class="stem" d={format!("M0 0H{}", tenths(fork_us.map_or(WIDTH, x)))} />
             <g>{ for marks.into_iter().enumerate().map(mark) }</g>
@@ -142,16 +142,9 @@ fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
             delays,
             "per write: {delays}\u{a0}delay, {latency}",
             "per write: {delays}\u{a0}delays, {latency}",
-            "per tulis: {delays}\u{a0}delay, {latency}",
         );
         let count = SLOT;
-        let messages = plural!(
-            language,
-            cost.messages,
-            "{count} message",
-            "{count} messages",
-            "{count} pesan"
-        );
+        let messages = plural!(language, cost.messages, "{count} message", "{count} messages");
         return html! {
             <>
                 <span class="unseen">{ verdict }</span>
@@ -165,7 +158,7 @@ fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     let has_liar = phase.machines.iter().any(|machine| machine.sides.is_some());
     let verdict = match kind {
         VerdictKind::KeepsGoing | VerdictKind::Resumes if has_liar => {
-            choose!(language, "still agrees", "tetap sepakat")
+            tr!(language, "still agrees")
         }
         _ => verdict,
     };
@@ -185,35 +178,35 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
         Verdict::KeepsGoing | Verdict::Resumes { .. }
             if liars > (run.contender.tolerated_liars)(servers).into() =>
         {
-            say!(language, "in this run, with no guarantee", "di simulasi ini, tanpa jaminan")
+            say!(language, "in this run, with no guarantee")
         }
         Verdict::KeepsGoing => phase.cost.map(|it| words::cost(language, it)).unwrap_or_default(),
         Verdict::Resumes { .. } if let Some(time_us) = phase.new_leader_us => {
             let time = words::duration(language, time_us);
-            let leader = say!(language, "new leader after {time}", "leader baru setelah {time}");
-            let clients = say!(language, "clients wait {gap}", "klien menunggu {gap}");
+            let leader = say!(language, "new leader after {time}");
+            let clients = say!(language, "clients wait {gap}");
             return html! { <>{ leader }<br />{ clients }</> };
         }
         // With a liar, the line above says "still agrees".
         Verdict::Resumes { .. } if liars > 0 => {
-            say!(language, "recovers after {gap}", "pulih setelah {gap}")
+            say!(language, "recovers after {gap}")
         }
         // Translators: this stands below the verdict "recovers". The gap is a duration.
-        Verdict::Resumes { .. } => say!(language, "after {gap}", "setelah {gap}"),
-        Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}", "jeda hingga {gap}"),
+        Verdict::Resumes { .. } => say!(language, "after {gap}"),
+        Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}"),
         Verdict::OnlySome { answered } => {
             let clients = words::nodes(names, answered);
-            say!(language, "answers only {clients}", "hanya {clients} dijawab")
+            say!(language, "answers only {clients}")
         }
         Verdict::Stops if largest_group(&phase.machines) < quorum.into() => {
-            say!(language, "needs {quorum} of the {servers}", "butuh {quorum} dari {servers}")
+            say!(language, "needs {quorum} of the {servers}")
         }
-        Verdict::Stops => say!(language, "the answers end", "jawaban tidak datang lagi"),
+        Verdict::Stops => say!(language, "the answers end"),
         Verdict::TimesOut => {
-            say!(language, "the clients give up first", "klien lebih dulu menyerah")
+            say!(language, "the clients give up first")
         }
         // Translators: this stands below the verdict "too short".
-        Verdict::TooShort => say!(language, "for a verdict", "untuk dinilai"),
+        Verdict::TooShort => say!(language, "for a verdict"),
         Verdict::Disagrees { .. } => {
             return run.disagreement.iter().map(|it| commands(run, it, language)).collect();
         }
@@ -240,10 +233,6 @@ fn commands(run: &Run, disagreement: &Disagreement, language: Language) -> Html 
     });
     let (position, one, other) = (disagreement.position, SLOT, SLOT);
     // Translators: one and other are the commands that two servers have at a position of the log.
-    let text = say!(
-        language,
-        "entry {position}: {one} or {other}",
-        "entri {position}: {one} atau {other}"
-    );
+    let text = say!(language, "entry {position}: {one} or {other}");
     filled(&text, commands)
 }

@@ -9,8 +9,8 @@ use crate::comparison::view::percent;
 use crate::comparison::{Action, Board, Kind, heading};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
-use crate::words::choose;
 use crate::words::number::whole;
+use crate::words::tr;
 
 /// The number of the slider's stops in each percent of its width.
 const STOPS: f64 = 2.0;
@@ -18,8 +18,8 @@ const STOPS: f64 = 2.0;
 pub(super) fn clock(board: &Board, scale: Scale, page: &Page<Action>) -> Html {
     let (language, comparison, cursor) = (page.language, &board.comparison, board.cursor);
     let (label, picture) = match cursor.destination_us() {
-        Some(_) => (choose!(language, "Pause", "Jeda"), paths::PAUSE),
-        None => (choose!(language, "Play", "Putar"), paths::PLAY),
+        Some(_) => (tr!(language, "Pause"), paths::PAUSE),
+        None => (tr!(language, "Play"), paths::PLAY),
     };
     let mark = |(key, phase): (usize, &Phase)| {
         let faults = &comparison.script.faults[phase.faults.clone()];
@@ -66,7 +66,7 @@ pub(super) fn clock(board: &Board, scale: Scale, page: &Page<Action>) -> Html {
                     type="range"
                     max={whole(100.0 * STOPS).to_string()}
                     value={whole(position * STOPS).to_string()}
-                    aria-label={choose!(language, "Time", "Waktu")}
+                    aria-label={tr!(language, "Time")}
                     aria-valuetext={time}
                     {oninput}
                 />

@@ -10,30 +10,28 @@ use crate::comparison::{Action, Edit, Kind, words};
 use crate::ui::Page;
 use crate::ui::file::read;
 use crate::ui::icons::{icon, icon_button, paths};
-use crate::words::{Language, Word, choose, say, sentences};
+use crate::words::{Language, Word, say, sentences, tr};
 
 /// The id of the error message.
 const ERROR: &str = "fault-error";
 
 pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>) -> Html {
     let (language, edit) = (page.language, &page.of(Action::Edit));
-    let machines = choose!(language, "Machines", "Mesin");
-    let duration = choose!(language, "Duration", "Durasi");
+    let machines = tr!(language, "Machines");
+    let duration = tr!(language, "Duration");
     let counts = (MACHINES.low..=MACHINES.high).filter_map(|count| u8::try_from(count).ok());
     let counts = counts.map(|it| (it.to_string(), it == draft.machines, Edit::Machines(it)));
     let is_wrong = draft.mistake == Some(Mistake::Duration);
     let rows = (0..draft.rows.len()).map(|index| row(draft, index, comparison, edit));
-    let hint = choose!(
+    let hint = tr!(
         language,
         "Each protocol has its own leader; in PBFT it is the primary. A liar splits into twins, \
          which each talk to half of the servers and to one client.",
-        "Tiap protokol punya leader sendiri; di PBFT namanya primary. Pembohong terbelah menjadi \
-         dua kembaran, yang masing-masing berbicara dengan separuh server dan satu klien.",
     );
     html! {
         <section class="fault-editor" aria-labelledby={EDITOR}>
             <header>
-                <h2 id={EDITOR} tabindex="-1">{ choose!(language, "Faults", "Gangguan") }</h2>
+                <h2 id={EDITOR} tabindex="-1">{ tr!(language, "Faults") }</h2>
                 { icon_button(page, page.word(Word::Close), paths::CLOSE, Action::ToggleEditor) }
             </header>
             <div class="fault-fields">
@@ -52,7 +50,7 @@ pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>
                 disabled={draft.is_full()}
                 onclick={edit.click(|| Edit::Add)}
             >
-                { icon(paths::PLUS) }{ choose!(language, "Add a fault", "Tambah gangguan") }
+                { icon(paths::PLUS) }{ tr!(language, "Add a fault") }
             </button>
             <p class="hint">{ hint }</p>
             { files(draft, page) }
@@ -62,14 +60,14 @@ pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>
 
 fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) -> Html {
     let (language, row, place) = (page.language, &draft.rows[index], index + 1);
-    let at = choose!(language, "Time in seconds", "Waktu dalam detik");
-    let kind = choose!(language, "Kind", "Jenis", context = "kind of fault");
-    let by = choose!(language, "Extra delay in milliseconds", "Tambahan delay dalam milidetik");
-    let remove = choose!(language, "Remove", "Hapus");
+    let at = tr!(language, "Time in seconds");
+    let kind = tr!(language, "Kind", context = "kind of fault");
+    let by = tr!(language, "Extra delay in milliseconds");
+    let remove = tr!(language, "Remove");
     let option = |it| (words::kind(language, it).to_owned(), it == row.kind, Edit::Kind(index, it));
     let at_is_wrong = matches!(draft.mistake, Some(Mistake::At(row, _)) if row == index);
     let by_is_wrong = draft.mistake == Some(Mistake::By(index));
-    let name = say!(language, "Fault {place}", "Gangguan {place}");
+    let name = say!(language, "Fault {place}");
     html! {
         <li key={row.key}>
             <div class="fault-row" role="group" aria-label={name}>
@@ -102,10 +100,7 @@ fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) 
 fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
     let (language, choices) = (page.language, row.choices(machines));
     if row.kind != Kind::Partition {
-        let labels = [
-            choose!(language, "Target", "Sasaran"),
-            choose!(language, "Other end", "Ujung lainnya"),
-        ];
+        let labels = [tr!(language, "Target"), tr!(language, "Other end")];
         let list = |(end, chosen): (usize, &Target)| {
             let option = |it: &Target| {
                 (words::target(language, *it), it == chosen, Edit::Target(index, end, *it))
@@ -130,7 +125,7 @@ fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
                 </button>
             }
         };
-        let label = choose!(language, "Cut off from the rest", "Terputus dari yang lain");
+        let label = tr!(language, "Cut off from the rest");
         html! {
             <span key={group} role="group" aria-label={label}>
                 { for choices.iter().map(switch) }
@@ -185,11 +180,7 @@ fn number(
 
 /// Draws the draft's mistake, if it is in this row or, for `None`, in no row.
 fn error(draft: &Draft, row: Option<usize>, language: Language) -> Html {
-    let stale = choose!(
-        language,
-        "The picture shows the last valid faults.",
-        "Gambar menunjukkan gangguan terakhir yang sah.",
-    );
+    let stale = tr!(language, "The picture shows the last valid faults.",);
     html! {
         if let Some(mistake) = draft.mistake.as_ref().filter(|mistake| mistake.row() == row) {
             <p id={ERROR} class="protocols-error" role="alert">
@@ -210,11 +201,8 @@ fn without_effect(
     let Some(fault) = fault.filter(|_| draft.mistake.is_none()) else { return Html::default() };
     let missed = comparison.runs.iter().filter(|run| run.hits[fault].is_empty());
     let names = missed.map(|run| run.contender.title).collect::<Vec<_>>().join(", ");
-    let text = say!(
-        language,
-        "No effect in {names}: at that time there is nothing for it to act on.",
-        "Tidak berpengaruh di {names}: pada waktu itu tidak ada sasarannya.",
-    );
+    let text =
+        say!(language, "No effect in {names}: at that time there is nothing for it to act on.",);
     html! { if !names.is_empty() { <p class="no-effect" role="status">{ text }</p> } }
 }
 

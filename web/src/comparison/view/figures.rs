@@ -7,22 +7,17 @@ use crate::comparison::view::cell::look;
 use crate::comparison::{Action, Board, Counting, heading, words};
 use crate::ui::Page;
 use crate::ui::slots::{SLOT, filled};
-use crate::words::{Language, Word, choose, say, sentences};
+use crate::words::{Language, Word, say, sentences, tr};
 
 pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
     let (language, seeds) = (page.language, board.figures.seeds());
-    let heading = say!(
-        language,
-        "The same faults with {DEFAULT_SEEDS} seeds",
-        "Gangguan yang sama dengan {DEFAULT_SEEDS} seed",
-    );
-    let about = choose!(
+    let heading = say!(language, "The same faults with {DEFAULT_SEEDS} seeds",);
+    let about = tr!(
         language,
         "The table counts each verdict, and gives medians over the seeds with their range.",
-        "Tabel menghitung tiap hasil, dan memberi median dari seed-seed itu beserta rentangnya.",
     );
-    let so_far = say!(language, "{seeds} so far", "baru {seeds}", context = "number of seeds");
-    let incomplete = choose!(language, "The figures are incomplete.", "Angkanya belum lengkap.");
+    let so_far = say!(language, "{seeds} so far", context = "number of seeds");
+    let incomplete = tr!(language, "The figures are incomplete.");
     html! {
         <section aria-labelledby="seeds">
             <header>
@@ -40,7 +35,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
                     { crate::film::still::label(language) }
                 </button>
                 <button class="button" onclick={page.click(|| Action::Print)}>
-                    { choose!(language, "Print", "Cetak") }
+                    { tr!(language, "Print") }
                 </button>
             </header>
             if let Counting::Failed(reason) = &board.counting {
@@ -62,9 +57,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
 fn table(board: &Board, language: Language) -> Html {
     let runs = &board.comparison.runs;
     let names = runs.iter().map(|run| run.contender.title);
-    let names = [choose!(language, "Phase", "Fase", context = "part of a comparison")]
-        .into_iter()
-        .chain(names);
+    let names = [tr!(language, "Phase", context = "part of a comparison")].into_iter().chain(names);
     let column = |name: &'static str| html! { <th key={name} scope="col">{ name }</th> };
     let row = |phase: usize| {
         let heading = html! {
@@ -89,11 +82,7 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
     let verdict = |&(kind, count): &(VerdictKind, u64)| {
         let (verdict, bold) = (SLOT, html! { <b>{ words::verdict(language, kind) }</b> });
         // Translators: a verdict, such as "keeps going", and the number of seeds that have it.
-        let text = say!(
-            language,
-            "{verdict} in {count} of {seeds}",
-            "{verdict} pada {count} dari {seeds}"
-        );
+        let text = say!(language, "{verdict} in {count} of {seeds}");
         html! { <li key={kind.name()} class={look(kind).0}>{ filled(&text, [bold]) }</li> }
     };
     let count = &|count: u64| count.to_string();
@@ -102,28 +91,18 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
         let (figure, count) = (median_and_range(spread?, write), spread?.seeds);
         Some(match count == seeds {
             true => figure,
-            false => say!(
-                language,
-                "{figure}, in {count} of {seeds}",
-                "{figure}, pada {count} dari {seeds}"
-            ),
+            false => say!(language, "{figure}, in {count} of {seeds}"),
         })
     };
     let facts = [
-        (
-            choose!(language, "Messages per write", "Pesan per penulisan"),
-            spread(summary.messages, count),
-        ),
-        (choose!(language, "Latency", "Latensi"), spread(summary.latency_us, time)),
-        (
-            choose!(language, "New leader after", "Leader baru setelah"),
-            spread(summary.new_leader_us, time),
-        ),
-        (choose!(language, "Longest gap", "Jeda terlama"), spread(summary.gap_us, time)),
+        (tr!(language, "Messages per write"), spread(summary.messages, count)),
+        (tr!(language, "Latency"), spread(summary.latency_us, time)),
+        (tr!(language, "New leader after"), spread(summary.new_leader_us, time)),
+        (tr!(language, "Longest gap"), spread(summary.gap_us, time)),
     ];
     let fact = |(name, value): (&'static str, Option<String>)| {
         let value = value?;
-        Some(html! { <li key={name}>{ say!(language, "{name}: {value}", "{name}: {value}") }</li> })
+        Some(html! { <li key={name}>{ say!(language, "{name}: {value}") }</li> })
     };
     let lines = summary.verdicts.iter().map(verdict).chain(facts.into_iter().filter_map(fact));
     html! { <td key={run}><ul>{ for lines }</ul></td> }

@@ -18,7 +18,7 @@ use crate::geometry::Form;
 use crate::run::Surroundings;
 use crate::ui::Page;
 use crate::words::number::tenths;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The ids of the elements that get the focus: the heading, the button that opens the editor, the
 /// editor's heading, and its button that adds a fault.
@@ -79,7 +79,7 @@ fn stories(language: Language) -> Html {
     };
     html! {
         <nav aria-labelledby="comparisons">
-            <h2 id="comparisons">{ choose!(language, "Comparisons", "Perbandingan") }</h2>
+            <h2 id="comparisons">{ tr!(language, "Comparisons") }</h2>
             <ul>{ for Story::all().map(link) }</ul>
         </nav>
     }

@@ -9,7 +9,7 @@ use crate::comparison::{Action, Board, words};
 use crate::story::strip::LONG;
 use crate::story::words::TellWord;
 use crate::ui::Page;
-use crate::words::{choose, columns};
+use crate::words::{columns, tr};
 
 pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
     let language = page.language;
@@ -18,11 +18,7 @@ pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
         None => words::summary(language, &board.comparison),
     };
     let is_unmet = board.caption().is_some_and(|it| board.comparison.unmet(it).next().is_some());
-    let unmet = choose!(
-        language,
-        "The runs do not confirm this sentence.",
-        "Simulasi tidak membenarkan kalimat ini.",
-    );
+    let unmet = tr!(language, "The runs do not confirm this sentence.",);
     let warning = is_unmet.then_some(unmet).or(words::replay(language, board.replay));
     let is_past = board.has_next_step() && board.cursor.destination_us().is_some();
     let is_long = columns(&sentence) > LONG;
@@ -94,7 +90,7 @@ fn buttons(board: &Board, page: &Page<Action>) -> Html {
                 </button>
             }
             <button id={EDIT} class={edit_class} onclick={page.click(|| Action::ToggleEditor)}>
-                { choose!(language, "Change the faults", "Ubah gangguan") }
+                { tr!(language, "Change the faults") }
             </button>
             if board.has_next_step() || board.next_story().is_some() {
                 <button

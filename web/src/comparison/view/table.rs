@@ -7,7 +7,7 @@ use crate::comparison::view::cell::cell;
 use crate::comparison::view::{machines, percent};
 use crate::comparison::{Action, Board, heading, words};
 use crate::ui::Page;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The width of the protocols' names, in percent. The style sheet gives the clock the same.
 const NAMES_WIDTH: f64 = 14.0;
@@ -65,20 +65,20 @@ pub(super) fn stacked(board: &Board, page: &Page<Action>) -> Html {
     }
 }
 
-const fn label(language: Language) -> &'static str {
-    choose!(language, "Each protocol in each phase", "Tiap protokol pada tiap fase")
+fn label(language: Language) -> &'static str {
+    tr!(language, "Each protocol in each phase")
 }
 
 fn legend(language: Language) -> Html {
-    let text = choose!(language, "one write answered", "satu penulisan dijawab");
+    let text = tr!(language, "one write answered");
     html! { <p class="tick-legend" aria-hidden="true">{ text }</p> }
 }
 
 /// Draws a protocol's name and the button that opens its run.
 fn protocol(board: &Board, run: usize, page: &Page<Action>) -> Html {
     let title = board.comparison.runs[run].contender.title;
-    let open = choose!(page.language, "Open this run", "Buka simulasi");
-    let label = say!(page.language, "Open this run: {title}", "Buka simulasi: {title}");
+    let open = tr!(page.language, "Open this run");
+    let label = say!(page.language, "Open this run: {title}");
     html! {
         <>
             <b>{ title }</b>

@@ -12,7 +12,7 @@ use crate::exercise::{Action, Note, Solving, words};
 use crate::moves;
 use crate::ui::Page;
 use crate::ui::icons::{icon_button, paths};
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// Lists the moves. Each leads to its moment.
 pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
@@ -20,25 +20,19 @@ pub(super) fn moves(solving: &Solving, page: &Page<Action>) -> Html {
     if solving.tap_moment.is_some() {
         return taps(solving, page);
     }
-    let title = choose!(language, "Your moves", "Langkah Anda");
-    let remove = choose!(language, "Remove this move", "Hapus langkah ini");
-    let plays_on = choose!(
+    let title = tr!(language, "Your moves");
+    let remove = tr!(language, "Remove this move");
+    let plays_on = tr!(
         language,
         "After a request, the run plays on until its messages have arrived. To act sooner, tap the \
-         move.",
-        "Setelah sebuah permintaan, simulasi berlanjut sampai pesan-pesannya tiba. Untuk bertindak \
-         lebih awal, ketuk langkahnya."
+         move."
     );
     let item = |(index, timed): (usize, &Timed)| {
         let onclick = page.on::<MouseEvent>(Action::GoTo(Moment::after(timed.0.time_us)));
         let twin = solving.moves[..index].iter().position(|(at, _)| at.time_us == timed.0.time_us);
-        let overlap = twin.map(|twin| twin + 1).map(|number| {
-            say!(
-                language,
-                "At the same time as move {number}.",
-                "Bersamaan dengan langkah {number}."
-            )
-        });
+        let overlap = twin
+            .map(|twin| twin + 1)
+            .map(|number| say!(language, "At the same time as move {number}."));
         html! {
             <li key={index}>
                 <button class="made-move" {onclick}>
@@ -72,7 +66,7 @@ fn taps(solving: &Solving, page: &Page<Action>) -> Html {
     };
     html! {
         if !solving.taps.is_empty() {
-            <h3>{ choose!(language, "Your taps", "Ketukan Anda") }</h3>
+            <h3>{ tr!(language, "Your taps") }</h3>
             <ol class="made-taps">{ for solving.taps.iter().enumerate().map(item) }</ol>
         }
     }
@@ -81,8 +75,8 @@ fn taps(solving: &Solving, page: &Page<Action>) -> Html {
 /// Lists the attempts that are set aside, folded unless one has just been displaced.
 pub(super) fn set_aside(solving: &Solving, page: &Page<Action>) -> Html {
     let (language, names) = (page.language, solving.assignment.config().names());
-    let resume = choose!(language, "Continue this one", "Lanjutkan yang ini");
-    let discard = choose!(language, "Delete", "Hapus");
+    let resume = tr!(language, "Continue this one");
+    let discard = tr!(language, "Delete");
     let item = |(index, Work { attempt, reason }): (usize, &Work)| {
         let moves = attempt.moves.iter().map(|timed| words::a_move(language, names, timed));
         let setting = attempt.setting.map(|named| words::setting(language, named));
@@ -104,7 +98,7 @@ pub(super) fn set_aside(solving: &Solving, page: &Page<Action>) -> Html {
         if count > 0 {
             <details class="other-attempts" open={solving.note == Some(Note::SetAside)}>
                 <summary>
-                    { say!(language, "Other attempts ({count})", "Percobaan lain ({count})") }
+                    { say!(language, "Other attempts ({count})") }
                 </summary>
                 <ul>{ for all.iter().enumerate().map(item) }</ul>
             </details>

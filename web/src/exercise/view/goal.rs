@@ -7,13 +7,13 @@ use yew::prelude::*;
 use super::{COPY, GOAL, LINK, REASON, attempts, button, submit};
 use crate::exercise::{Action, Checked, Solving, Stage, words};
 use crate::ui::Page;
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 pub(super) fn card(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;
     let lines = (0..solving.assignment.goal().len()).map(|index| line(solving, index, language));
     let class = classes!("goal-result", solving.is_reached().then_some("reached"));
-    let title = choose!(language, "The goal", "Tujuan");
+    let title = tr!(language, "The goal");
     html! {
         <section id={GOAL} class="card goal-card" aria-label={title} tabindex="-1">
             <div class="goal-body">
@@ -50,9 +50,9 @@ fn line(solving: &Solving, index: usize, language: Language) -> Html {
         <li key={index} class={classes!(state)}>
             if let Some(finding) = finding {
                 if finding.is_met {
-                    <span class="unseen">{ choose!(language, "Done:", "Selesai:") }{ " " }</span>
+                    <span class="unseen">{ tr!(language, "Done:") }{ " " }</span>
                 } else {
-                    <em>{ choose!(language, "Still to do:", "Belum:") }{ " " }</em>
+                    <em>{ tr!(language, "Still to do:") }{ " " }</em>
                 }
             }
             <b>{ solving.goal_line(language, index) }</b>
@@ -72,7 +72,7 @@ fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
     let named = solving.own.setting;
     let all: Vec<_> = [None].into_iter().chain(settings.into_iter().map(Some)).collect();
     let option = |(index, setting): (usize, &Option<_>)| {
-        let none = || say!(language, "Choose…", "Pilih…");
+        let none = || say!(language, "Choose…");
         let label = setting.map_or_else(none, |setting| words::setting(language, setting));
         html! { <option key={index} selected={*setting == named}>{ label }</option> }
     };
@@ -83,7 +83,7 @@ fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
     });
     html! {
         <label class="named-setting">
-            { choose!(language, "Your setting", "Setelan pilihan Anda") }
+            { tr!(language, "Your setting") }
             <select class="field" {onchange}>{ options }</select>
         </label>
     }
@@ -96,42 +96,30 @@ fn result(solving: &Solving, language: Language) -> String {
         None => String::new(),
         Some(Checked::Judged(_)) if solving.is_reached() => {
             // Translators: {used} is a phrase such as "2 moves".
-            say!(language, "Goal reached with {used}.", "Tujuan tercapai dengan {used}.")
+            say!(language, "Goal reached with {used}.")
         }
-        Some(Checked::Judged(_)) => say!(language, "Not reached yet.", "Belum tercapai."),
-        Some(Checked::NotAllowed) => say!(
-            language,
-            "The exercise does not allow these moves.",
-            "Latihan ini tidak mengizinkan langkah tersebut.",
-        ),
-        Some(Checked::TooLarge) => say!(
-            language,
-            "This run has too many steps to be checked.",
-            "Simulasi ini terlalu panjang untuk diperiksa.",
-        ),
+        Some(Checked::Judged(_)) => say!(language, "Not reached yet."),
+        Some(Checked::NotAllowed) => say!(language, "The exercise does not allow these moves.",),
+        Some(Checked::TooLarge) => say!(language, "This run has too many steps to be checked.",),
     };
     let Some(fewest) = solving.assignment.exercise().fewest_moves else { return result };
     let fewest = words::moves(language, fewest.into());
     // Translators: {fewest} is a phrase such as "2 moves".
-    let fewest = say!(language, "Fewest known: {fewest}.", "Terpendek yang diketahui: {fewest}.");
+    let fewest = say!(language, "Fewest known: {fewest}.");
     sentences([result, fewest])
 }
 
 fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
-    let check = choose!(page.language, "Check my moves", "Periksa langkah");
-    let hand_in = choose!(page.language, "Hand in", "Kumpulkan");
-    let as_it_is = choose!(page.language, "Hand in as it is", "Kumpulkan apa adanya");
+    let check = tr!(page.language, "Check my moves");
+    let hand_in = tr!(page.language, "Hand in");
+    let as_it_is = tr!(page.language, "Hand in as it is");
     let [hand_in, as_it_is] = if solving.goes_with_list() {
-        [words::go_on(page.language), choose!(page.language, "Go on as it is", "Lanjut apa adanya")]
+        [words::go_on(page.language), tr!(page.language, "Go on as it is")]
     } else {
         [hand_in, as_it_is]
     };
     let (handing_in, tries) = (Action::HandingIn(true), solving.own.tries);
-    let counted = say!(
-        page.language,
-        "Checks: {tries} (stated in your link)",
-        "Pemeriksaan: {tries} (ada di tautan)",
-    );
+    let counted = say!(page.language, "Checks: {tries} (stated in your link)",);
     html! {
         <div class="exercise-buttons">
             if solving.is_reached() {
@@ -148,40 +136,25 @@ fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
 }
 
 fn hand_in(solving: &Solving, page: &Page<Action>) -> Html {
-    let why = choose!(
-        page.language,
-        "Explain your moves in your own words.",
-        "Jelaskan langkah Anda dengan kata-kata sendiri."
-    );
-    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
-    let back = choose!(page.language, "Back", "Kembali");
-    let explains = choose!(
+    let why = tr!(page.language, "Explain your moves in your own words.");
+    let copy = tr!(page.language, "Copy my link");
+    let back = tr!(page.language, "Back");
+    let explains = tr!(
         page.language,
         "The link holds your number, moves, explanation and number of checks. Give it to your \
-         lecturer: nothing is sent from here.",
-        "Tautan berisi NIM, langkah, penjelasan, dan jumlah pemeriksaan Anda. Berikan kepada \
-         dosen: tidak ada yang dikirim dari sini."
+         lecturer: nothing is sent from here."
     );
-    let needs_number = choose!(
+    let needs_number = tr!(
         page.language,
-        "A hand-in needs your student number, which gives you your own variant to solve.",
-        "Pengumpulan memerlukan NIM, yang memberi Anda varian soal sendiri."
+        "A hand-in needs your student number, which gives you your own variant to solve."
     );
-    let enter = choose!(page.language, "Enter my number", "Masukkan NIM");
-    let copied = choose!(
-        page.language,
-        "Copied. Paste it where your lecturer collects it.",
-        "Tersalin. Tempelkan di tempat pengumpulan dari dosen."
-    );
-    let not_copied =
-        choose!(page.language, "Copy this link by hand:", "Salin tautan ini secara manual:");
-    let go_on = choose!(page.language, "Next in the list", "Lanjut di daftar");
-    let with_list = choose!(
-        page.language,
-        "This browser keeps your work. Hand it all in from the list's page.",
-        "Browser ini menyimpan pekerjaan Anda. Kumpulkan semuanya dari halaman daftar."
-    );
-    let to_list = choose!(page.language, "Back to the list", "Kembali ke daftar");
+    let enter = tr!(page.language, "Enter my number");
+    let copied = tr!(page.language, "Copied. Paste it where your lecturer collects it.");
+    let not_copied = tr!(page.language, "Copy this link by hand:");
+    let go_on = tr!(page.language, "Next in the list");
+    let with_list =
+        tr!(page.language, "This browser keeps your work. Hand it all in from the list's page.");
+    let to_list = tr!(page.language, "Back to the list");
     let (action, copy, explains) = if solving.goes_with_list() {
         (Action::Next, if solving.is_last_item { to_list } else { go_on }, with_list)
     } else {

@@ -23,7 +23,7 @@ use crate::run::{self, Play, Run};
 use crate::story::course::{self, Extent};
 use crate::ui::Page;
 use crate::words::number::{fraction, microseconds, real, tenths};
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, say, tr};
 
 /// A step in time that is finer than a finger, and coarser than one event.
 const NUDGE_MS: i64 = 10;
@@ -81,7 +81,7 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
 fn kicker(solving: &Solving, language: Language) -> String {
     let start = solving.assignment.start();
     let parts = [
-        choose!(language, "Exercise", "Latihan"),
+        tr!(language, "Exercise"),
         language.lab(start.config.lab()),
         &solving.text(language, |it| &it.start().title),
     ];
@@ -91,13 +91,13 @@ fn kicker(solving: &Solving, language: Language) -> String {
 fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
     let (language, exercise) = (page.language, solving.assignment.exercise());
     let student = match &*solving.own.student {
-        "" => say!(language, "No student number", "Tanpa NIM"),
-        number => say!(language, "Student {number}", "NIM {number}"),
+        "" => say!(language, "No student number"),
+        number => say!(language, "Student {number}"),
     };
     let task = solving.text(language, |it| &it.exercise().task);
     let moves = words::moves(language, solving.moves_left());
     // Translators: {moves} is a phrase such as "2 moves".
-    let left = say!(language, "{moves} left", "Sisa {moves}");
+    let left = say!(language, "{moves} left");
     let dot = |index: u8| {
         let used = (usize::from(index) >= solving.moves_left()).then_some("used");
         html! { <i key={index} class={classes!(used)} /> }
@@ -136,34 +136,23 @@ fn head(solving: &Solving, page: &Page<Action>, way_back: Html) -> Html {
 fn note(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;
     let news = match solving.note {
-        _ if solving.kept.is_refused() => choose!(
+        _ if solving.kept.is_refused() => tr!(
             language,
             "This browser does not keep your work. Hand it in before you close the page.",
-            "Browser ini tidak menyimpan pekerjaan Anda. Kumpulkan sebelum menutup halaman.",
         ),
-        Some(Note::SetAside) => choose!(
+        Some(Note::SetAside) => tr!(
             language,
             "This browser had a different attempt. It is kept under “Other attempts”.",
-            "Browser ini punya percobaan yang berbeda, yang disimpan di “Percobaan lain”.",
         ),
         _ if solving.is_reached() => "",
-        Some(Note::Continued) => choose!(
-            language,
-            "You are continuing your last attempt.",
-            "Anda melanjutkan percobaan terakhir.",
-        ),
-        Some(Note::Followed) => choose!(
-            language,
-            "This attempt was changed in another tab.",
-            "Percobaan ini diubah di tab lain.",
-        ),
+        Some(Note::Continued) => tr!(language, "You are continuing your last attempt.",),
+        Some(Note::Followed) => tr!(language, "This attempt was changed in another tab.",),
         None => "",
     };
     let met = solving.is_reached().then(|| {
         let moment = solving.result_moment();
         let time = language.seconds(moment.time_us);
-        let label =
-            say!(language, "✓ The goal is met at {time} s", "✓ Tujuan terpenuhi pada {time} s");
+        let label = say!(language, "✓ The goal is met at {time} s");
         button(page, "met", &label, Action::GoTo(moment))
     });
     html! { <>{ met.unwrap_or_default() }{ news }</> }
@@ -225,7 +214,7 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
                     min="0"
                     max={end_us.div_ceil(1_000).to_string()}
                     value={(now_us / 1_000).to_string()}
-                    aria-label={choose!(language, "Time", "Waktu")}
+                    aria-label={tr!(language, "Time")}
                     aria-valuetext={format!("{} s", language.seconds(now_us))}
                     {oninput}
                 />

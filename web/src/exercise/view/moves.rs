@@ -16,7 +16,7 @@ use crate::exercise::{Action, MoveForm, Solving, words};
 use crate::run::{self, Play, Run};
 use crate::ui::Page;
 use crate::words::liars::{COPIES, copy_name};
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
@@ -31,7 +31,7 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let seek = |text: String, to_us| {
         let time = language.seconds(to_us);
         let onclick = page.act::<MouseEvent>(run::Action::Play(Play::Seek(to_us)));
-        let label = say!(language, "Go to {time} s", "Ke {time} s");
+        let label = say!(language, "Go to {time} s");
         html! { <><p>{ text }</p><button class="button strong" {onclick}>{ label }</button></> }
     };
     let kind = |permission: &Permission| {
@@ -42,7 +42,7 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     };
     let content = match &solving.form {
         _ if solving.tap_moment.is_some_and(|it| it != run.scene.moment) => {
-            let label = choose!(language, "Back to your last tap", "Kembali ke ketukan terakhir");
+            let label = tr!(language, "Back to your last tap");
             button(
                 page,
                 "button strong",
@@ -51,27 +51,23 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
             )
         }
         _ if solving.moves_left() == 0 => {
-            html! { <p>{ choose!(language, "No moves are left.", "Langkah sudah habis.") }</p> }
+            html! { <p>{ tr!(language, "No moves are left.") }</p> }
         }
-        _ if now_us < allow.from_us => {
-            seek(say!(language, "Moves begin later.", "Belum boleh melangkah."), allow.from_us)
-        }
-        _ if now_us >= run.until_us => {
-            seek(say!(language, "The run is over.", "Simulasi sudah selesai."), allow.from_us)
-        }
+        _ if now_us < allow.from_us => seek(say!(language, "Moves begin later."), allow.from_us),
+        _ if now_us >= run.until_us => seek(say!(language, "The run is over."), allow.from_us),
         Some(form) => return self::form(solving, form, run, page),
         None => html! {
             <>
-                <b>{ choose!(language, "Your move:", "Langkah Anda:") }</b>
+                <b>{ tr!(language, "Your move:") }</b>
                 <ul>{ for allow.moves.iter().map(kind) }</ul>
             </>
         },
     };
-    let label = choose!(language, "Moves", "Langkah", context = "in an exercise");
-    let undo = choose!(language, "Undo", "Urungkan");
-    let again = choose!(language, "Start again", "Mulai lagi");
-    let check = choose!(language, "Check", "Periksa", context = "verb: check the moves");
-    let hand_in = choose!(language, "Explain and hand in", "Jelaskan dan kumpulkan");
+    let label = tr!(language, "Moves", context = "in an exercise");
+    let undo = tr!(language, "Undo");
+    let again = tr!(language, "Start again");
+    let check = tr!(language, "Check", context = "verb: check the moves");
+    let hand_in = tr!(language, "Explain and hand in");
     let hand_in = if solving.goes_with_list() { words::go_on(language) } else { hand_in };
     let has_moves = !solving.moves.is_empty();
     let (next, action) = match solving.is_reached() {
@@ -99,9 +95,9 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
     let chip = |node: &NodeId| node_chip(form, *node, config.names(), page);
     let arguments = arguments::controls(form, config, page);
     let is_of_messages = matches!(kind, MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay);
-    let all_links = choose!(language, "All links", "Semua jalur");
-    let confirm = choose!(language, "Make the move", "Lakukan");
-    let cancel = choose!(language, "Cancel", "Batal");
+    let all_links = tr!(language, "All links");
+    let confirm = tr!(language, "Make the move");
+    let cancel = tr!(language, "Cancel");
     let refused = form.is_refused(config).then_some("refused");
     let liar = form.liar().map(|liar| format!(" ({})", config.names().name(liar)));
     html! {
@@ -136,33 +132,25 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
 /// Says what a form asks for.
 fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str {
     match form.permission.kind {
-        MoveKind::Partition => choose!(
-            language,
-            "tap a node to change its group.",
-            "ketuk node untuk mengganti grupnya.",
-        ),
-        MoveKind::Twin if form.liar().is_some() => choose!(
-            language,
-            "tap a node to change which twin it talks to.",
-            "ketuk node untuk mengganti kembaran yang berbicara dengannya.",
-        ),
-        MoveKind::Cut | MoveKind::Heal => {
-            choose!(language, "pick the link's two ends.", "pilih kedua ujung jalur.")
+        MoveKind::Partition => tr!(language, "tap a node to change its group.",),
+        MoveKind::Twin if form.liar().is_some() => {
+            tr!(language, "tap a node to change which twin it talks to.",)
         }
-        MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay => choose!(
-            language,
-            "pick a message in flight, or go to a moment that has one.",
-            "pilih pesan yang sedang dikirim, atau pindah ke saat ada pesan.",
-        ),
-        MoveKind::Set(_) => choose!(language, "choose the new value.", "pilih nilai barunya."),
-        MoveKind::AtPlace(_) => choose!(language, "pick a place.", "pilih sebuah tempat."),
+        MoveKind::Cut | MoveKind::Heal => {
+            tr!(language, "pick the link's two ends.")
+        }
+        MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay => {
+            tr!(language, "pick a message in flight, or go to a moment that has one.",)
+        }
+        MoveKind::Set(_) => tr!(language, "choose the new value."),
+        MoveKind::AtPlace(_) => tr!(language, "pick a place."),
         MoveKind::Locate => {
-            choose!(language, "pick a node and its place.", "pilih node dan tempatnya.")
+            tr!(language, "pick a node and its place.")
         }
         _ if has_no_nodes => {
-            choose!(language, "no node can do this now.", "saat ini tidak ada node yang bisa.")
+            tr!(language, "no node can do this now.")
         }
-        _ => choose!(language, "pick a node.", "pilih sebuah node."),
+        _ => tr!(language, "pick a node."),
     }
 }
 
@@ -170,26 +158,21 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
 fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
     let syntax = match &form.permission.kind {
         MoveKind::Clock => {
-            say!(language, "A number above 0, up to 100.", "Bilangan di atas 0, hingga 100.")
+            say!(language, "A number above 0, up to 100.")
         }
         kind if is_script(kind) => say!(
             language,
             "Separate steps with “;”: lock NAME x (exclusive), lock NAME s (shared), read, write, \
              work 100ms, release NAME.",
-            "Pisahkan langkah dengan “;”: lock NAMA x (eksklusif), lock NAMA s (bersama), read, \
-             write, work 100ms, release NAMA.",
         ),
         MoveKind::Request(verb) if form.is_refused(config) && form.arguments(config).is_none() => {
             let example = example(verb, config);
-            say!(language, "Example: {example}", "Contoh: {example}")
+            say!(language, "Example: {example}")
         }
         _ => String::new(),
     };
     match form.is_refused(config) {
-        true => sentences([
-            say!(language, "This input is not valid.", "Isian ini tidak valid."),
-            syntax,
-        ]),
+        true => sentences([say!(language, "This input is not valid."), syntax]),
         false => syntax,
     }
 }
@@ -202,12 +185,12 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
     let has_groups = form.permission.kind == MoveKind::Partition || form.liar().is_some();
     let group = form.groups.iter().find(|(other, _)| has_groups && *other == node).map(|it| it.1);
     let otherwise = match (form.liar(), group) {
-        (None, _) => choose!(page.language, "all groups", "semua grup"),
+        (None, _) => tr!(page.language, "all groups"),
         (Some(_), Some(BOTH_SIDES)) => {
-            choose!(page.language, "both", "keduanya", context = "both twins")
+            tr!(page.language, "both", context = "both twins")
         }
         (Some(_), _) => {
-            choose!(page.language, "neither", "tidak keduanya", context = "neither twin")
+            tr!(page.language, "neither", context = "neither twin")
         }
     };
     let group = group.filter(|group| form.liar().is_none() || *group < BOTH_SIDES);
@@ -252,8 +235,8 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
     let label = match (&form.permission.kind, &form.picked[..]) {
         (MoveKind::Cut | MoveKind::Heal, &[from, to]) => {
             let (from, to) = (names.name(from), names.name(to));
-            let both = say!(language, "Both ways", "Dua arah");
-            let one = say!(language, "Only {from} → {to}", "Hanya {from} → {to}");
+            let both = say!(language, "Both ways");
+            let one = say!(language, "Only {from} → {to}");
             let way = |(label, is_one_way)| option(label, MoveForm { is_one_way, ..form.clone() });
             return html! { <ul>{ for [(both, false), (one, true)].map(way) }</ul> };
         }
@@ -283,8 +266,8 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
             let (bounds, unit) = (setting.bounds(), if setting.is_time() { " ms" } else { "" });
             format!("{}–{}{unit}", bounds.low, bounds.high)
         }
-        (MoveKind::Clock, _) => say!(language, "Rate (1 is normal)", "Laju (1 = normal)"),
-        (MoveKind::Delay, _) => say!(language, "Delay in ms", "Penundaan dalam ms"),
+        (MoveKind::Clock, _) => say!(language, "Rate (1 is normal)"),
+        (MoveKind::Delay, _) => say!(language, "Delay in ms"),
         (MoveKind::Request(verb), _) => verb.clone(),
         _ => return Html::default(),
     };

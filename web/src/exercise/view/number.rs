@@ -7,29 +7,23 @@ use yew::prelude::*;
 use super::{NUMBER, button, kicker, submit};
 use crate::exercise::{Action, Solving};
 use crate::ui::Page;
-use crate::words::choose;
+use crate::words::tr;
 
 pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
-    let question = choose!(page.language, "What is your student number?", "Berapa NIM Anda?");
-    let why = choose!(
+    let question = tr!(page.language, "What is your student number?");
+    let why = tr!(
         page.language,
         "It gives you your own variant of the task. The link that you hand in holds it, with your \
-         moves, your explanation and how often you checked. Nothing is sent anywhere.",
-        "NIM menentukan varian soal Anda. Tautan yang Anda kumpulkan memuat NIM, langkah, \
-         penjelasan, dan jumlah pemeriksaan. Tidak ada data yang dikirim ke mana pun."
+         moves, your explanation and how often you checked. Nothing is sent anywhere."
     );
-    let keeps = choose!(
+    let keeps = tr!(
         page.language,
-        "This browser keeps your work: the same number continues your last attempt.",
-        "Browser ini menyimpan pekerjaan Anda: NIM yang sama melanjutkan percobaan terakhir."
+        "This browser keeps your work: the same number continues your last attempt."
     );
-    let start = choose!(page.language, "Start", "Mulai");
-    let without = choose!(page.language, "Practise without a number", "Berlatih tanpa NIM");
-    let changes = choose!(
-        page.language,
-        "Another number gives another variant, so your moves will be removed.",
-        "NIM lain memberi varian lain, jadi langkah Anda akan dihapus."
-    );
+    let start = tr!(page.language, "Start");
+    let without = tr!(page.language, "Practise without a number");
+    let changes =
+        tr!(page.language, "Another number gives another variant, so your moves will be removed.");
     let oninput = page.dispatch.reform(|event: InputEvent| {
         Action::Number(event.target_unchecked_into::<HtmlInputElement>().value())
     });

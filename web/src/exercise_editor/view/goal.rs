@@ -55,11 +55,7 @@ fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
         }
     };
     // Translators: the text is a condition of the goal.
-    let label = say!(
-        language,
-        "{text}: In your own words (optional)",
-        "{text}: Dengan kata-kata Anda sendiri (opsional)"
-    );
+    let label = say!(language, "{text}: In your own words (optional)");
     html! {
         <li key={text} class={classes!(index.map(|_| "chosen"))}>
             <label>

@@ -51,7 +51,7 @@ fn row(editor: &Editor, index: usize, timed: &Timed, is_move: bool, page: &Page<
             }
             <button
                 class="icon-button"
-                aria-label={say!(language, "Remove: {text}", "Hapus: {text}")}
+                aria-label={say!(language, "Remove: {text}")}
                 title={language.translate(words::REMOVE)}
                 onclick={page.on::<MouseEvent>(Action::Remove(index))}
             >

@@ -182,7 +182,7 @@ mod tests {
         let (copied, recipes) = (Share { hits: 6, of: 40 }, Share { hits: 39, of: 40 });
         let report = Report { copied, recipes, ..Report::default() };
         assert!(is_easy_to_copy(&report));
-        assert!(words::copied(Language::English, &report).ends_with("passes in 39 of 40."));
+        assert!(words::copied(Language::ENGLISH, &report).ends_with("passes in 39 of 40."));
         assert!(!is_easy_to_copy(&Report { recipes: copied, ..report }));
     }
 

@@ -6,7 +6,7 @@ use crate::find::catalogue::Topic;
 use crate::find::register::agreement::MULTI_PAXOS;
 use crate::words::{Text, text};
 
-pub(in crate::find) const NAME: Text = text!("Compare protocols", "Bandingkan protokol");
+pub(in crate::find) const NAME: Text = text!("Compare protocols");
 
 /// The terms that find every comparison.
 pub(in crate::find) const TERMS: Text =
@@ -14,7 +14,6 @@ pub(in crate::find) const TERMS: Text =
     text!(
         "comparison, versus, difference, Raft, Multi-Paxos, PBFT, Byzantine, BFT, consensus, \
          faults",
-        "perbandingan, perbedaan, Bizantium, konsensus, gangguan",
         context = "search terms"
     );
 

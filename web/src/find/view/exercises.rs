@@ -7,14 +7,14 @@ use crate::find::progress::Progress;
 use crate::find::view::to_view;
 use crate::find::{Action, Shown};
 use crate::ui::Page;
-use crate::words::choose;
+use crate::words::tr;
 use crate::write;
 
 pub(super) fn head(page: &Page<Action>) -> Html {
-    let practice = choose!(page.language, "Practice questions", "Latihan soal");
-    let lecturers = choose!(page.language, "For lecturers:", "Untuk dosen:");
-    let make = choose!(page.language, "Make an exercise", "Buat latihan");
-    let mark = choose!(page.language, "Mark a class", "Nilai satu kelas");
+    let practice = tr!(page.language, "Practice questions");
+    let lecturers = tr!(page.language, "For lecturers:");
+    let make = tr!(page.language, "Make an exercise");
+    let mark = tr!(page.language, "Mark a class");
     let onclick = page.on::<MouseEvent>(Action::MakeExercise);
     html! {
         <header class="finder-head exercises-head">

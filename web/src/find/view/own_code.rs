@@ -8,22 +8,18 @@ use crate::find::query::Query;
 use crate::find::view::to_view;
 use crate::find::{Action, Shown};
 use crate::ui::Page;
-use crate::words::choose;
+use crate::words::tr;
 use crate::write::list;
 
 /// Draws them, if a search finds them.
 pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
-    let here = choose!(
+    let here = tr!(
         page.language,
-        "Implement a node in JavaScript, from echo to Raft, and test it under faults.",
-        "Implementasikan node dalam JavaScript, dari echo sampai Raft, lalu uji."
+        "Implement a node in JavaScript, from echo to Raft, and test it under faults."
     );
-    let elsewhere = choose!(
-        page.language,
-        "In another language, have your program write the trace format.",
-        "Dalam bahasa lain, buat program Anda menulis format trace."
-    );
-    let logs = choose!(page.language, "Check a trace", "Periksa trace");
+    let elsewhere =
+        tr!(page.language, "In another language, have your program write the trace format.");
+    let logs = tr!(page.language, "Check a trace");
     let (href, [title, _]) = (format!("#{}", list::ADDRESS), list::door(page.language));
     html! {
         if finds_own_code(query) {

@@ -28,7 +28,7 @@ fn values(model: &Model) -> Vec<&str> {
 }
 
 fn harm(model: &Model) -> Option<String> {
-    Language::English.main_harm_by_liars(&model.run.scene.checks, model.run.session.names())
+    Language::ENGLISH.main_harm_by_liars(&model.run.scene.checks, model.run.session.names())
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn with_two_idle_clients_a_lie_is_enough_to_make_the_followers_disagree() {
 #[test]
 fn a_single_client_writes_to_one_copy_and_then_to_the_other() {
     let (mut model, leader) = with_lying_leader(Story::FirstElection, 1_000_000);
-    let remark = view::remark(&model.run, Language::English).expect("a server lies");
+    let remark = view::remark(&model.run, Language::ENGLISH).expect("a server lies");
     assert!(remark.ends_with("n5b has no client: send it a write."), "{remark}");
     let write = || Action::Interventions(Act::WriteTo(leader, 1));
     act(&mut model, [write()]);

@@ -11,7 +11,7 @@ use crate::interventions::Action;
 use crate::run::Run;
 use crate::ui::Page;
 use crate::words::liars::{COPIES, copy_name};
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 /// Draws the controls that change a lie, folded away.
 pub(crate) fn controls(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html {
@@ -23,7 +23,7 @@ pub(crate) fn controls(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html 
     let edits = run.scene.lab.edits();
     html! {
         <details class="lie-controls">
-            <summary>{ choose!(language, "Change the lie", "Ubah kebohongan") }</summary>
+            <summary>{ tr!(language, "Change the lie") }</summary>
             { sides.unwrap_or_default() }
             if !edits.is_empty() {
                 { edit_switches(page, names, liar, edits) }
@@ -47,7 +47,7 @@ fn side_switches(
             sides[copy] = side;
             sides
         });
-        let label = say!(language, "{name} talks to", "{name} bicara dengan");
+        let label = say!(language, "{name} talks to");
         switches(label, Some(COPIES[copy]), peers(names, (liar, NodeId(0)), &sides[copy], &change))
     };
     html! { <>{ row(0) }{ row(1) }</> }
@@ -68,12 +68,12 @@ fn edit_switches(page: &Page<Action>, names: Names, liar: &LiarView, edits: &[Ed
         let onclick = page.on(tamper(*edit, receivers));
         switch(language.edit(*edit), current == Some(*edit), onclick)
     };
-    let label = say!(language, "Altered messages", "Pesan yang diubah");
+    let label = say!(language, "Altered messages");
     let receivers = current.map(|edit| {
         let change = page.dispatch.reform(move |towards| tamper(edit, towards));
         let (label, first) = match edit {
-            Edit::Censor => (say!(language, "Ignored", "Diabaikan"), NodeId(names.servers)),
-            _ => (say!(language, "Sent to", "Dikirim ke"), NodeId(0)),
+            Edit::Censor => (say!(language, "Ignored"), NodeId(names.servers)),
+            _ => (say!(language, "Sent to"), NodeId(0)),
         };
         switches(label, None, peers(names, (node, first), &towards, &change))
     });
@@ -123,8 +123,7 @@ fn switch(label: &str, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
 /// Draws the button that sends a write to one copy.
 pub(crate) fn write_button(page: &Page<Action>, liar: &LiarView, copy: usize) -> Html {
     let (name, value) = (copy_name(liar.name, copy), VALUES[copy]);
-    let label =
-        say!(page.language, "Send {KEY} = {value} to {name}", "Kirim {KEY} = {value} ke {name}");
+    let label = say!(page.language, "Send {KEY} = {value} to {name}");
     html! {
         <button class="button" onclick={page.on::<MouseEvent>(Action::WriteTo(liar.node, copy))}>
             { label }
@@ -146,31 +145,17 @@ pub(crate) fn remark(run: &Run, language: Language) -> Option<String> {
     let hint = match copy_without_client(run, liar) {
         Some(copy) if selected(run).is_some_and(|it| it.node == liar.node) => {
             let copy = copy_name(liar.name, copy);
-            say!(
-                language,
-                "{copy} has no client: send it a write.",
-                "{copy} tidak punya klien: kirimi ia penulisan.",
-            )
+            say!(language, "{copy} has no client: send it a write.",)
         }
         Some(copy) => {
             let (copy, liar) = (copy_name(liar.name, copy), liar.name);
-            say!(
-                language,
-                "{copy} has no client: select {liar} to send it a write.",
-                "{copy} tidak punya klien: pilih {liar} untuk mengiriminya penulisan.",
-            )
+            say!(language, "{copy} has no client: select {liar} to send it a write.",)
         }
         None if liar.sides.is_none() || !view.clients.is_empty() => String::new(),
-        None if run.session.config().asks_store() => say!(
-            language,
-            "Without clients, the copies get no commands to disagree on.",
-            "Tanpa klien, tidak ada perintah yang bisa membedakan kedua kembaran.",
-        ),
-        None => say!(
-            language,
-            "Send each side a different request.",
-            "Kirim permintaan yang berbeda ke tiap sisi.",
-        ),
+        None if run.session.config().asks_store() => {
+            say!(language, "Without clients, the copies get no commands to disagree on.",)
+        }
+        None => say!(language, "Send each side a different request.",),
     };
     Some(sentences([language.lies(&view.liars), hint]))
 }

@@ -43,7 +43,7 @@ fn at(time_us: u64) -> Model {
 }
 
 fn told(model: &Model) -> String {
-    Language::English.queue_headline(own(&model.run.scene.view))
+    Language::ENGLISH.queue_headline(own(&model.run.scene.view))
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn a_takeover_is_announced_only_if_another_broker_has_a_copy() {
         let mut model = page();
         open_file(&mut model, &text);
         seek(&mut model, 510_000);
-        Language::English.queue_remark(own(&model.run.scene.view))
+        Language::ENGLISH.queue_remark(own(&model.run.scene.view))
     };
     assert!(remark(1, 2).starts_with("No other broker has a copy"));
     assert!(remark(2, 1).starts_with("No other broker has a copy"));
@@ -181,7 +181,7 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
 #[test]
 fn defaults_of_real_queues_name_the_kind_of_queue_that_has_them() {
     use lockstep_core::labs::brokers::protocol::setting::Setting;
-    for language in Language::ALL {
+    for language in Language::all() {
         let help = |setting| language.queue_setting(setting)[1].to_lowercase();
         assert!(help(Setting::DedupWindow).contains("fifo"), "{language:?}");
         assert!(help(Setting::MostDeliveries).contains("quorum queue"), "{language:?}");

@@ -8,7 +8,7 @@ use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::own;
 use crate::labs::brokers::words::QueueWord;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Lists the verbs of a node. A broker's Send goes to the first producer that runs.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
@@ -24,7 +24,7 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let mut producers = view.producers.iter().filter(|it| it.up && !it.paused);
     let send = producers.find(|it| is_broker || it.node == node).and_then(|producer| {
         let form = PutForm::of(producer.node);
-        let verb = Verb::new(choose!(language, "Send", "Kirim"), producer.node, form.order()?);
+        let verb = Verb::new(tr!(language, "Send"), producer.node, form.order()?);
         Some(verb.changed_by(form.body.clone(), Tool::of_lab(producer.node, form)))
     });
     send.into_iter().collect()

@@ -12,7 +12,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::{StageWord, cell_name};
 use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, choose, say};
+use crate::words::{LabWords, Language, say, tr};
 
 /// The cache lab's words.
 pub(crate) struct CacheWords;
@@ -46,11 +46,11 @@ impl LabWords for CacheWords {
 
     fn metric(&self, language: Language, name: &str) -> &'static str {
         match name {
-            "cache_accesses" => choose!(language, "Hit rate", "Rasio hit"),
-            "cache_access_latency" => choose!(language, "Access latency", "Latensi akses"),
-            "cache_misses" => choose!(language, "Misses", "Miss"),
-            "cache_invalidations" => choose!(language, "Invalidations", "Invalidasi"),
-            "cache_write_backs" => choose!(language, "Write-backs", "Write-back"),
+            "cache_accesses" => tr!(language, "Hit rate"),
+            "cache_access_latency" => tr!(language, "Access latency"),
+            "cache_misses" => tr!(language, "Misses"),
+            "cache_invalidations" => tr!(language, "Invalidations"),
+            "cache_write_backs" => tr!(language, "Write-backs"),
             // The causes of misses.
             "cold" => language.stage(StageWord::Cold),
             "capacity" => language.stage(StageWord::Capacity),
@@ -112,7 +112,7 @@ impl LabWords for CacheWords {
 
     fn place(&self, language: Language, failure: &Failure) -> Option<String> {
         let line = failure.line()?;
-        Some(say!(language, "line {line}", "baris {line}", context = "cache line"))
+        Some(say!(language, "line {line}", context = "cache line"))
     }
 
     fn hint(&self, language: Language) -> &'static str {
@@ -120,12 +120,10 @@ impl LabWords for CacheWords {
     }
 
     fn quiz(&self, language: Language) -> &'static str {
-        choose!(
+        tr!(
             language,
             "Every node here has the same planted bug. Read, write, evict, delay messages and \
              crash nodes until a check fails, then name the bug.",
-            "Semua node di sini punya bug yang ditanam. Baca, tulis, evict, tunda pesan, dan \
-             matikan node sampai ada uji yang dilanggar, lalu sebutkan bug-nya.",
         )
     }
 
@@ -139,13 +137,13 @@ impl LabWords for CacheWords {
 impl Language {
     /// What a rule of the cache is about.
     #[must_use]
-    pub const fn cache_area(self, area: Area) -> &'static str {
+    pub fn cache_area(self, area: Area) -> &'static str {
         match area {
-            Area::Invalidations => choose!(self, "Invalidations", "Invalidasi"),
-            Area::Ownership => choose!(self, "Write permission", "Izin tulis"),
-            Area::Requests => choose!(self, "Requests", "Permintaan"),
-            Area::WriteBacks => choose!(self, "Write-backs", "Write-back"),
-            Area::Failures => choose!(self, "Node failures", "Kegagalan node"),
+            Area::Invalidations => tr!(self, "Invalidations"),
+            Area::Ownership => tr!(self, "Write permission"),
+            Area::Requests => tr!(self, "Requests"),
+            Area::WriteBacks => tr!(self, "Write-backs"),
+            Area::Failures => tr!(self, "Node failures"),
         }
     }
 }

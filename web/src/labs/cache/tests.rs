@@ -242,7 +242,7 @@ fn a_cache_counts_its_own_hits_once_there_are_enough_accesses() {
     let reads = reads.collect::<Vec<_>>().join(",");
     let file = format!(r#"{{"lockstep":1,"lab":"cache","until":"2s","choices":[{reads}]}}"#);
     let usage = |time_us, cache: usize, room| {
-        node::usage(Language::English, &view_at(&file, time_us).caches[cache], 1, room)
+        node::usage(Language::ENGLISH, &view_at(&file, time_us).caches[cache], 1, room)
     };
     assert_eq!(usage(950_000, 0, 200.0), None);
     assert_eq!(usage(1_050_000, 0, 200.0).as_deref(), Some("9 hits, 1 miss"));
@@ -256,7 +256,7 @@ fn a_write_names_the_acks_to_wait_for_and_says_that_it_succeeded() {
     let messages = model.run.scene.view.messages.iter().filter_map(|one| one.coherence());
     assert_eq!(messages.map(|about| about.acks).sum::<u8>(), 1);
     let last = view_at(UPGRADE, 150_000).caches[0].last.clone().expect("n1 has written");
-    assert_eq!(node::answer(Language::English, &last), "miss → ok");
+    assert_eq!(node::answer(Language::ENGLISH, &last), "miss → ok");
 }
 
 #[test]
@@ -264,7 +264,7 @@ fn a_directory_tells_an_owner_from_sharers() {
     let view = view_at(UPGRADE, 150_000);
     let mut line = view.lines[0].clone();
     line.sharers = vec![view.caches[1].name];
-    assert_eq!(home::holders(Language::English, &line), "owner n1, shared by n2");
+    assert_eq!(home::holders(Language::ENGLISH, &line), "owner n1, shared by n2");
 }
 
 fn shown_picture(model: &Model) -> Picture {
@@ -291,7 +291,7 @@ fn told(link: &str) -> Model {
 
 #[test]
 fn equal_messages_of_an_operation_are_named_once() {
-    let text = Language::English.messages_taken(&["GetM", "GetM", "Data", "GetM"]);
+    let text = Language::ENGLISH.messages_taken(&["GetM", "GetM", "Data", "GetM"]);
     assert_eq!(text, "4 messages: 3 × GetM, Data");
 }
 

@@ -8,7 +8,7 @@ use crate::interventions::{Tool, Verb};
 use crate::labs::cache::form::{AccessForm, AccessKind};
 use crate::labs::cache::own;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Lists the verbs of a processor, for the line in focus. Homes and the bus have none.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
@@ -25,16 +25,13 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     };
     let has_copy = cache.copies.iter().any(|copy| copy.line == line);
     let verbs = [
+        verb(tr!(language, "Read", context = "button: operation of a processor"), AccessKind::Read),
         verb(
-            choose!(language, "Read", "Baca", context = "button: operation of a processor"),
-            AccessKind::Read,
-        ),
-        verb(
-            choose!(language, "Write", "Tulis", context = "button: operation of a processor"),
+            tr!(language, "Write", context = "button: operation of a processor"),
             AccessKind::Write,
         ),
         verb(
-            choose!(language, "Evict", "Keluarkan", context = "button: operation of a processor"),
+            tr!(language, "Evict", context = "button: operation of a processor"),
             AccessKind::Evict,
         )
         .filter(|_| has_copy),

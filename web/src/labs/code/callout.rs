@@ -10,7 +10,7 @@ use crate::labs::code::sentences::trigger;
 use crate::labs::declared::shapes::{packed, rounded, wrapped};
 use crate::stage::drawn::{fitted, letters, shortened};
 use crate::words::number::real;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The distance from the callout's edge to its text.
 const INSET: f64 = 9.0;
@@ -35,12 +35,14 @@ pub(super) fn lines(
     let (short, long): (Vec<_>, Vec<_>) = server.disk.iter().partition(|(_, it)| it.len() <= 12);
     let saved = short.into_iter().chain(long).map(|(key, value)| format!("{key} {}", bare(value)));
     let mut saved: Vec<_> = saved.collect();
-    saved.extend(saved.is_empty().then(|| {
-        choose!(language, "nothing", "kosong", context = "no value is stored").to_owned()
-    }));
+    saved.extend(
+        saved
+            .is_empty()
+            .then(|| tr!(language, "nothing", context = "no value is stored").to_owned()),
+    );
     let first = &saved[0];
     // Translators: {first} is the first of the saved keys, with its value. The others follow.
-    saved[0] = say!(language, "on disk: {first}", "di disk: {first}");
+    saved[0] = say!(language, "on disk: {first}");
     let saved =
         packed(saved.iter().map(|it| (", ", it.as_str())), room, (most - lines.len()).min(2));
     lines.extend(saved.into_iter().map(|line| ("disk", line)));

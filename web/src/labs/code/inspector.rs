@@ -5,7 +5,7 @@ use lockstep_core::labs::code::{Entry, ServerPicture};
 use yew::prelude::*;
 
 use crate::labs::code::sentences::stopped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The most rows of a list that is unfolded at first. A longer one would hide the timers.
 const MAX_UNFOLDED: usize = 6;
@@ -32,15 +32,15 @@ pub(super) fn details(language: Language, names: Names, server: &ServerPicture) 
             entry.text.to_string(),
         )
     };
-    let log = choose!(language, "End of the log (✓ committed)", "Akhir log (✓ sudah di-commit)");
+    let log = tr!(language, "End of the log (✓ committed)");
     let values: Vec<&str> = server.delivered.iter().map(|value| &**value).collect();
-    let latest = choose!(language, "latest", "terakhir").to_owned();
+    let latest = tr!(language, "latest").to_owned();
     let delivered = (!values.is_empty()).then(|| (latest, values.join(" ")));
     let (listed, all) = (server.disk.len(), server.disk_keys);
     let disk = if listed < all {
-        say!(language, "On disk ({listed} of {all} keys)", "Di disk ({listed} dari {all} key)")
+        say!(language, "On disk ({listed} of {all} keys)")
     } else {
-        choose!(language, "On disk", "Di disk").to_owned()
+        tr!(language, "On disk").to_owned()
     };
     let saved = server.disk.iter().map(|(key, value)| (key.to_string(), value.to_string()));
     html! {
@@ -52,7 +52,7 @@ pub(super) fn details(language: Language, names: Names, server: &ServerPicture) 
             }
             { section(log.to_owned(), server.log.iter().map(entry).collect()) }
             { section(
-                choose!(language, "Delivered", "Disampaikan").to_owned(),
+                tr!(language, "Delivered").to_owned(),
                 delivered.into_iter().collect(),
             ) }
             { section(disk, saved.collect()) }

@@ -18,7 +18,7 @@ use crate::stage::server::{Share, ring, term_class};
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::{fraction, real, tenths};
-use crate::words::{Language, choose, columns, say};
+use crate::words::{Language, columns, say, tr};
 
 /// The distance from one cell of a log to the next, for terms of one digit and of two.
 const PITCHES: [f64; 2] = [17.0, 23.0];
@@ -27,11 +27,11 @@ const PITCHES: [f64; 2] = [17.0, 23.0];
 fn role(language: Language, node: &NodeView, server: Option<&ServerPicture>) -> Option<String> {
     let label = state(language, Lab::Code, node).1;
     let Some(server) = server else {
-        return Some(choose!(language, "built-in server", "server bawaan").to_owned());
+        return Some(tr!(language, "built-in server").to_owned());
     };
     match server.halt.as_ref().map(|halt| halt.line) {
         _ if !node.up || node.paused => Some(label.to_owned()),
-        Some(Some(line)) => Some(say!(language, "✕ stopped: line {line}", "✕ henti: baris {line}")),
+        Some(Some(line)) => Some(say!(language, "✕ stopped: line {line}")),
         Some(None) => Some(format!("✕ {label}")),
         None => node.fields.get("role").map(plain),
     }

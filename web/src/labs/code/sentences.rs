@@ -6,7 +6,7 @@ use lockstep_core::lab::{LabView, Names, NodeName};
 use lockstep_core::labs::code::{Picture, Trigger};
 
 use crate::labs::declared::Sentences;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The sentences of the lab.
 #[derive(Debug)]
@@ -23,15 +23,12 @@ pub(super) fn plain(value: &Value) -> String {
 /// Names the event that a server has handled.
 pub(super) fn trigger(language: Language, names: Names, trigger: &Trigger) -> String {
     match trigger {
-        Trigger::Start => {
-            choose!(language, "start", "mulai", context = "noun: a server starts").to_owned()
-        }
-        Trigger::Timer(name) => say!(language, "timer {name}", "timer {name}"),
+        Trigger::Start => tr!(language, "start", context = "noun: a server starts").to_owned(),
+        Trigger::Timer(name) => say!(language, "timer {name}"),
         Trigger::Message(from, message) => {
-            let from = from
-                .map_or_else(|| say!(language, "user", "user"), |it| names.name(it).to_string());
+            let from = from.map_or_else(|| say!(language, "user"), |it| names.name(it).to_string());
             let kind = message.label().name;
-            say!(language, "{kind} from {from}", "{kind} dari {from}")
+            say!(language, "{kind} from {from}")
         }
     }
 }
@@ -39,7 +36,7 @@ pub(super) fn trigger(language: Language, names: Names, trigger: &Trigger) -> St
 /// Says that a server has stopped. `stop` is the predicate of the sentence.
 pub(super) fn stopped(language: Language, node: NodeName, stop: &str) -> String {
     // Translators: {stop} says how the code of {node} has stopped, from the verb on.
-    say!(language, "{node} {stop}.", "{node} {stop}.")
+    say!(language, "{node} {stop}.")
 }
 
 impl Sentences for CodeSentences {
@@ -49,47 +46,37 @@ impl Sentences for CodeSentences {
         Some(match event.name {
             "timer_expired" => {
                 let timer = field("timer");
-                say!(language, "{node}'s timer “{timer}” expires.", "Timer “{timer}” {node} habis.")
+                say!(language, "{node}'s timer “{timer}” expires.")
             }
             "field_changed" => {
                 let [name, old, new] = ["field", "old", "new"].map(field);
-                say!(
-                    language,
-                    "{node} changes {name} from {old} to {new}.",
-                    "{node} mengubah {name} dari {old} menjadi {new}.",
-                )
+                say!(language, "{node} changes {name} from {old} to {new}.",)
             }
             "saved" => {
                 let key = field("key");
-                say!(language, "{node} saves {key}: {value}.", "{node} menyimpan {key}: {value}.")
+                say!(language, "{node} saves {key}: {value}.")
             }
             "printed" => {
                 let text = field("text");
-                say!(language, "{node} prints “{text}”.", "{node} mencetak “{text}”.")
+                say!(language, "{node} prints “{text}”.")
             }
             "value_delivered" => {
-                say!(language, "{node} delivers {value}.", "{node} menyampaikan {value}.")
+                say!(language, "{node} delivers {value}.")
             }
             "stopped" => {
                 let stop = language.stop(&field("reason"), field("line").parse().ok());
                 stopped(language, node, &stop)
             }
             "client_asks" => {
-                say!(language, "{node} asks: {request}.", "{node} meminta: {request}.")
+                say!(language, "{node} asks: {request}.")
             }
             "client_answered" => {
                 let answer = field("answer");
-                say!(
-                    language,
-                    "{node} gets the answer to {request}: {answer}.",
-                    "{node} mendapat jawaban untuk {request}: {answer}.",
-                )
+                say!(language, "{node} gets the answer to {request}: {answer}.",)
             }
-            "client_gives_up" => say!(
-                language,
-                "{node} stops waiting for an answer to {request}.",
-                "{node} berhenti menunggu jawaban untuk {request}.",
-            ),
+            "client_gives_up" => {
+                say!(language, "{node} stops waiting for an answer to {request}.",)
+            }
             _ => return None,
         })
     }

@@ -8,7 +8,7 @@ use crate::app::action::{Action as Any, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek};
 use crate::new_run::NewRun;
-use crate::words::Language::{English, Indonesian};
+use crate::words::Language;
 use crate::{labs, quiz};
 
 /// Its names and values are also words of the lab's dictionary, or look like placeholders.
@@ -30,7 +30,7 @@ fn at(challenge: Challenge, source: &str, time_us: u64) -> Model {
 #[test]
 fn the_users_names_and_values_are_never_translated() {
     let mut model = at(Challenge::Blank, SOURCE, 11_000);
-    model.preferences.language = Indonesian;
+    model.preferences.language = Language::indonesian();
     let view = &model.run.scene.view;
     let fields = CodeDrawing.fields(&model.shown(), &view.declared_nodes()[0]);
     assert_eq!(fields, [("waiting", "stopped".to_owned()), ("yes", "true".to_owned())]);
@@ -41,7 +41,7 @@ fn the_users_names_and_values_are_never_translated() {
     let session = &model.run.session;
     let events = session.events(1, session.steps());
     let said: Vec<_> =
-        events.iter().filter_map(|it| Indonesian.event(session.names(), it)).collect();
+        events.iter().filter_map(|it| Language::indonesian().event(session.names(), it)).collect();
     for sentence in [
         "Sebuah timer n1 habis.",
         "Timer “running” n1 habis.",
@@ -51,7 +51,8 @@ fn the_users_names_and_values_are_never_translated() {
         assert!(said.iter().any(|one| one == sentence), "{sentence} in {said:?}");
     }
     let latest = model.run.scene.view.picture::<Picture>().and_then(Picture::latest).unwrap();
-    let lines: Vec<_> = callout::lines(English, latest, 30).into_iter().map(|it| it.1).collect();
+    let lines: Vec<_> =
+        callout::lines(Language::ENGLISH, latest, 30).into_iter().map(|it| it.1).collect();
     assert_eq!(lines, ["waiting stopped → {node}", "on disk: k 1"]);
 }
 
@@ -71,7 +72,8 @@ fn a_clients_request_has_its_fields_in_lists_but_not_on_the_stage() {
 #[test]
 fn a_failure_is_told_by_its_finding() {
     let run = at(Challenge::Blank, SOURCE, 60_000).run;
-    let [english, indonesian] = [English, Indonesian].map(|it| run.first_failure(it).unwrap());
+    let [english, indonesian] =
+        [Language::ENGLISH, Language::indonesian()].map(|it| run.first_failure(it).unwrap());
     assert!(english.starts_with("n3 stopped with") && english.ends_with("(line 5)."), "{english}");
     assert!(indonesian.ends_with("(baris 5)."), "{indonesian}");
 }
@@ -80,7 +82,7 @@ fn a_failure_is_told_by_its_finding() {
 fn only_nodes_that_take_a_request_offer_it() {
     let verbs = |challenge, node| -> Vec<String> {
         let run = at(challenge, "", 1).run;
-        let verbs = labs::page(Lab::Code).verbs(&run, English, NodeId(node));
+        let verbs = labs::page(Lab::Code).verbs(&run, Language::ENGLISH, NodeId(node));
         verbs.into_iter().flatten().map(|verb| verb.label).collect()
     };
     assert_eq!(verbs(Challenge::Blank, 0), ["Request"]);

@@ -19,7 +19,7 @@ use crate::stage::drawn::{fitted, width, word};
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::words::number::tenths;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The distance from a card's edge to its text.
 pub(super) const INSET: f64 = 7.0;
@@ -99,7 +99,7 @@ fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) ->
         snug(class, Point::new(INSET, y), text, area.width - INSET - 2.0)
     });
     let name = title(node);
-    let name = if is_wordy { say!(language, "{name} · client", "{name} · klien") } else { name };
+    let name = if is_wordy { say!(language, "{name} · client") } else { name };
     let content = html! {
         <>
             { word("small strong", Point::new(INSET, 13.5), &name) }
@@ -114,16 +114,12 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
     let Situation { language, scene, .. } = situation;
     let view = scene.coordinator;
     let (state, status) = match (view.memory, view.round) {
-        _ if !node.up => (None, choose!(language, "✕ crashed", "✕ crash")),
-        _ if node.paused => (Some(State::Idle), choose!(language, "paused", "dijeda")),
+        _ if !node.up => (None, tr!(language, "✕ crashed")),
+        _ if node.paused => (Some(State::Idle), tr!(language, "paused")),
         (Some(outcome), _) => (Some(outcome.into()), decision(language, outcome)),
-        (_, Some((Phase::PreCommitting, _))) => {
-            (Some(State::Waiting), choose!(language, "pre-commit", "pre-commit"))
-        }
-        (_, Some((Phase::Proposing, _))) => {
-            (Some(State::Waiting), choose!(language, "proposing", "usulan"))
-        }
-        (_, Some(_)) => (Some(State::Waiting), choose!(language, "voting", "voting")),
+        (_, Some((Phase::PreCommitting, _))) => (Some(State::Waiting), tr!(language, "pre-commit")),
+        (_, Some((Phase::Proposing, _))) => (Some(State::Waiting), tr!(language, "proposing")),
+        (_, Some(_)) => (Some(State::Waiting), tr!(language, "voting")),
         (None, None) => (Some(State::Idle), term(language, State::Idle.name())),
     };
     let voters = scene.focus.map_or(0, |focus| focus.transaction.participants().len() as usize);
@@ -131,22 +127,18 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
         let (count, acceptors) = (replies.len(), scene.acceptors.len());
         match phase {
             Phase::Voting => {
-                say!(language, "received: {count} of {voters}", "masuk: {count} dari {voters}")
+                say!(language, "received: {count} of {voters}")
             }
-            Phase::Proposing => say!(
-                language,
-                "accepted: {count} of {acceptors}",
-                "accepted: {count} dari {acceptors}"
-            ),
+            Phase::Proposing => say!(language, "accepted: {count} of {acceptors}"),
             Phase::PreCommitting | Phase::Committing => {
-                say!(language, "ack: {count} of {voters}", "ack: {count} dari {voters}")
+                say!(language, "ack: {count} of {voters}")
             }
         }
     });
     let disk = match (scene.variant, view.is_logged) {
-        (Variant::Replicated, _) => choose!(language, "disk: unused", "disk: tak dipakai"),
-        (_, true) => choose!(language, "disk: commit", "disk: commit"),
-        (_, false) => choose!(language, "disk: no record", "disk: kosong"),
+        (Variant::Replicated, _) => tr!(language, "disk: unused"),
+        (_, true) => tr!(language, "disk: commit"),
+        (_, false) => tr!(language, "disk: no record"),
     };
     let class = if node.up { "large tone middle" } else { "large bad middle" };
     let (at, room) = (|y| Point::new(area.width / 2.0, y), area.width - 8.0);
@@ -166,21 +158,16 @@ fn acceptor(language: Language, node: &NodeView, view: &AcceptorView, area: Area
     let (vote, promised) = (view.disk.vote, view.disk.promised);
     let ballot = promised.map(|ballot| {
         let is_voted = vote.is_some_and(|vote| vote.ballot == ballot);
-        let kind = if is_voted {
-            choose!(language, "ballot", "ballot")
-        } else {
-            term(language, "promise")
-        };
+        let kind = if is_voted { tr!(language, "ballot") } else { term(language, "promise") };
         format!("{kind} {}", ballot_text(ballot))
     });
-    let value = vote.map_or(
-        choose!(language, "no vote", "kosong", context = "an acceptor has not voted"),
-        |vote| decision(language, vote.value),
-    );
+    let value = vote
+        .map_or(tr!(language, "no vote", context = "an acceptor has not voted"), |vote| {
+            decision(language, vote.value)
+        });
     let at = |row: f64| Point::new(area.width / 2.0, 13.0 + row * LINE);
     let (name, is_wordy) = (title(node), area.width >= WORDY_CARD + 10.0);
-    let name =
-        if is_wordy { say!(language, "{name} · acceptor", "{name} · acceptor") } else { name };
+    let name = if is_wordy { say!(language, "{name} · acceptor") } else { name };
     let content = html! {
         <>
             { snug("small strong middle", at(0.0), &name, area.width - 4.0) }

@@ -41,7 +41,7 @@ use crate::run::Run;
 use crate::stage::drawn::facts;
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
-use crate::words::{Language, choose, say, words};
+use crate::words::{Language, say, tr, words};
 
 /// The picture of the commit lab.
 #[derive(Debug)]
@@ -53,10 +53,10 @@ fn term(language: Language, name: &'static str) -> &'static str {
 }
 
 /// Names a decision.
-const fn decision(language: Language, outcome: Outcome) -> &'static str {
+fn decision(language: Language, outcome: Outcome) -> &'static str {
     match outcome {
-        Outcome::Committed => choose!(language, "commit", "commit", context = "a decision"),
-        Outcome::Aborted => choose!(language, "abort", "abort", context = "a decision"),
+        Outcome::Committed => tr!(language, "commit", context = "a decision"),
+        Outcome::Aborted => tr!(language, "abort", context = "a decision"),
     }
 }
 
@@ -113,8 +113,8 @@ impl Drawing for Accounts {
         });
         let own = MessageKind::ALL.into_iter().find(|own| own.name() == message.kind_name)?;
         Some(match (own, outcome.map(|it| decision(language, it))) {
-            (MessageKind::Prepared, _) => choose!(language, "yes", "ya").into(),
-            (MessageKind::Refused, _) => choose!(language, "no", "tidak").into(),
+            (MessageKind::Prepared, _) => tr!(language, "yes").into(),
+            (MessageKind::Refused, _) => tr!(language, "no").into(),
             (MessageKind::Transfer | MessageKind::Read | MessageKind::Answer, _) => {
                 format!("{kind} {}", text("transaction")?).into()
             }
@@ -131,15 +131,11 @@ impl Drawing for Accounts {
                 { participant::padlock(true) }
             </svg>
         };
-        vec![(icon, choose!(language, "locked", "terkunci"))]
+        vec![(icon, tr!(language, "locked"))]
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "T1, T2, … are transactions. A clock shows the time in doubt.",
-            "T1, T2, … adalah transaksi. Jam menunjukkan lama ragu.",
-        )
+        tr!(language, "T1, T2, … are transactions. A clock shows the time in doubt.",)
     }
 
     fn details(&self, shown: &Shown<'_>, _: &Page<Action>, node: NodeId) -> Html {
@@ -157,7 +153,7 @@ impl Drawing for Accounts {
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
         let moment = |&CommitPoint { id, time_us, node }| {
-            let label = say!(language, "commit point of {id}", "titik commit {id}");
+            let label = say!(language, "commit point of {id}");
             KeyMoment { time_us, node, label }
         };
         view.picture::<Scene>().iter().flat_map(|scene| &scene.commit_points).map(moment).collect()

@@ -14,7 +14,7 @@ use crate::labs::commit::{decision, term};
 use crate::stage::drawn::{fitted, letters, width, word};
 use crate::stage::message::translate;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The height of the coloured head of a card.
 const HEAD: f64 = 26.0;
@@ -51,9 +51,9 @@ pub(super) fn card(
     let at = |x: f64, y: f64| Point::new(x, y * area.height / CARD_HEIGHT);
     let (right, room) = (area.width - INSET, area.width - 2.0 * INSET);
     let state = match account.memory {
-        None => choose!(language, "✕ down", "✕ mati"),
-        Some(_) if node.paused => choose!(language, "paused", "dijeda"),
-        Some(State::Prepared) => choose!(language, "in doubt", "ragu"),
+        None => tr!(language, "✕ down"),
+        Some(_) if node.paused => tr!(language, "paused"),
+        Some(State::Prepared) => tr!(language, "in doubt"),
         Some(state) => short_name(language, state),
     };
     let doubt = account.doubt.as_ref();
@@ -106,7 +106,7 @@ pub(super) fn card(
 /// Returns a state's name in a form that fits on a narrow card.
 fn short_name(language: Language, state: State) -> &'static str {
     if state == State::PreCommitted {
-        choose!(language, "pre-commit", "pre-commit")
+        tr!(language, "pre-commit")
     } else {
         term(language, state.name())
     }
@@ -118,21 +118,18 @@ fn change(language: Language, account: &ParticipantView, is_wide: bool) -> Strin
     let change = format!("{change:+}").replace('-', "−");
     match (account.doubt.is_some(), account.memory.unwrap_or(account.disk)) {
         (true, _) if is_wide => {
-            say!(language, "locked by {id} ({change})", "dikunci {id} ({change})")
+            say!(language, "locked by {id} ({change})")
         }
-        (false, State::Aborted) => say!(language, "{id}: no change", "{id}: tetap"),
+        (false, State::Aborted) => say!(language, "{id}: no change"),
         _ => format!("{id} {change}"),
     }
 }
 
 /// Returns the label and the state of the memory and of the disk.
 fn stores(language: Language, account: &ParticipantView) -> [(&'static str, &'static str); 2] {
-    let lost = choose!(language, "lost", "hilang");
+    let lost = tr!(language, "lost");
     let memory = account.memory.map_or(lost, |state| short_name(language, state));
-    [
-        (choose!(language, "memory", "memori"), memory),
-        (choose!(language, "disk", "disk"), short_name(language, account.disk)),
-    ]
+    [(tr!(language, "memory"), memory), (tr!(language, "disk"), short_name(language, account.disk))]
 }
 
 /// Says what a participant in doubt is doing about it. Returns nothing while it only waits.
@@ -141,20 +138,20 @@ fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
     match doubt.step {
         Step::Waiting => String::new(),
         Step::Asking if doubt.unsure.is_empty() => {
-            say!(language, "asks for the decision", "menanyakan keputusan")
+            say!(language, "asks for the decision")
         }
         Step::Asking => {
             let asked = situation.names(doubt.unsure.iter().map(|(node, _)| *node).collect());
-            say!(language, "asked {asked} in vain", "{asked} juga tak tahu")
+            say!(language, "asked {asked} in vain")
         }
-        Step::PreCommitting(_) => say!(language, "sends pre-commit", "mengirim pre-commit"),
+        Step::PreCommitting(_) => say!(language, "sends pre-commit"),
         Step::Claiming(ballot, _) => {
             let ballot = ballot_text(ballot);
-            say!(language, "starts ballot {ballot}", "memulai ballot {ballot}")
+            say!(language, "starts ballot {ballot}")
         }
         Step::Proposing(vote) => {
             let value = decision(language, vote.value);
-            say!(language, "proposes {value}", "mengusulkan {value}")
+            say!(language, "proposes {value}")
         }
     }
 }
@@ -163,7 +160,7 @@ fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
 fn refused(language: Language, doubt: &DoubtView, card: Area) -> Html {
     let (all, y) = (&doubt.refused, card.height + 16.5);
     let Some(last) = all.last.back() else { return Html::default() };
-    let label = choose!(language, "refused:", "ditolak:");
+    let label = tr!(language, "refused:");
     let label = &if card.width >= WIDE_CARD { format!("{label} ") } else { String::new() };
     let chip_letters = last.to_string().len() + CHIP_LETTERS;
     let fitting = letters(card.width - width(label) - width("+99")) / chip_letters;
@@ -199,9 +196,9 @@ pub(super) fn details(
     let mut all: Vec<_> = stores(language, account).map(|(name, it)| (name, it.to_owned())).into();
     if let Some(doubt) = &account.doubt {
         all.extend([
-            (choose!(language, "in doubt for", "ragu selama"), situation.time_in_doubt(doubt)),
-            (choose!(language, "refused", "ditolak"), doubt.refused.count.to_string()),
-            (choose!(language, "last step", "langkah terakhir"), step(situation, doubt)),
+            (tr!(language, "in doubt for"), situation.time_in_doubt(doubt)),
+            (tr!(language, "refused"), doubt.refused.count.to_string()),
+            (tr!(language, "last step"), step(situation, doubt)),
         ]);
     }
     all.retain(|(_, value)| !value.is_empty());

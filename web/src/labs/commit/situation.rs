@@ -10,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::branches::figures::Figure;
 use crate::labs::commit::{decision, term};
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// The number of nodes from which a sentence counts them instead of naming them.
 const MANY: u32 = 4;
@@ -44,7 +44,7 @@ impl<'a> Situation<'a> {
     /// Lists the names of some nodes, or counts them if they are many.
     pub(super) fn names(self, nodes: NodeSet) -> String {
         if let count @ MANY.. = nodes.len() {
-            return say!(self.language, "{count} nodes", "{count} node");
+            return say!(self.language, "{count} nodes");
         }
         nodes.iter().map(|id| self.node(id).name.to_string()).collect::<Vec<_>>().join(", ")
     }
@@ -91,49 +91,31 @@ impl<'a> Situation<'a> {
     pub(super) fn headline(self) -> String {
         let language = self.language;
         let Some(focus) = self.scene.focus else {
-            return say!(language, "No transfer has begun", "Belum ada transfer");
+            return say!(language, "No transfer has begun");
         };
         let (id, doubters) = (focus.transaction.id, self.doubts(focus).map(|it| it.0).collect());
         let [committed, aborted, names] =
             [focus.committed, focus.aborted, doubters].map(|nodes| self.names(nodes));
         if !committed.is_empty() && !aborted.is_empty() {
-            return say!(
-                language,
-                "{id} has committed at {committed} but aborted at {aborted}",
-                "{id} di-commit di {committed}, tetapi di-abort di {aborted}",
-            );
+            return say!(language, "{id} has committed at {committed} but aborted at {aborted}",);
         }
         match (doubters.is_empty(), focus.decision.map(|it| decision(language, it))) {
             (true, _) if !committed.is_empty() => {
-                say!(language, "{id} has committed", "{id} sudah di-commit")
+                say!(language, "{id} has committed")
             }
-            (true, _) if !aborted.is_empty() => say!(language, "{id} has aborted", "{id} di-abort"),
-            (true, Some(decision)) => say!(
-                language,
-                "The decision on {id} is {decision}",
-                "Keputusan untuk {id} adalah {decision}",
-            ),
-            (true, None) => say!(language, "{id} holds no lock", "{id} tidak memegang lock"),
-            (false, Some(decision)) => say!(
-                language,
-                "The decision on {id} is {decision}, and has not reached {names}",
-                "Keputusan untuk {id} adalah {decision}, dan belum sampai ke {names}",
-            ),
-            (false, None) if self.is_blocked(focus) => say!(
-                language,
-                "{id} is blocked at {names} until the coordinator returns",
-                "{id} macet di {names} sampai koordinator kembali",
-            ),
-            (false, None) if self.overdue(focus).next().is_some() => say!(
-                language,
-                "The decision on {id} is overdue at {names}",
-                "Keputusan untuk {id} tak kunjung sampai ke {names}",
-            ),
-            (false, None) => say!(
-                language,
-                "{id} is undecided, and holds locks at {names}",
-                "{id} belum diputuskan, dan memegang lock di {names}",
-            ),
+            (true, _) if !aborted.is_empty() => say!(language, "{id} has aborted"),
+            (true, Some(decision)) => say!(language, "The decision on {id} is {decision}",),
+            (true, None) => say!(language, "{id} holds no lock"),
+            (false, Some(decision)) => {
+                say!(language, "The decision on {id} is {decision}, and has not reached {names}",)
+            }
+            (false, None) if self.is_blocked(focus) => {
+                say!(language, "{id} is blocked at {names} until the coordinator returns",)
+            }
+            (false, None) if self.overdue(focus).next().is_some() => {
+                say!(language, "The decision on {id} is overdue at {names}",)
+            }
+            (false, None) => say!(language, "{id} is undecided, and holds locks at {names}",),
         }
     }
 
@@ -143,11 +125,7 @@ impl<'a> Situation<'a> {
         let Some(Focus { transaction, .. }) = self.scene.focus else { return protocol.to_owned() };
         let (id, amount) = (transaction.id, transaction.amount);
         let (payer, payees) = (self.node(transaction.payer).name, self.names(transaction.payees));
-        say!(
-            self.language,
-            "{protocol} · {id}: {payer} pays {amount} to {payees}",
-            "{protocol} · {id}: {payer} membayar {amount} ke {payees}",
-        )
+        say!(self.language, "{protocol} · {id}: {payer} pays {amount} to {payees}",)
     }
 
     /// Explains what keeps participants in doubt, once their wait has timed out.
@@ -163,17 +141,12 @@ impl<'a> Situation<'a> {
                 let (name, count) = (self.node(node).name, promises.acceptors().len());
                 let needed = self.scene.acceptors.len() / 2 + 1;
                 vec![Explanation {
-                    question: say!(
-                        self.language,
-                        "Why does {name} wait?",
-                        "Mengapa {name} menunggu?"
-                    ),
+                    question: say!(self.language, "Why does {name} wait?"),
                     answer: plural!(
                         self.language,
                         needed,
                         "It needs a promise from {needed} acceptor, and has {count}.",
                         "It needs promises from {needed} acceptors, and has {count}.",
-                        "Ia butuh janji dari {needed} acceptor, dan baru punya {count}.",
                     ),
                 }]
             }
@@ -190,30 +163,18 @@ impl<'a> Situation<'a> {
         };
         let decision = decision(language, other);
         let answer = match ended.iter().next().map(|id| self.node(id).name) {
-            Some(name) if other == Outcome::Committed => say!(
-                language,
-                "Unknown to them, {name} has committed.",
-                "Tanpa mereka tahu, {name} sudah commit."
-            ),
-            Some(name) => say!(
-                language,
-                "Unknown to them, {name} has aborted.",
-                "Tanpa mereka tahu, {name} sudah abort."
-            ),
-            None if focus.decision == Some(other) => say!(
-                language,
-                "Unknown to them, the decision was {decision}.",
-                "Tanpa mereka tahu, keputusannya {decision}.",
-            ),
-            None => say!(
-                language,
-                "The decision may have been {decision}.",
-                "Bisa saja keputusannya {decision}.",
-            ),
+            Some(name) if other == Outcome::Committed => {
+                say!(language, "Unknown to them, {name} has committed.")
+            }
+            Some(name) => say!(language, "Unknown to them, {name} has aborted."),
+            None if focus.decision == Some(other) => {
+                say!(language, "Unknown to them, the decision was {decision}.",)
+            }
+            None => say!(language, "The decision may have been {decision}.",),
         };
         let question = match outcome {
-            Outcome::Committed => say!(language, "Why not commit?", "Kenapa tidak commit?"),
-            Outcome::Aborted => say!(language, "Why not abort?", "Kenapa tidak abort?"),
+            Outcome::Committed => say!(language, "Why not commit?"),
+            Outcome::Aborted => say!(language, "Why not abort?"),
         };
         Explanation { question, answer }
     }
@@ -222,20 +183,12 @@ impl<'a> Situation<'a> {
     fn termination_rules(self) -> [Explanation; 2] {
         let language = self.language;
         let commit = Explanation {
-            question: say!(language, "When do they commit?", "Kapan mereka commit?"),
-            answer: say!(
-                language,
-                "If any of them within reach has pre-commit.",
-                "Jika ada yang terjangkau dan sudah pre-commit.",
-            ),
+            question: say!(language, "When do they commit?"),
+            answer: say!(language, "If any of them within reach has pre-commit.",),
         };
         let abort = Explanation {
-            question: say!(language, "When do they abort?", "Kapan mereka abort?"),
-            answer: say!(
-                language,
-                "If all within reach are only prepared.",
-                "Jika semua yang terjangkau baru prepared.",
-            ),
+            question: say!(language, "When do they abort?"),
+            answer: say!(language, "If all within reach are only prepared.",),
         };
         [commit, abort]
     }
@@ -247,20 +200,20 @@ impl<'a> Situation<'a> {
         let has_majority =
             |vote| 2 * votes.clone().filter(|it| *it == vote).count() > self.scene.acceptors.len();
         match self.scene.focus.and_then(|focus| focus.decision) {
-            None => (false, say!(language, "nothing is chosen", "belum terpilih")),
+            None => (false, say!(language, "nothing is chosen")),
             // After a no vote, the coordinator aborts without asking the acceptors.
             Some(Outcome::Aborted) if votes.clone().next().is_none() => {
-                (false, say!(language, "abort without Paxos", "abort tanpa Paxos"))
+                (false, say!(language, "abort without Paxos"))
             }
             // Only a planted bug or a destroyed disk lets a majority accept the other value.
             Some(outcome)
                 if votes.clone().any(|vote| vote.value != outcome && has_majority(vote)) =>
             {
-                (true, say!(language, "both are chosen", "keduanya terpilih"))
+                (true, say!(language, "both are chosen"))
             }
             Some(outcome) => {
                 let value = decision(language, outcome);
-                (true, say!(language, "{value} is chosen", "{value} terpilih"))
+                (true, say!(language, "{value} is chosen"))
             }
         }
     }
@@ -274,21 +227,13 @@ impl<'a> Situation<'a> {
         let terms = match size {
             0 => terms,
             // Translators: {terms} is a sum of balances, and {sign} is + or −.
-            _ => say!(
-                language,
-                "{terms} {sign} {size} behind locks",
-                "{terms} {sign} {size} di balik lock"
-            ),
+            _ => say!(language, "{terms} {sign} {size} behind locks"),
         };
         let sum = total.saturating_add_signed(pending);
         if self.scene.money.adds_up() {
-            say!(language, "money: {terms} = {sum} ✓", "uang: {terms} = {sum} ✓")
+            say!(language, "money: {terms} = {sum} ✓")
         } else {
-            say!(
-                language,
-                "✕ {terms} = {sum}, but there was {initial}",
-                "✕ {terms} = {sum}, padahal tadinya {initial}",
-            )
+            say!(language, "✕ {terms} = {sum}, but there was {initial}",)
         }
     }
 
@@ -302,7 +247,7 @@ impl<'a> Situation<'a> {
         let doubts = self.scene.participants.iter().filter_map(|it| it.doubt.as_ref());
         let longest = doubts.min_by_key(|doubt| doubt.since_us);
         let longest = longest.map_or_else(|| "—".to_owned(), |doubt| self.time_in_doubt(doubt));
-        let longest = (choose!(language, "in doubt for", "ragu selama").to_owned(), longest);
+        let longest = (tr!(language, "in doubt for").to_owned(), longest);
         ["doubters", "refusals", "total"].into_iter().filter_map(fact).chain([longest]).collect()
     }
 }

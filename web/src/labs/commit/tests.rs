@@ -22,7 +22,7 @@ fn at(story: &str, time_ms: u64) -> LabView {
 }
 
 fn english(view: &LabView) -> Situation<'_> {
-    Situation::new(Language::English, view).expect("the view is of this lab")
+    Situation::new(Language::ENGLISH, view).expect("the view is of this lab")
 }
 
 fn answers(story: &str, time_ms: u64) -> Vec<String> {
@@ -101,7 +101,7 @@ fn the_headline_follows_the_transfer() {
 fn the_commit_point_is_the_coordinators_sync_or_the_second_acceptors() {
     let moments = |story, time_ms| {
         let view = at(story, time_ms);
-        let moments = labs::page(Lab::Commit).key_moments(Language::English, &view);
+        let moments = labs::page(Lab::Commit).key_moments(Language::ENGLISH, &view);
         moments.iter().map(|it| (it.time_us, it.node)).collect::<Vec<_>>()
     };
     assert_eq!(moments("commit-transfer", 285), []);
@@ -116,7 +116,7 @@ fn the_timeline_words_a_request() {
     come();
     let scenario = first_story(Lab::Commit).scenario();
     let (names, (_, request)) = (scenario.config.names(), &scenario.choices[0]);
-    let labels = Language::ALL.map(|language| language.choice_label(names, request));
+    let labels = Language::complete().map(|language| language.choice_label(names, request));
     assert_eq!(labels, ["n1 pays out 30", "n1 membagikan 30"]);
 }
 

@@ -6,7 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::interventions::Verb;
 use crate::labs::declared::RequestForm;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The indexes of `spread` and `read` among the lab's requests.
 const SPREAD: u8 = 0;
@@ -26,8 +26,8 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let transfer = RequestForm::with(Lab::Commit, client, SPREAD, &[account, AMOUNT]);
     let read = RequestForm::with(Lab::Commit, client, READ, &[account]);
     let verbs = [
-        transfer.into_verb(choose!(language, "Transfer", "Transfer", context = "verb: move money")),
-        read.into_verb(choose!(language, "Read", "Baca", context = "verb")),
+        transfer.into_verb(tr!(language, "Transfer", context = "verb: move money")),
+        read.into_verb(tr!(language, "Read", context = "verb")),
     ];
     verbs.into_iter().flatten().collect()
 }

@@ -54,7 +54,7 @@ pub(super) fn states_in_words(language: Language, lab: Lab, nodes: &[NodeView]) 
     let group = |(label, names): (_, Vec<String>)| match names.len() {
         ..=MAX_NAMED => format!("{label}: {}", names.join(", ")),
         // Translators: {label} is a state, such as "down".
-        count => say!(language, "{label}: {count} nodes", "{label}: {count} node"),
+        count => say!(language, "{label}: {count} nodes"),
     };
     groups.into_iter().map(group).collect::<Vec<_>>().join(" · ")
 }

@@ -15,7 +15,7 @@ use crate::new_run::view::{choice, switch};
 use crate::quiz::LabQuiz;
 use crate::table::Own;
 use crate::ui::form::{Blank, Measure, Measured};
-use crate::words::{LabWords, Language, capitalised, choose};
+use crate::words::{LabWords, Language, capitalised, tr};
 
 /// The text typed for the servers, for the clients, and then for each parameter.
 type Typed = Vec<String>;
@@ -144,16 +144,8 @@ impl LabForm for DeclaredUi {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         match field {
-            Field::DelayMax => Some(choose!(
-                language,
-                "The longest time that a message takes.",
-                "Waktu terlama yang diperlukan sebuah pesan.",
-            )),
-            Field::Loss => Some(choose!(
-                language,
-                "The share of messages that never arrive.",
-                "Bagian pesan yang tidak pernah tiba.",
-            )),
+            Field::DelayMax => Some(tr!(language, "The longest time that a message takes.",)),
+            Field::Loss => Some(tr!(language, "The share of messages that never arrive.",)),
             _ => None,
         }
     }

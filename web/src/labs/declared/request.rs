@@ -12,7 +12,7 @@ use crate::labs::declared::{Drawing, manifest};
 use crate::labs::{Action, Shown};
 use crate::run::{Reason, Run};
 use crate::ui::Page;
-use crate::words::{Language, Word, capitalised, choose, words};
+use crate::words::{Language, Word, capitalised, tr, words};
 
 /// A request as far as it has been typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,13 +136,12 @@ pub(super) fn bar(
     };
     let fields = html! {
         <>
-            { asking::choice(choose!(language, "Node", "Node"), form.node.0, nodes, set_node) }
+            { asking::choice(tr!(language, "Node"), form.node.0, nodes, set_node) }
             { asking::choice(page.word(Word::Operation), form.kind, kinds, set_kind) }
             <span class="pair numbers">{ for pairs().enumerate().map(argument) }</span>
         </>
     };
-    let fault =
-        choose!(language, "Enter a number in the range.", "Masukkan angka dalam rentangnya.");
+    let fault = tr!(language, "Enter a number in the range.");
     asking::bar(&page.of(Action::Interventions), fields, form.choice().is_none().then_some(fault))
 }
 

@@ -36,7 +36,7 @@ fn at(time_us: u64) -> Model {
 fn the_headline_and_the_cards_show_states_and_fields() {
     let model = at(165_000);
     let view = &model.run.scene.view;
-    let (subject, states) = labs::page(Lab::Example).head(Language::Indonesian, view);
+    let (subject, states) = labs::page(Lab::Example).head(Language::indonesian(), view);
     assert_eq!(subject, "Penulisan dengan kuorum");
     assert_eq!(states, "melayani: n1, n2 · mati: n3 · menulis: c1");
     let fields = |node: usize| cards::fields(&model.shown(), &view.declared_nodes()[node]);
@@ -48,16 +48,16 @@ fn the_headline_and_the_cards_show_states_and_fields() {
 fn messages_and_events_have_the_labs_own_words() {
     let model = at(165_000);
     let kind = model.run.scene.view.messages[0].kind;
-    assert_eq!(Language::Indonesian.message_kind_in(Lab::Example, kind), "tersimpan");
-    assert_eq!(Language::Indonesian.told_option(Lab::Example, "writing"), "menulis");
+    assert_eq!(Language::indonesian().message_kind_in(Lab::Example, kind), "tersimpan");
+    assert_eq!(Language::indonesian().told_option(Lab::Example, "writing"), "menulis");
     let tone = model.run.scene.view.declared_nodes()[0].state.look.lane_state();
-    assert_eq!(words(Lab::Example).lane_state(Language::English, tone), "serving");
+    assert_eq!(words(Lab::Example).lane_state(Language::ENGLISH, tone), "serving");
     let mut run = first_story(Lab::Example).scenario();
     let (names, choices) = (run.config.names(), std::mem::take(&mut run.choices));
     let mut run = run.config.begin(1, true);
     while run.step(&choices, Goal::Steps(100)).is_some() {}
     let events = run.world.take_events();
-    let said: Vec<_> = events.iter().filter_map(|it| Language::English.event(names, it)).collect();
+    let said: Vec<_> = events.iter().filter_map(|it| Language::ENGLISH.event(names, it)).collect();
     for sentence in ["n1 receives from c1: store.", "c1 has written 7."] {
         assert!(said.iter().any(|one| one == sentence), "{sentence} in {said:?}");
     }
@@ -65,11 +65,11 @@ fn messages_and_events_have_the_labs_own_words() {
 
 #[test]
 fn a_query_has_its_own_words_or_the_default_ones() {
-    let (english, lab) = (Language::English, Lab::Example);
+    let (english, lab) = (Language::ENGLISH, Lab::Example);
     assert_eq!(english.question(lab, "stores n2"), "Which value does n2 store?");
     assert_eq!(english.statement(lab, "stores n2", "7"), "n2 stores 7");
     assert_eq!(english.statement(lab, "stores n2", "nothing"), "n2 stores no value");
-    assert_eq!(Language::Indonesian.statement(lab, "state c1", "writing"), "status c1: menulis");
+    assert_eq!(Language::indonesian().statement(lab, "state c1", "writing"), "status c1: menulis");
     assert_eq!(english.question(lab, "version"), "What is “version”?");
     assert_eq!(english.statement(lab, "version 3", "yes"), "“version 3”: yes");
 }
@@ -127,7 +127,7 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
             if dictionary(lab).entry(Kind::Event, own.name).is_none() {
                 names.extend(of(&own.fields).into_iter().chain([own.name]));
             }
-            for language in [Language::English, Language::Indonesian] {
+            for language in [Language::ENGLISH, Language::indonesian()] {
                 let sentence = language.event(trial.config.names(), &event).unwrap_or_default();
                 assert!(!sentence.contains('{'), "{sentence}");
             }
@@ -162,7 +162,7 @@ fn every_name_of_a_declared_lab_has_words() {
         let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();
         assert_eq!(missing, [""; 0], "these lack a label, `about` or `guide` in {lab:?}");
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
-        assert!(stories.all(|story| Language::English.story(story) != story.name()));
+        assert!(stories.all(|story| Language::ENGLISH.story(story) != story.name()));
     }
 }
 
@@ -170,7 +170,7 @@ fn every_name_of_a_declared_lab_has_words() {
 fn a_hint_narrows_the_bugs_down_but_does_not_name_one() {
     labs::come();
     for lab in [Lab::Paxos, Lab::Commit, Lab::Quorums, Lab::Example] {
-        for (area, bugs) in words(lab).areas(Language::English) {
+        for (area, bugs) in words(lab).areas(Language::ENGLISH) {
             assert!((2..=4).contains(&bugs.len()), "{lab:?}: {area}");
         }
     }

@@ -17,7 +17,7 @@ use lockstep_core::sim::time::MILLISECOND_US;
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{Dictionary, manifest};
 use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, choose, say};
+use crate::words::{LabWords, Language, say, tr};
 
 /// The words, the form and the quiz of a declared lab. The words also load with the lab.
 #[derive(Debug)]
@@ -61,25 +61,18 @@ impl DeclaredUi {
         let field = self.translated(language, word);
         if word == "state" {
             [
-                say!(language, "What state is {subject} in?", "Apa status {subject}?"),
-                say!(language, "{subject}'s state: {answer}", "status {subject}: {answer}"),
+                say!(language, "What state is {subject} in?"),
+                say!(language, "{subject}'s state: {answer}"),
             ]
         } else if subject.parse::<NodeName>().is_ok() {
             [
-                say!(language, "What is {subject}'s “{field}”?", "Apa “{field}” pada {subject}?"),
-                say!(
-                    language,
-                    "{subject}'s “{field}”: {answer}",
-                    "“{field}” pada {subject}: {answer}",
-                ),
+                say!(language, "What is {subject}'s “{field}”?"),
+                say!(language, "{subject}'s “{field}”: {answer}",),
             ]
         } else {
             let name = format!("{field} {subject}");
             let name = name.trim_end();
-            [
-                say!(language, "What is “{name}”?", "Apa “{name}”?"),
-                say!(language, "“{name}”: {answer}", "“{name}”: {answer}"),
-            ]
+            [say!(language, "What is “{name}”?"), say!(language, "“{name}”: {answer}")]
         }
     }
 
@@ -100,8 +93,8 @@ impl DeclaredUi {
             Some(option) => self.term(language, option).to_owned(),
             None if row.is_time => language.duration(value * MILLISECOND_US),
             None if row.bounds != Bounds::SWITCH => value.to_string(),
-            None if value == 0 => choose!(language, "off", "mati").to_owned(),
-            None => choose!(language, "on", "hidup").to_owned(),
+            None if value == 0 => tr!(language, "off").to_owned(),
+            None => tr!(language, "on").to_owned(),
         }
     }
 }
@@ -117,9 +110,9 @@ impl LabWords for DeclaredUi {
 
     fn translated<'a>(&self, language: Language, value: &'a str) -> &'a str {
         match value {
-            "yes" => choose!(language, "yes", "ya"),
-            "no" => choose!(language, "no", "tidak"),
-            NOTHING | NOBODY => choose!(language, "none", "tidak ada"),
+            "yes" => tr!(language, "yes"),
+            "no" => tr!(language, "no"),
+            NOTHING | NOBODY => tr!(language, "none"),
             _ => self.dictionary.find(language, value).map_or(value, |[label, ..]| label),
         }
     }
@@ -233,11 +226,11 @@ impl LabWords for DeclaredUi {
         let label = self.term(language, event.name);
         if fields.is_empty() {
             // Translators: {label} is the name of an event.
-            say!(language, "{node}: {label}.", "{node}: {label}.")
+            say!(language, "{node}: {label}.")
         } else {
             let fields = fields.join(", ");
             // Translators: {label} is the name of an event, and {fields} lists its data.
-            say!(language, "{node}: {label} ({fields}).", "{node}: {label} ({fields}).")
+            say!(language, "{node}: {label} ({fields}).")
         }
     }
 
@@ -249,11 +242,7 @@ impl LabWords for DeclaredUi {
     }
 
     fn hint(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "Select a node or a message to inspect it, or to inject a fault.",
-            "Pilih node atau pesan untuk memeriksanya, atau untuk menyuntikkan gangguan.",
-        )
+        tr!(language, "Select a node or a message to inspect it, or to inject a fault.",)
     }
 
     fn lists_history(&self) -> bool {
@@ -261,11 +250,9 @@ impl LabWords for DeclaredUi {
     }
 
     fn quiz(&self, language: Language) -> &'static str {
-        choose!(
+        tr!(
             language,
             "These nodes have a bug. Inject faults until a check fails, then say which bug it is.",
-            "Node-node ini punya bug. Suntikkan gangguan sampai ada uji yang gagal, lalu sebutkan \
-             bug-nya.",
         )
     }
 

@@ -38,7 +38,7 @@ fn at(time_us: u64) -> Model {
 }
 
 fn told(model: &Model) -> (String, String) {
-    Language::English.detector_situation(&own(&model.run.scene.view).situation)
+    Language::ENGLISH.detector_situation(&own(&model.run.scene.view).situation)
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_tile_has_the_incarnation_and_the_suspicion_timer() {
     assert!(shows_incarnations(&model.run.session));
     assert!(!shows_incarnations(&at(0).run.session));
     let thought = &own(&model.run.scene.view).nodes[0].thinks[0];
-    let text = tile_text(Language::English, thought, &[Detector::Swim], true);
+    let text = tile_text(Language::ENGLISH, thought, &[Detector::Swim], true);
     assert!(text.starts_with("n2 #1 suspect, 0.") && text.ends_with(" s left"), "{text}");
 }
 

@@ -30,7 +30,7 @@ fn at(time_us: u64) -> Model {
 /// What each general has, and still needs.
 fn known(model: &Model) -> [[String; 2]; 2] {
     let known = |general: usize| {
-        let known = Language::English.generals_known(&own(&model.run.scene.view)[general]);
+        let known = Language::ENGLISH.generals_known(&own(&model.run.scene.view)[general]);
         known.map(|[_, value]| value)
     };
     [0, 1].map(known)
@@ -48,7 +48,7 @@ fn what_each_general_has_and_still_needs_is_told() {
 fn who_attacks_alone_is_told() {
     let headline = |time_us| {
         let model = at(time_us);
-        Language::English.generals_situation(own(&model.run.scene.view))[0]
+        Language::ENGLISH.generals_situation(own(&model.run.scene.view))[0]
     };
     assert_eq!(headline(900_000), "Two generals plan an attack");
     assert_eq!(headline(1_100_000), "One general attacks alone");

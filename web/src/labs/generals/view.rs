@@ -36,7 +36,7 @@ pub(super) fn hour(shown: &Shown<'_>, language: Language) -> Html {
         if own(view).iter().all(|general| general.attacked.is_some()) {
             let [outcome, remark] = language.generals_situation(own(view));
             // Translators: joins "Both attack" and "They win."
-            say!(language, "{outcome}. {remark}", "{outcome}. {remark}")
+            say!(language, "{outcome}. {remark}")
         } else {
             language.generals_now(&language.brief(view.time_us / 10_000 * 10_000))
         }

@@ -32,7 +32,7 @@ use crate::new_run::lab::form;
 use crate::run::speed::Speed;
 use crate::run::{Play, Reason, Selection};
 use crate::search;
-use crate::words::Language::English;
+use crate::words::Language;
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -215,7 +215,8 @@ fn story_at(name: &str, time_ms: u64) -> LocksView {
 
 #[test]
 fn a_failure_leaves_the_card_once_a_retry_has_succeeded() {
-    let step = |name, time_ms| card::step(English, &story_at(name, time_ms).clients[1], 30);
+    let step =
+        |name, time_ms| card::step(Language::ENGLISH, &story_at(name, time_ms).clients[1], 30);
     assert_eq!(step("lock-prevention", 160), "▸ next: lock orders x");
     assert_eq!(step("lock-prevention", 234), "✕ died (wait-die)");
     assert_eq!(step("lock-prevention", 715), "✓ done, aborted 3×");
@@ -228,7 +229,7 @@ fn the_table_says_why_a_holder_does_not_believe_in_its_lock() {
         let locks = story_at(name, time_ms);
         let lock = &locks.resources[0];
         assert!(!lock.holders[0].believed);
-        table::doubt(English, &locks, lock.holders[0].client, &lock.name)
+        table::doubt(Language::ENGLISH, &locks, lock.holders[0].client, &lock.name)
     };
     assert_eq!(doubt("lock-opposite-order", 249), "releasing");
     assert_eq!(doubt("lock-bug-grant-twice", 130), "not told");
@@ -238,7 +239,9 @@ fn the_table_says_why_a_holder_does_not_believe_in_its_lock() {
 #[test]
 fn a_badge_shows_a_lease_or_an_age_only_where_it_matters() {
     let text = |name, time_ms, nth| {
-        badge::of(English, &story_at(name, time_ms), nth).map(|it| it.text).unwrap_or_default()
+        badge::of(Language::ENGLISH, &story_at(name, time_ms), nth)
+            .map(|it| it.text)
+            .unwrap_or_default()
     };
     assert!(text("lock-paused-client", 190, 0).ends_with(" ms left"));
     assert_eq!(text("lock-paused-client", 669, 0), "lease expired");
@@ -251,7 +254,10 @@ fn a_badge_shows_a_lease_or_an_age_only_where_it_matters() {
 #[test]
 fn the_store_shows_a_refusal_until_the_next_write() {
     let refusal = |time_ms| {
-        story_at("lock-paused-client", time_ms).vault.refusal.map(|it| vault::refused(English, it))
+        story_at("lock-paused-client", time_ms)
+            .vault
+            .refusal
+            .map(|it| vault::refused(Language::ENGLISH, it))
     };
     assert_eq!(refusal(1_001), None);
     assert_eq!(refusal(1_004).as_deref(), Some("✕ refused c1: token 1 < 2"));

@@ -7,7 +7,7 @@ use crate::interventions::{Tool, Verb};
 use crate::labs::locks::form::{ScriptForm, Snippet, resources};
 use crate::labs::locks::own;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Lists the verbs of a client. Those of a server go to a client, an idle one if there is any.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
@@ -26,11 +26,7 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let lock = resources.first().and_then(|resource| {
         // A script releases its locks when it ends, so this one works for as long as a run can be.
         let text = format!("lock {resource} x; write; work 3600s");
-        script(
-            choose!(language, "Lock", "Kunci", context = "button: take a lock"),
-            resource.to_string(),
-            text,
-        )
+        script(tr!(language, "Lock", context = "button: take a lock"), resource.to_string(), text)
     });
     let both = resources.first_chunk().and_then(|[one, other]| {
         // Neighbouring clients lock in opposite orders, so two taps can make a deadlock.
@@ -38,18 +34,13 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
             0 => (Snippet::TwoLocks, one),
             _ => (Snippet::OppositeOrder, other),
         };
-        let label = choose!(language, "Lock two", "Kunci dua");
+        let label = tr!(language, "Lock two");
         script(label, format!("{first}, …"), snippet.script(&resources))
     });
     let release = (!is_server && !client.script.is_empty()).then(|| {
         let label = match client.holds.is_empty() {
-            true => choose!(
-                language,
-                "Give up",
-                "Batalkan",
-                context = "button: stop waiting for a lock"
-            ),
-            false => choose!(language, "Release", "Lepaskan", context = "button: release locks"),
+            true => tr!(language, "Give up", context = "button: stop waiting for a lock"),
+            false => tr!(language, "Release", context = "button: release locks"),
         };
         Verb::new(label, node, Order::Stop)
     });

@@ -12,7 +12,7 @@ use crate::labs::paxos::geometry::Grid;
 use crate::labs::paxos::notes::{self, Note};
 use crate::stage::drawn::{arrow, width};
 use crate::words::number::{real, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The least height of a ballot's row, and the most.
 const ROW_HEIGHTS: (f64, f64) = (34.0, 64.0);
@@ -179,18 +179,12 @@ impl Scene<'_> {
             let (class, words) = match vote {
                 Some(value) if is_lost => ("lost", value),
                 Some(value) => (if row.is_chosen { "chosen" } else { "vote" }, value),
-                None if is_lost => ("lost", choose!(language, "promise", "janji")),
-                None if row.too_late.contains(server) => (
-                    "late",
-                    choose!(language, "too late", "telat", context = "a narrow cell of a ballot"),
-                ),
-                None if row.promised.contains(server) => {
-                    ("promised", choose!(language, "promise", "janji"))
+                None if is_lost => ("lost", tr!(language, "promise")),
+                None if row.too_late.contains(server) => {
+                    ("late", tr!(language, "too late", context = "a narrow cell of a ballot"))
                 }
-                None => (
-                    "empty",
-                    choose!(language, "no vote", "belum", context = "a narrow cell of a ballot"),
-                ),
+                None if row.promised.contains(server) => ("promised", tr!(language, "promise")),
+                None => ("empty", tr!(language, "no vote", context = "a narrow cell of a ballot")),
             };
             let label = match vote {
                 Some(_) => centred("strong", area, words, (0.62 * area.height).min(26.0)),
@@ -252,11 +246,11 @@ impl Scene<'_> {
             let area = inset(column, 0.06 * column.width, (row.height / 2.0 - 16.0).max(2.0));
             let (class, style, long, short) = match learned {
                 Some(value) => {
-                    let long = say!(language, "✓ knows {value}", "✓ tahu {value}");
+                    let long = say!(language, "✓ knows {value}");
                     ("learned", "strong", long, format!("✓{value}"))
                 }
                 None => {
-                    let long = say!(language, "doesn’t know", "belum tahu");
+                    let long = say!(language, "doesn’t know");
                     ("unaware", "quiet", long, "?".to_owned())
                 }
             };
@@ -269,7 +263,7 @@ impl Scene<'_> {
                 </g>
             }
         };
-        let name = Note::new("", say!(language, "Who knows?", "Siapa yang tahu?"), String::new());
+        let name = Note::new("", say!(language, "Who knows?"), String::new());
         html! {
             <g>
                 <g>{ for (0..).zip(&decree.learned).map(pill) }</g>

@@ -9,7 +9,7 @@ use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines};
 use crate::labs::paxos::geometry::{SLOT_NUMBERS, Table};
 use crate::stage::server::short_operation;
 use crate::words::number::real;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Draws everything but the servers and the clients.
 pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log) -> Html {
@@ -46,10 +46,10 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
     let rule = Area::new(card.left, rows.bottom() - pitch, rows.left + rows.width - card.left, 1.0);
     html! {
         <g class="paxos">
-            { centred("quiet", header, choose!(language, "slot", "slot"), SMALL) }
+            { centred("quiet", header, tr!(language, "slot"), SMALL) }
             { rounded("rule", rule, 0.0) }
             <g class="good">
-                { centred("strong", line(servers), choose!(language, "Chosen", "Terpilih"), 15.0) }
+                { centred("strong", line(servers), tr!(language, "Chosen"), 15.0) }
             </g>
             <g>{ for (0..slots).map(column) }</g>
         </g>
@@ -104,7 +104,7 @@ fn vacant(language: Language, area: Area, is_gap: bool) -> Html {
         <g class={if is_gap { "gap" } else { "empty" }}>
             { rounded("cell", area, 5.0) }
             if is_gap {
-                { centred("quiet", area, choose!(language, "gap", "celah"), SMALL) }
+                { centred("quiet", area, tr!(language, "gap"), SMALL) }
             }
         </g>
     }

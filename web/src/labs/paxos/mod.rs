@@ -35,7 +35,7 @@ use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::ui::kinds::is_routine;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The most messages in flight that carry a label.
 const MAX_LABELS: usize = 2;
@@ -119,19 +119,15 @@ impl Drawing for PaxosDrawing {
             (icon, label)
         };
         let items = [
-            ("vote", choose!(language, "vote", "suara", context = "noun: a server's vote")),
-            ("chosen", choose!(language, "chosen value", "nilai terpilih")),
-            ("learned", choose!(language, "learned", "diketahui")),
+            ("vote", tr!(language, "vote", context = "noun: a server's vote")),
+            ("chosen", tr!(language, "chosen value")),
+            ("learned", tr!(language, "learned")),
         ];
         items.map(item).into()
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",
-            "Ballot 2.3 artinya ronde 2 milik n3 · pucat: suara · pekat: terpilih · ✓ diketahui",
-        )
+        tr!(language, "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",)
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
@@ -143,8 +139,8 @@ impl Drawing for PaxosDrawing {
             return Vec::new();
         };
         let moments = [
-            (milestones.chosen, choose!(language, "chosen", "terpilih")),
-            (milestones.learned, choose!(language, "learned", "diketahui")),
+            (milestones.chosen, tr!(language, "chosen")),
+            (milestones.learned, tr!(language, "learned")),
         ];
         let moment = |(place, label): (Option<_>, &str)| {
             place.map(|(time_us, node)| KeyMoment { time_us, node, label: label.to_owned() })
@@ -167,7 +163,7 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
     let (radius, title, below) = if let Some(Board::Decree(decree)) = scene.view.picture() {
         let below = match label {
             _ if is_running && decree.overlap().contains(node.node) => {
-                choose!(language, "in both", "irisan", context = "in both quorums")
+                tr!(language, "in both", context = "in both quorums")
             }
             _ if is_in(State::Idle) => "",
             label => label,
@@ -177,17 +173,17 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
         let name = node.name;
         let title = match label {
             _ if is_in(State::Idle) => name.to_string(),
-            _ if is_in(State::Leading) => say!(language, "{name} · leader", "{name} · leader"),
+            _ if is_in(State::Leading) => say!(language, "{name} · leader"),
             label => format!("{name} · {label}"),
         };
         let promised =
             node.fields.get("promised").and_then(|it| it.text(shown.run.session.names()));
-        let promised = promised.map(|ballot| say!(language, "promised {ballot}", "janji {ballot}"));
+        let promised = promised.map(|ballot| say!(language, "promised {ballot}"));
         let below = match scene.view.picture() {
             Some(Board::Log(log))
                 if let Some(Some(value)) = log.diverged.get(node.node.index()) =>
             {
-                Some(say!(language, "store: {value}", "store: {value}"))
+                Some(say!(language, "store: {value}"))
             }
             _ => promised,
         };

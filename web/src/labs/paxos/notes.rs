@@ -6,7 +6,7 @@ use lockstep_core::labs::paxos::picture::{BallotRow, Decree, Log};
 use lockstep_core::labs::paxos::protocol::{Command, Letter};
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// The most servers that a note names. More are counted.
 const MAX_NAMED: usize = 2;
@@ -50,9 +50,9 @@ fn is_majority(decree: &Decree, size: u32) -> bool {
 pub(super) fn voters(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let value = proposed(row);
     let phrase = if is_majority(decree, decree.quorums.phase2) {
-        say!(language, "The majority\nthat voted for {value}", "Mayoritas\nyang memilih {value}")
+        say!(language, "The majority\nthat voted for {value}")
     } else {
-        say!(language, "The quorum\nthat voted for {value}", "Kuorum\nyang memilih {value}")
+        say!(language, "The quorum\nthat voted for {value}")
     };
     Note::of_lines("good", &phrase)
 }
@@ -61,21 +61,13 @@ pub(super) fn voters(language: Language, decree: &Decree, row: &BallotRow) -> No
 pub(super) fn answerers(language: Language, decree: &Decree, row: &BallotRow) -> Note {
     let proposer = server(row.ballot.server);
     if !decree.chosen.is_empty() && decree.overlap().is_empty() {
-        let phrase = say!(
-            language,
-            "No overlap with those\nthat answered {proposer}",
-            "Tak beririsan dengan\nyang menjawab {proposer}"
-        );
+        let phrase = say!(language, "No overlap with those\nthat answered {proposer}");
         return Note::of_lines("bad", &phrase);
     }
     let phrase = if is_majority(decree, decree.quorums.phase1) {
-        say!(
-            language,
-            "The majority\nthat answered {proposer}",
-            "Mayoritas\nyang menjawab {proposer}"
-        )
+        say!(language, "The majority\nthat answered {proposer}")
     } else {
-        say!(language, "The quorum\nthat answered {proposer}", "Kuorum\nyang menjawab {proposer}")
+        say!(language, "The quorum\nthat answered {proposer}")
     };
     Note::of_lines("forced", &phrase)
 }
@@ -83,10 +75,9 @@ pub(super) fn answerers(language: Language, decree: &Decree, row: &BallotRow) ->
 /// Names a ballot, and the value that its proposer wants.
 pub(super) fn name(language: Language, row: &BallotRow) -> Note {
     let (proposer, wanted) = (server(row.ballot.server), row.wanted.map(Letter::name));
-    let wish =
-        wanted.map(|value| say!(language, "{proposer} wants {value}", "{proposer} ingin {value}"));
+    let wish = wanted.map(|value| say!(language, "{proposer} wants {value}"));
     let ballot = row.ballot;
-    Note::new("", say!(language, "Ballot {ballot}", "Ballot {ballot}"), wish.unwrap_or_default())
+    Note::new("", say!(language, "Ballot {ballot}"), wish.unwrap_or_default())
 }
 
 /// Says how far a ballot has come.
@@ -94,55 +85,39 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
     let (proposer, value) = (server(row.ballot.server), proposed(row));
     if let Some(index) = decree.chosen.iter().position(|chosen| chosen == row) {
         if index > 0 {
-            let title = say!(language, "{value} is chosen too", "{value} juga terpilih");
-            let detail = say!(language, "Agreement is broken.", "Kesepakatan dilanggar.");
+            let title = say!(language, "{value} is chosen too");
+            let detail = say!(language, "Agreement is broken.");
             return Note::new("bad", title, detail);
         }
-        let detail =
-            say!(language, "A quorum voted in one ballot.", "Kuorum memilihnya di satu ballot.");
-        return Note::new("good", say!(language, "{value} is chosen", "{value} terpilih"), detail);
+        let detail = say!(language, "A quorum voted in one ballot.");
+        return Note::new("good", say!(language, "{value} is chosen"), detail);
     }
     if let (Some((reporter, _)), Some(wanted)) = (row.forced_by(), row.wanted.map(Letter::name)) {
-        let title = say!(
-            language,
-            "{proposer} must propose {value}, not {wanted}",
-            "{proposer} wajib usul {value}, bukan {wanted}",
-        );
+        let title = say!(language, "{proposer} must propose {value}, not {wanted}",);
         let detail = match server(reporter) {
             reporter if reporter == proposer => {
-                say!(language, "Its own vote was for {value}.", "Suaranya sendiri untuk {value}.")
+                say!(language, "Its own vote was for {value}.")
             }
-            reporter => say!(
-                language,
-                "{reporter} reported a vote for {value}.",
-                "{reporter} melaporkan suara untuk {value}.",
-            ),
+            reporter => say!(language, "{reporter} reported a vote for {value}.",),
         };
         return Note::new("forced", title, detail);
     }
     if row.is_chosen {
-        let title = say!(language, "{value} wins again", "{value} menang lagi");
-        let detail = say!(language, "It was already chosen.", "Nilai ini sudah terpilih.");
+        let title = say!(language, "{value} wins again");
+        let detail = say!(language, "It was already chosen.");
         return Note::new("good", title, detail);
     }
     let title = if row.proposed.is_some() {
         let count = decree.quorums.phase2.saturating_sub(row.voted.len());
-        plural!(
-            language,
-            count,
-            "{value} is {count} vote short",
-            "{value} is {count} votes short",
-            "{value} kurang {count} suara"
-        )
+        plural!(language, count, "{value} is {count} vote short", "{value} is {count} votes short")
     } else {
         match decree.quorums.phase1.saturating_sub(row.promised.len()) {
-            0 => say!(language, "A quorum promised", "Kuorum sudah berjanji"),
+            0 => say!(language, "A quorum promised"),
             count => plural!(
                 language,
                 count,
                 "{proposer} is {count} promise short",
                 "{proposer} is {count} promises short",
-                "{proposer} kurang {count} janji",
             ),
         }
     };
@@ -150,15 +125,15 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
 }
 
 /// Says why a ballot has chosen nothing so far.
-const fn stage(language: Language, row: &BallotRow) -> &'static str {
+fn stage(language: Language, row: &BallotRow) -> &'static str {
     if !row.too_late.is_empty() {
-        choose!(language, "A higher ballot overtook it.", "Disalip ballot yang lebih tinggi.")
+        tr!(language, "A higher ballot overtook it.")
     } else if !row.is_under_way {
-        choose!(language, "Its proposer has stopped.", "Proposer-nya sudah berhenti.")
+        tr!(language, "Its proposer has stopped.")
     } else if row.proposed.is_some() {
-        choose!(language, "Phase 2: collecting votes.", "Fase 2: mengumpulkan suara.")
+        tr!(language, "Phase 2: collecting votes.")
     } else {
-        choose!(language, "Phase 1: collecting promises.", "Fase 1: mengumpulkan janji.")
+        tr!(language, "Phase 1: collecting promises.")
     }
 }
 
@@ -166,15 +141,11 @@ const fn stage(language: Language, row: &BallotRow) -> &'static str {
 fn uncounted(language: Language, row: &BallotRow) -> String {
     let (proposer, ballot) = (server(row.ballot.server), row.ballot);
     if !row.is_proposer_up {
-        say!(language, "Its proposer {proposer} is down.", "Proposer-nya, {proposer}, mati.")
+        say!(language, "Its proposer {proposer} is down.")
     } else if row.is_under_way {
-        say!(language, "{proposer} is waiting for the votes.", "{proposer} masih menunggu suara.")
+        say!(language, "{proposer} is waiting for the votes.")
     } else {
-        say!(
-            language,
-            "{proposer} gave ballot {ballot} up.",
-            "{proposer} sudah melepas ballot {ballot}."
-        )
+        say!(language, "{proposer} gave ballot {ballot} up.")
     }
 }
 
@@ -185,29 +156,29 @@ pub(super) fn learners(language: Language, decree: &Decree) -> Note {
     let (count, all) = (names.len(), decree.learned.len());
     let mut values = decree.learned.iter().flatten();
     if let Some(value) = values.clone().find(|value| !decree.has_chosen(value)) {
-        let title = say!(language, "{value} was never chosen", "{value} tak pernah terpilih");
-        let detail = say!(language, "Yet a server learned it.", "Tapi ada yang mengira begitu.");
+        let title = say!(language, "{value} was never chosen");
+        let detail = say!(language, "Yet a server learned it.");
         return Note::new("bad", title, detail);
     }
     let first = values.next();
     let title = match count {
         _ if values.any(|other| Some(other) != first) => {
-            let title = say!(language, "The servers disagree", "Server tidak sepakat");
+            let title = say!(language, "The servers disagree");
             return Note::new("bad", title, String::new());
         }
-        0 if decree.chosen.is_empty() => say!(language, "Nothing to learn yet", "Belum ada hasil"),
+        0 if decree.chosen.is_empty() => say!(language, "Nothing to learn yet"),
         0 => {
-            let title = say!(language, "Nobody has learned it", "Belum ada yang tahu");
+            let title = say!(language, "Nobody has learned it");
             let latest = decree.ballots.iter().rfind(|row| row.is_chosen).or(decree.chosen.last());
             let detail = latest.map(|row| uncounted(language, row));
             return Note::new("", title, detail.unwrap_or_default());
         }
-        _ if count == all => say!(language, "All have learned it", "Semua sudah tahu"),
+        _ if count == all => say!(language, "All have learned it"),
         1..=MAX_NAMED => {
             let names = language.listed(&names);
-            say!(language, "Known only to {names}", "Hanya {names} yang tahu")
+            say!(language, "Known only to {names}")
         }
-        _ => say!(language, "{count} of {all} have learned it", "{count} dari {all} sudah tahu"),
+        _ => say!(language, "{count} of {all} have learned it"),
     };
     Note::new("", title, String::new())
 }
@@ -216,20 +187,20 @@ pub(super) fn learners(language: Language, decree: &Decree) -> Note {
 pub(super) fn decree_head(language: Language, decree: &Decree) -> (String, String) {
     let values = language.listed(&decree.chosen.iter().map(proposed).collect::<Vec<_>>());
     let headline = match decree.chosen.len() {
-        0 => say!(language, "No value is chosen yet", "Belum ada nilai yang terpilih"),
-        1 => say!(language, "{values} is chosen", "{values} terpilih"),
-        _ => say!(language, "{values} are chosen", "{values} sama-sama terpilih"),
+        0 => say!(language, "No value is chosen yet"),
+        1 => say!(language, "{values} is chosen"),
+        _ => say!(language, "{values} are chosen"),
     };
     let remark = match decree.ballots.last() {
-        None => say!(language, "Ask a server to propose one.", "Minta server mengusulkan nilai."),
+        None => say!(language, "Ask a server to propose one."),
         Some(row) if decree.chosen.is_empty() => {
             let (progress, ballot) = (ballot(language, decree, row).title, row.ballot);
             // Translators: {progress} is a clause, such as "X is 1 vote short".
-            say!(language, "Ballot {ballot}: {progress}.", "Ballot {ballot}: {progress}.")
+            say!(language, "Ballot {ballot}: {progress}.")
         }
         Some(_) => {
             let clause = learners(language, decree).title;
-            say!(language, "{clause}.", "{clause}.")
+            say!(language, "{clause}.")
         }
     };
     (headline, remark)
@@ -242,28 +213,20 @@ pub(super) fn log_head(language: Language, view: &LabView, log: &Log) -> (String
     let headline = match (log.leader, candidate.map(|node| node.name)) {
         (Some(ballot), _) => {
             let leader = server(ballot.server);
-            say!(
-                language,
-                "{leader} leads in ballot {ballot}",
-                "{leader} memimpin di ballot {ballot}"
-            )
+            say!(language, "{leader} leads in ballot {ballot}")
         }
         (None, Some(name)) => {
-            say!(language, "{name} is collecting promises", "{name} mengumpulkan janji")
+            say!(language, "{name} is collecting promises")
         }
-        (None, None) => say!(language, "There is no leader", "Tidak ada leader"),
+        (None, None) => say!(language, "There is no leader"),
     };
     let (prefix, next) = (log.prefix, log.prefix + 1);
     let has_gap = log.slots.iter().any(|column| column.slot > next && !column.chosen.is_empty());
     let remark = match prefix {
-        _ if has_gap => say!(
-            language,
-            "Slot {next} is a gap: later commands must wait.",
-            "Slot {next} masih celah: perintah berikutnya menunggu.",
-        ),
-        0 => say!(language, "No slot is chosen yet.", "Belum ada slot yang terpilih."),
-        1 => say!(language, "Slot 1 is chosen.", "Slot 1 terpilih."),
-        _ => say!(language, "Slots 1 to {prefix} are chosen.", "Slot 1 sampai {prefix} terpilih."),
+        _ if has_gap => say!(language, "Slot {next} is a gap: later commands must wait.",),
+        0 => say!(language, "No slot is chosen yet."),
+        1 => say!(language, "Slot 1 is chosen."),
+        _ => say!(language, "Slots 1 to {prefix} are chosen."),
     };
     (headline, remark)
 }

@@ -17,7 +17,7 @@ use crate::labs;
 use crate::labs::declared::RequestForm;
 use crate::labs::paxos::geometry::{self, Grid, Table};
 use crate::labs::paxos::notes;
-use crate::words::Language::English;
+use crate::words::Language;
 
 fn at(story: &str, time_ms: u64) -> Model {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
@@ -29,13 +29,13 @@ fn at(story: &str, time_ms: u64) -> Model {
 
 fn head(story: &str, time_ms: u64) -> String {
     let (headline, remark) =
-        labs::page(Lab::Paxos).head(English, &at(story, time_ms).run.scene.view);
+        labs::page(Lab::Paxos).head(Language::ENGLISH, &at(story, time_ms).run.scene.view);
     format!("{headline}. {remark}")
 }
 
 fn ballot_notes(view: &LabView) -> Vec<String> {
     let Some(Board::Decree(decree)) = view.picture() else { panic!("it is no single decree") };
-    decree.ballots.iter().map(|row| notes::ballot(English, decree, row).title).collect()
+    decree.ballots.iter().map(|row| notes::ballot(Language::ENGLISH, decree, row).title).collect()
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn the_headline_tells_chosen_from_learned() {
 #[test]
 fn the_note_says_why_nobody_has_learned_a_chosen_value() {
     let why = |model: &Model| match model.run.scene.view.picture() {
-        Some(Board::Decree(decree)) => notes::learners(English, decree).detail,
+        Some(Board::Decree(decree)) => notes::learners(Language::ENGLISH, decree).detail,
         _ => panic!("it is no single decree"),
     };
     assert_eq!(why(&at("paxos-chosen", 144)), "n1 is waiting for the votes.");
@@ -96,7 +96,7 @@ fn quorums_overlap_unless_they_are_too_small() {
 #[test]
 fn the_timeline_marks_the_deciding_vote_and_the_first_learner() {
     let view = at("paxos-chosen", 700).run.scene.view;
-    let moments = labs::page(Lab::Paxos).key_moments(English, &view);
+    let moments = labs::page(Lab::Paxos).key_moments(Language::ENGLISH, &view);
     let places: Vec<_> = moments.iter().map(|it| (it.time_us, it.node)).collect();
     assert_eq!(places, [(143_000, NodeId(1)), (543_000, NodeId(2))]);
 }

@@ -9,7 +9,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::interventions::Verb;
 use crate::labs::declared::RequestForm;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Lists the verbs of a server. It proposes its own last value again, or else the first value that
 /// no server has been asked to propose.
@@ -29,5 +29,5 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let mut values = Letter::ALL.into_iter().map(|letter| letter as u64);
     let value = own.or_else(|| values.find(|value| proposals().all(|(_, it)| it != *value)));
     let form = RequestForm::with(Lab::Paxos, node, 0, &[value.unwrap_or(0)]);
-    form.into_verb(choose!(language, "Propose", "Usulkan")).into_iter().collect()
+    form.into_verb(tr!(language, "Propose")).into_iter().collect()
 }

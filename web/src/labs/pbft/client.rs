@@ -31,19 +31,13 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
         (Some(card), Some(last)) if !client.paused => {
             let (matching, needed) = (card.matching, card.needed);
             let (class, verdict) = match (last.outcome, language.outcome(last)) {
-                (OutcomeView::Ok, result) => (
-                    "strong good start",
-                    say!(language, "✓ accepts: {result}", "✓ menerima: {result}"),
-                ),
+                (OutcomeView::Ok, result) => {
+                    ("strong good start", say!(language, "✓ accepts: {result}"))
+                }
                 (OutcomeView::Unknown, it) => ("strong bad start", it),
-                (OutcomeView::Pending, _) => (
-                    "quiet start",
-                    say!(
-                        language,
-                        "matching replies: {matching}/{needed}",
-                        "balasan sama: {matching}/{needed}",
-                    ),
-                ),
+                (OutcomeView::Pending, _) => {
+                    ("quiet start", say!(language, "matching replies: {matching}/{needed}",))
+                }
             };
             let letter = Area::new(INSET + 21.0, 3.5, 16.0, 16.0);
             let row = Area::new(INSET, 22.5, room, 16.0);
@@ -63,7 +57,7 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
                 (_, true) => Word::Paused,
                 _ => Word::Idle,
             };
-            let title = say!(language, "client {name}", "klien {name}");
+            let title = say!(language, "client {name}");
             html! {
                 <>
                     { line("strong start", 0.0, 19.0, &title) }
@@ -92,10 +86,7 @@ pub(super) fn groups<'a>(
         let result = shortened(&answer.to_string(), MAX_RESULT);
         match senders.len() {
             ..=MAX_NAMED => (answer, format!("{}: {result}", senders.join(" "))),
-            count => (
-                answer,
-                say!(situation.language, "{count} say {result}", "{count} balasan: {result}"),
-            ),
+            count => (answer, say!(situation.language, "{count} say {result}")),
         }
     };
     groups.into_iter().map(label).collect()

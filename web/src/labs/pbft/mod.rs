@@ -40,7 +40,7 @@ use crate::labs::pbft::situation::Situation;
 use crate::labs::{Action, Shown};
 use crate::timeline::moments::KeyMoment;
 use crate::ui::Page;
-use crate::words::{Language, choose, words};
+use crate::words::{Language, tr, words};
 
 /// The picture of the PBFT lab.
 #[derive(Debug)]
@@ -110,19 +110,12 @@ impl Drawing for Seats {
             };
             (icon, label)
         };
-        let items = [
-            (true, choose!(language, "matching vote", "suara yang cocok")),
-            (false, choose!(language, "other vote", "suara lain")),
-        ];
+        let items = [(true, tr!(language, "matching vote")), (false, tr!(language, "other vote"))];
         items.map(item).into()
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "A, B: requests · solid: matching vote · hollow: other vote",
-            "A, B: permintaan · pekat: cocok · berongga: tidak",
-        )
+        tr!(language, "A, B: requests · solid: matching vote · hollow: other vote",)
     }
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {

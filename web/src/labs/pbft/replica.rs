@@ -15,7 +15,7 @@ use crate::labs::pbft::situation::{Situation, executed};
 use crate::labs::pbft::twin;
 use crate::ui::icons::state_class;
 use crate::words::number::real;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The distance from a card's edge to its contents.
 const INSET: f64 = 6.0;
@@ -67,18 +67,17 @@ fn title(
     let (language, own) = (situation.language, &card.own);
     let is_running = node.up && !node.paused;
     let role = match state(language, Lab::Pbft, node).1 {
-        _ if is_running && own.is_changing => choose!(language, "waiting", "menunggu"),
+        _ if is_running && own.is_changing => tr!(language, "waiting"),
         role => role,
     };
     let view = own.view;
     let is_behind = is_running && !own.is_changing && view != situation.view_number();
     let (class, note) = match (is_lying, card.is_faulty) {
-        (true, _) => (
-            "strong bad end",
-            choose!(language, "lies", "bohong", context = "verb, on a narrow card").to_owned(),
-        ),
-        (_, true) => ("bad end", choose!(language, "faulty", "cacat").to_owned()),
-        _ if is_behind => ("quiet end", say!(language, "view {view}", "view {view}")),
+        (true, _) => {
+            ("strong bad end", tr!(language, "lies", context = "verb, on a narrow card").to_owned())
+        }
+        (_, true) => ("bad end", tr!(language, "faulty").to_owned()),
+        _ if is_behind => ("quiet end", say!(language, "view {view}")),
         _ => ("end", String::new()),
     };
     let size = (0.72 * area.height).min(area.width / 10.0);
@@ -138,11 +137,8 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
             </g>
         }
     };
-    let from = if is_inline {
-        choose!(language, "from", "dari", context = "before a list of senders")
-    } else {
-        ""
-    };
+    let from =
+        if is_inline { tr!(language, "from", context = "before a list of senders") } else { "" };
     let start = Point::new(area.left, area.top + header / 2.0);
     html! {
         <g>
@@ -178,7 +174,7 @@ fn outcome(
 /// a number that its stable checkpoint covers.
 fn log(situation: Situation<'_>, state: &ReplicaState, area: Area) -> Html {
     let is_wide = area.width > 150.0;
-    let label = if is_wide { choose!(situation.language, "log", "log") } else { "" };
+    let label = if is_wide { tr!(situation.language, "log") } else { "" };
     let start = if is_wide { 26.0 } else { 0.0 };
     let row = Area { left: area.left + start, width: area.width - start, ..area };
     let entry = |(round, column): (&Round, u8)| {
@@ -207,7 +203,7 @@ fn log(situation: Situation<'_>, state: &ReplicaState, area: Area) -> Html {
     let (language, last) = (situation.language, state.executed);
     html! {
         <g>
-            <title>{ say!(language, "executed up to {last}", "dijalankan sampai {last}") }</title>
+            <title>{ say!(language, "executed up to {last}") }</title>
             { text("quiet start", Point::new(area.left, centre(area).y), label, SMALL, start) }
             <g>{ for state.rounds.iter().zip(0..).map(entry) }</g>
         </g>

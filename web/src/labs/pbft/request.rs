@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::geometry::Area;
 use crate::labs::declared::shapes::{centre, rounded, text};
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 const COLOURS: [&str; 4] = ["request-a", "request-b", "request-c", "request-d"];
 
@@ -18,7 +18,7 @@ fn sign(tag: &Tag) -> String {
 pub(super) fn name(language: Language, tag: &Tag) -> String {
     match tag {
         Tag::Null => "null".to_owned(),
-        Tag::Forged => choose!(language, "a forgery", "yang palsu").to_owned(),
+        Tag::Forged => tr!(language, "a forgery").to_owned(),
         Tag::Request { .. } => sign(tag),
     }
 }

@@ -5,7 +5,7 @@ use lockstep_core::labs::pbft::picture::{Board, ReplicaCard, ReplicaState, Round
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::pbft::request::name;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// A run at one moment, and the sequence number that the picture shows.
 #[derive(Clone, Copy)]
@@ -70,11 +70,7 @@ impl<'a> Situation<'a> {
         let [first, second] = sides.map(|(_, tag)| name(language, tag));
         let number = fork.number;
         // Translators: {first} and {second} are requests, such as "A" or "a forgery".
-        Some(say!(
-            language,
-            "Number {number} is {first} at {one}, but {second} at {other}",
-            "Nomor {number} adalah {first} di {one}, tetapi {second} di {other}",
-        ))
+        Some(say!(language, "Number {number} is {first} at {one}, but {second} at {other}",))
     }
 
     /// Says who leads, or who wants another view.
@@ -83,15 +79,11 @@ impl<'a> Situation<'a> {
         let changing = || self.honest().filter(|card| card.own.is_changing);
         let (primary, view) = (self.replica(self.board.primary), self.view_number());
         if self.board.fork.is_some() {
-            choose!(language, "Honest replicas disagree", "Replika jujur tidak sepakat").to_owned()
+            tr!(language, "Honest replicas disagree").to_owned()
         } else if changing().count() == self.honest().count() && changing().count() > 0 {
-            choose!(language, "The view is changing", "View sedang berganti").to_owned()
+            tr!(language, "The view is changing").to_owned()
         } else {
-            say!(
-                language,
-                "{primary} is the primary of view {view}",
-                "{primary} adalah primary di view {view}",
-            )
+            say!(language, "{primary} is the primary of view {view}",)
         }
     }
 
@@ -99,25 +91,19 @@ impl<'a> Situation<'a> {
     pub(super) fn remark(self) -> String {
         let language = self.language;
         if let Some(clause) = self.fork() {
-            return say!(language, "{clause}.", "{clause}.");
+            return say!(language, "{clause}.");
         }
         let Some(number) = self.board.numbers.get(self.focus) else {
-            let text = choose!(language, "No request has a number yet.", "Belum ada nomor urut.");
+            let text = tr!(language, "No request has a number yet.");
             return text.to_owned();
         };
         let done = self.honest().filter(|card| card.own.executed >= *number);
         let done: Vec<_> = done.map(|card| self.replica(card.node)).collect();
         match language.list(&done) {
-            _ if done.is_empty() => say!(
-                language,
-                "No honest replica has executed number {number} yet.",
-                "Belum ada replika jujur yang menjalankan nomor {number}.",
-            ),
-            done => say!(
-                language,
-                "{done} executed number {number}.",
-                "Nomor {number} sudah dijalankan oleh {done}.",
-            ),
+            _ if done.is_empty() => {
+                say!(language, "No honest replica has executed number {number} yet.",)
+            }
+            done => say!(language, "{done} executed number {number}.",),
         }
     }
 
@@ -126,30 +112,24 @@ impl<'a> Situation<'a> {
         let (language, view) = (self.language, self.view_number());
         match self.board.numbers.get(self.focus) {
             Some(number) => {
-                say!(language, "Number {number} in view {view}", "Nomor {number} di view {view}")
+                say!(language, "Number {number} in view {view}")
             }
-            None => say!(language, "View {view}", "View {view}"),
+            None => say!(language, "View {view}"),
         }
     }
 
     /// States the quorum.
     pub(super) fn quorum(self) -> String {
         let (quorum, size) = (self.board.quorum, self.board.replicas.len());
-        say!(self.language, "quorum {quorum} of {size}", "kuorum {quorum} dari {size}")
+        say!(self.language, "quorum {quorum} of {size}")
     }
 
     /// Says how many liars the replicas tolerate.
     pub(super) fn tolerance(self) -> String {
         let language = self.language;
         match self.board.tolerated {
-            0 => say!(language, "tolerates no liar", "tak tahan pembohong"),
-            count => plural!(
-                language,
-                count,
-                "tolerates {count} liar",
-                "tolerates {count} liars",
-                "tahan {count} pembohong"
-            ),
+            0 => say!(language, "tolerates no liar"),
+            count => plural!(language, count, "tolerates {count} liar", "tolerates {count} liars"),
         }
     }
 
@@ -158,15 +138,11 @@ impl<'a> Situation<'a> {
         let (language, state, quorum) = (self.language, &card.own, self.board.quorum);
         if state.is_changing {
             let (view, count) = (state.view, state.view_changes.len());
-            let text = say!(
-                language,
-                "wants view {view}: {count}/{quorum}",
-                "ke view {view}: {count}/{quorum}",
-            );
+            let text = say!(language, "wants view {view}: {count}/{quorum}",);
             return ("waits", text);
         }
         let Some(round) = self.round(state) else {
-            return ("undecided", choose!(language, "no request", "belum ada").to_owned());
+            return ("undecided", tr!(language, "no request").to_owned());
         };
         let is_forked = self.board.fork.as_ref().is_some_and(|fork| fork.number == round.number);
         let told = round.told.as_ref().map(|tag| name(language, tag));
@@ -174,29 +150,23 @@ impl<'a> Situation<'a> {
             // Forwarded commits prove a request for which the card shows no matching votes.
             (Stage::Executed(tag), None) if !is_forked && round.number > state.stable => {
                 let tag = name(language, tag);
-                ("done", say!(language, "{tag}, by proof", "{tag}, lewat bukti"))
+                ("done", say!(language, "{tag}, by proof"))
             }
             (Stage::Executed(tag), _) if is_forked || round.number > state.stable => {
                 let (class, tag) = (if is_forked { "untrue" } else { "done" }, name(language, tag));
-                (class, say!(language, "executed {tag}", "menjalankan {tag}"))
+                (class, say!(language, "executed {tag}"))
             }
-            (Stage::Executed(_) | Stage::Checkpointed, _) => {
-                ("done", say!(language, "checkpoint", "checkpoint"))
-            }
+            (Stage::Executed(_) | Stage::Checkpointed, _) => ("done", say!(language, "checkpoint")),
             (Stage::Decided(tag), _) => {
                 let tag = name(language, tag);
-                ("waits", say!(language, "{tag} is queued", "{tag} antre"))
+                ("waits", say!(language, "{tag} is queued"))
             }
-            (_, None) => ("undecided", choose!(language, "no proposal", "tanpa usulan").to_owned()),
-            (Stage::Prepared, Some(tag)) => {
-                ("undecided", say!(language, "{tag} prepared", "{tag} prepared"))
-            }
+            (_, None) => ("undecided", tr!(language, "no proposal").to_owned()),
+            (Stage::Prepared, Some(tag)) => ("undecided", say!(language, "{tag} prepared")),
             (Stage::Open, Some(tag)) if self.is_outvoted(round) => {
-                ("waits", say!(language, "stuck with {tag}", "macet di {tag}"))
+                ("waits", say!(language, "stuck with {tag}"))
             }
-            (Stage::Open, Some(_)) => {
-                ("undecided", choose!(language, "needs votes", "butuh suara").to_owned())
-            }
+            (Stage::Open, Some(_)) => ("undecided", tr!(language, "needs votes").to_owned()),
         }
     }
 

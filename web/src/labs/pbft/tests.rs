@@ -9,7 +9,7 @@ use crate::geometry::area::assert_apart;
 use crate::labs;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::pbft::{client, geometry, labels};
-use crate::words::Language::English;
+use crate::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
@@ -20,11 +20,11 @@ fn at(story: &str, time_ms: u64) -> LabView {
 }
 
 fn situation(view: &LabView) -> Situation<'_> {
-    Situation::new(English, view).expect("the view is of this lab")
+    Situation::new(Language::ENGLISH, view).expect("the view is of this lab")
 }
 
 fn head(story: &str, time_ms: u64) -> String {
-    let (headline, remark) = labs::page(Lab::Pbft).head(English, &at(story, time_ms));
+    let (headline, remark) = labs::page(Lab::Pbft).head(Language::ENGLISH, &at(story, time_ms));
     format!("{headline}. {remark}")
 }
 
@@ -70,7 +70,8 @@ fn each_version_of_a_lie_has_one_label() {
 
 #[test]
 fn the_timeline_marks_the_beginning_of_each_phase_once() {
-    let moments = labs::page(Lab::Pbft).key_moments(English, &at("pbft-normal-case", 300));
+    let moments =
+        labs::page(Lab::Pbft).key_moments(Language::ENGLISH, &at("pbft-normal-case", 300));
     let marks: Vec<_> = moments.iter().map(|it| (it.time_us / 1_000, &*it.label)).collect();
     assert_eq!(marks, [(60, "pre-prepare"), (101, "prepare"), (142, "commit"), (183, "reply")]);
 }

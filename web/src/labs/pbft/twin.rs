@@ -13,7 +13,7 @@ use crate::labs::pbft::situation::Situation;
 use crate::stage::drawn::{arrow, letters};
 use crate::words::liars::copy_name;
 use crate::words::number::tenths;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The number of teeth in the crack between the halves, and their width.
 const TEETH: u8 = 6;
@@ -68,11 +68,11 @@ fn copy(
     let room = area.width - 2.0 * TOOTH;
     let at = |y: f64| Point::new(area.middle(), area.top + y);
     let (lead, tag) = match peers {
-        [] => (choose!(language, "silent", "diam"), None),
-        _ => (choose!(language, "to", "ke", context = "before a list of receivers"), tag),
+        [] => (tr!(language, "silent"), None),
+        _ => (tr!(language, "to", context = "before a list of receivers"), tag),
     };
     let title = match tag {
-        Some(_) if room > 70.0 => say!(language, "{name} says", "{name} bilang"),
+        Some(_) if room > 70.0 => say!(language, "{name} says"),
         _ => name.to_owned(),
     };
     let mut words = vec![lead.to_owned()];

@@ -12,7 +12,7 @@ use crate::labs::quorums::notes::{self, Note};
 use crate::labs::quorums::values;
 use crate::stage::drawn::width;
 use crate::words::number::real;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// The height of the line of text above each row of a narrow picture.
 const CAPTION: f64 = 18.0;
@@ -146,27 +146,27 @@ impl Scene<'_> {
         let both = |value: Html, word| html! { <>{ value }{ centred("", below, word, SMALL) }</> };
         let value = row.value.as_deref().unwrap_or_default();
         let written = || values::chip(value, board.last_write == Some(row.request), above);
-        let on_its_way = choose!(language, "on its way", "di jalan");
+        let on_its_way = tr!(language, "on its way");
         let gone = |word| html! { <g class="absent">{ both(written(), word) }</g> };
         let content = match cell {
             Cell::Idle => Html::default(),
             Cell::OnItsWay if row.is_query => word(on_its_way),
             Cell::OnItsWay => gone(on_its_way),
-            Cell::Silent => word(choose!(language, "no reply", "diam")),
-            Cell::Late => word(choose!(language, "too late", "terlambat")),
-            Cell::Stored => both(written(), choose!(language, "stored", "tersimpan")),
-            Cell::Replaced => gone(choose!(language, "replaced", "diganti")),
-            Cell::Discarded => gone(choose!(language, "discarded", "dibuang")),
-            Cell::HandedOff => gone(choose!(language, "passed on", "diserahkan")),
+            Cell::Silent => word(tr!(language, "no reply")),
+            Cell::Late => word(tr!(language, "too late")),
+            Cell::Stored => both(written(), tr!(language, "stored")),
+            Cell::Replaced => gone(tr!(language, "replaced")),
+            Cell::Discarded => gone(tr!(language, "discarded")),
+            Cell::HandedOff => gone(tr!(language, "passed on")),
             Cell::Replied { copy, .. } if copy.siblings().is_empty() => {
-                word(choose!(language, "empty", "kosong"))
+                word(tr!(language, "empty"))
             }
             Cell::Replied { copy, has_last_write, is_repaired } => both(
                 values::chips(language, board, copy, above),
                 match (is_repaired, *has_last_write && row.value.is_none()) {
-                    (true, _) => choose!(language, "then updated", "diperbarui"),
-                    (_, true) => choose!(language, "overlap", "irisan"),
-                    _ => choose!(language, "replied", "membalas"),
+                    (true, _) => tr!(language, "then updated"),
+                    (_, true) => tr!(language, "overlap"),
+                    _ => tr!(language, "replied"),
                 },
             ),
         };

@@ -32,7 +32,7 @@ use crate::stage::links::line;
 use crate::ui::Page;
 use crate::ui::icons::state_class;
 use crate::ui::kinds::is_routine;
-use crate::words::{Language, Word, choose, say};
+use crate::words::{Language, Word, say, tr};
 
 /// The most letters of a value in a message's label.
 const MAX_VALUE: usize = 8;
@@ -120,18 +120,14 @@ impl Drawing for Replicas {
             (icon, label)
         };
         let items = [
-            ("quorum of-write", choose!(language, "write quorum", "kuorum tulis")),
-            ("quorum of-read", choose!(language, "read quorum", "kuorum baca")),
+            ("quorum of-write", tr!(language, "write quorum")),
+            ("quorum of-read", tr!(language, "read quorum")),
         ];
         items.map(item).into()
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        choose!(
-            language,
-            "Outline: a quorum · tint: the last write",
-            "Bingkai: kuorum · warna: tulisan terakhir",
-        )
+        tr!(language, "Outline: a quorum · tint: the last write",)
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
@@ -150,7 +146,7 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
     let (look, label) = state(language, Lab::Quorums, node);
     let is_running = node.up && !node.paused;
     let is_fallback = !board.cluster.replicas.contains(node.node);
-    let fallback = choose!(language, "fallback", "cadangan");
+    let fallback = tr!(language, "fallback");
     let role = if is_running && node.state != State::Coordinating.row() {
         is_fallback.then_some(fallback)
     } else {
@@ -164,8 +160,8 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
     let note = match column.copy.siblings() {
         _ if !is_running && !has_room => Some(label.to_owned()),
         [] if is_fallback && !has_room => Some(fallback.to_owned()),
-        [] => Some(choose!(language, "empty", "kosong").to_owned()),
-        _ if is_fallback => Some(say!(language, "for {replicas}", "untuk {replicas}")),
+        [] => Some(tr!(language, "empty").to_owned()),
+        _ if is_fallback => Some(say!(language, "for {replicas}")),
         _ => None,
     };
     let middle = inset(area, 4.0, LINE + 3.0);
@@ -190,7 +186,7 @@ fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
     let title = match (client.up, client.paused) {
         (false, _) => format!("{name} · {}", shown.language.word(Word::Down)),
         (_, true) => format!("{name} · {}", shown.language.word(Word::Paused)),
-        _ => say!(shown.language, "client {name}", "klien {name}"),
+        _ => say!(shown.language, "client {name}"),
     };
     html! { <>{ rounded("body", area, area.height / 2.0) }{ centred("", area, &title, 13.0) }</> }
 }

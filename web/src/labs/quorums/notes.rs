@@ -5,7 +5,7 @@ use lockstep_core::labs::quorums::picture::{Board, Row};
 use lockstep_core::labs::quorums::protocol::{Object, Phase};
 
 use crate::stage::drawn::shortened;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The most letters of a value or a key in a text.
 const MAX_LETTERS: usize = 14;
@@ -34,7 +34,7 @@ pub(super) fn quorums(board: &Board) -> String {
 /// Describes the row of servers.
 pub(super) fn copies(language: Language, board: &Board) -> Note {
     let key = shortened(&board.key, MAX_LETTERS);
-    Note::new(say!(language, "Copies of {key}", "Salinan {key}"), quorums(board))
+    Note::new(say!(language, "Copies of {key}"), quorums(board))
 }
 
 /// Says who has asked for an operation, and where.
@@ -42,21 +42,20 @@ pub(super) fn request(language: Language, board: &Board, row: &Row) -> Note {
     let (client, server) =
         (row.request.client.index() - board.columns.len() + 1, row.coordinator.0 + 1);
     let title = match row.value.as_ref().map(|value| shortened(value, MAX_LETTERS)) {
-        Some(value) => say!(language, "c{client} writes {value}", "c{client} menulis {value}"),
-        None => say!(language, "c{client} reads", "c{client} membaca"),
+        Some(value) => say!(language, "c{client} writes {value}"),
+        None => say!(language, "c{client} reads"),
     };
     // Translators: stands below or after "c1 reads", and names the coordinating server.
-    Note::new(title, say!(language, "at n{server}", "di n{server}"))
+    Note::new(title, say!(language, "at n{server}"))
 }
 
 /// Says how far an operation has come, or what its result is.
 pub(super) fn result(language: Language, row: &Row) -> Note {
     match &row.outcome {
         Outcome::Pending => progress(language, row),
-        Outcome::Unknown => Note::new(
-            choose!(language, "Outcome unknown", "Hasil tak diketahui"),
-            choose!(language, "The client has given up.", "Klien sudah menyerah."),
-        ),
+        Outcome::Unknown => {
+            Note::new(tr!(language, "Outcome unknown"), tr!(language, "The client has given up."))
+        }
         Outcome::Answered(object) => {
             let note = if row.value.is_some() {
                 written(language, row)
@@ -70,25 +69,21 @@ pub(super) fn result(language: Language, row: &Row) -> Note {
 
 fn progress(language: Language, row: &Row) -> Note {
     let (count, needed) = row.tally;
-    let waiting = choose!(language, "The client is waiting.", "Klien masih menunggu.");
+    let waiting = tr!(language, "The client is waiting.");
     let title = match (row.phase, &row.value) {
-        (None, _) => say!(language, "Request sent", "Permintaan dikirim"),
-        (Some(Phase::Answered), _) => say!(language, "Answer sent", "Jawaban dikirim"),
+        (None, _) => say!(language, "Request sent"),
+        (Some(Phase::Answered), _) => say!(language, "Answer sent"),
         (Some(Phase::Query), Some(_)) => {
-            say!(
-                language,
-                "Versions read: {count} of {needed}",
-                "Versi dibaca: {count} dari {needed}"
-            )
+            say!(language, "Versions read: {count} of {needed}")
         }
         (Some(Phase::Query), None) => {
-            say!(language, "Replies: {count} of {needed}", "Balasan: {count} dari {needed}")
+            say!(language, "Replies: {count} of {needed}")
         }
         (Some(Phase::Store), Some(_)) => {
-            say!(language, "Acknowledged: {count} of {needed}", "Konfirmasi: {count} dari {needed}")
+            say!(language, "Acknowledged: {count} of {needed}")
         }
         (Some(Phase::Store), None) => {
-            say!(language, "Write-back: {count} of {needed}", "Write-back: {count} dari {needed}")
+            say!(language, "Write-back: {count} of {needed}")
         }
     };
     Note::new(title, waiting)
@@ -98,40 +93,32 @@ fn written(language: Language, row: &Row) -> Note {
     let version = row.version.as_deref().unwrap_or_default();
     if row.anomaly.is_some() {
         return Note::new(
-            say!(language, "Done, but {version} loses", "Selesai, tapi {version} kalah"),
-            choose!(language, "An earlier write wins.", "Penulisan sebelumnya menang."),
+            say!(language, "Done, but {version} loses"),
+            tr!(language, "An earlier write wins."),
         );
     }
     let count = row.quorum.len();
-    let remark = say!(language, "Acknowledged by {count}.", "Dikonfirmasi oleh {count}.");
-    Note::new(choose!(language, "Done", "Selesai"), remark)
+    let remark = say!(language, "Acknowledged by {count}.");
+    Note::new(tr!(language, "Done"), remark)
 }
 
 fn read(language: Language, row: &Row, object: &Object) -> Note {
     let value = object.value().map(|value| shortened(&value, MAX_LETTERS));
-    let value = value.as_deref().unwrap_or(choose!(
-        language,
-        "nothing",
-        "kosong",
-        context = "no value is stored"
-    ));
+    let value =
+        value.as_deref().unwrap_or(tr!(language, "nothing", context = "no value is stored"));
     let count = object.siblings().len();
-    let returns = say!(language, "Returns {value}", "Hasil {value}");
+    let returns = say!(language, "Returns {value}");
     match row.anomaly {
         Some(Anomaly::Reversed) => Note::new(
-            say!(language, "Returns {value}: back in time", "Hasil {value}: waktu mundur"),
-            choose!(language, "An earlier read saw a newer one.", "Tadi terbaca yang lebih baru."),
+            say!(language, "Returns {value}: back in time"),
+            tr!(language, "An earlier read saw a newer one."),
         ),
         Some(_) => Note::new(
-            say!(language, "Returns {value}: stale", "Hasil {value}: usang"),
-            choose!(language, "It misses a finished write.", "Penulisan yang selesai terlewat."),
+            say!(language, "Returns {value}: stale"),
+            tr!(language, "It misses a finished write."),
         ),
-        None if count > 1 => {
-            Note::new(returns, say!(language, "{count} siblings.", "{count} sibling."))
-        }
-        None if row.has_write_back => {
-            Note::new(returns, choose!(language, "After its write-back.", "Setelah write-back."))
-        }
+        None if count > 1 => Note::new(returns, say!(language, "{count} siblings.")),
+        None if row.has_write_back => Note::new(returns, tr!(language, "After its write-back.")),
         None => Note::new(returns, ""),
     }
 }

@@ -10,7 +10,7 @@ use crate::geometry::area::assert_apart;
 use crate::geometry::{Form, Room};
 use crate::labs::quorums::{geometry, notes};
 use crate::new_run::NewRun;
-use crate::words::Language::English;
+use crate::words::Language;
 
 fn board(story: &str, time_ms: u64) -> Board {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
@@ -37,7 +37,8 @@ fn rows(story: &str, time_ms: u64) -> Vec<String> {
         Cell::Late => 'l',
     };
     let rows = board.rows.iter().map(|row| {
-        let (request, result) = (notes::request(English, &board, row), notes::result(English, row));
+        let (request, result) =
+            (notes::request(Language::ENGLISH, &board, row), notes::result(Language::ENGLISH, row));
         let cells: String = row.cells.iter().map(letter).collect();
         format!("{} {cells} {}", request.title, result.title)
     });

@@ -37,7 +37,7 @@ pub(super) fn chip(value: &str, is_new: bool, area: Area) -> Html {
 pub(super) fn chips(language: Language, board: &Board, object: &Object, area: Area) -> Html {
     let Some(places) = places(object, area) else {
         let count = object.siblings().len();
-        return centred("strong", area, &say!(language, "{count} values", "{count} nilai"), SMALL);
+        return centred("strong", area, &say!(language, "{count} values"), SMALL);
     };
     let chip = |(sibling, place): (&Sibling, Area)| {
         chip(&sibling.value, board.last_write == Some(sibling.request), place)
@@ -53,7 +53,7 @@ pub(super) fn versions(language: Language, object: &Object, area: Area) -> Html 
             Some(Versions::Counter) => sibling.version.counter.to_string(),
             _ => object.version_text(sibling.version),
         };
-        let long = say!(language, "version {version}", "versi {version}");
+        let long = say!(language, "version {version}");
         let has_room = object.siblings().len() == 1 && width(&long) < place.width;
         centred("quiet", place, if has_room { &long } else { &version }, SMALL)
     };

@@ -5,7 +5,7 @@ use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, St
 use yew::prelude::*;
 
 use crate::labs::first_story;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A group of labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,10 +41,10 @@ impl Family {
     }
 
     /// Returns the heading above its labs.
-    pub(crate) const fn name(self, language: Language) -> &'static str {
+    pub(crate) fn name(self, language: Language) -> &'static str {
         match self {
-            Self::Agreement => choose!(language, "Reaching agreement", "Mencapai kesepakatan"),
-            Self::Systems => choose!(language, "Building systems", "Membangun sistem"),
+            Self::Agreement => tr!(language, "Reaching agreement"),
+            Self::Systems => tr!(language, "Building systems"),
         }
     }
 }
@@ -67,92 +67,43 @@ pub(crate) fn opening(lab: Lab) -> Story {
 pub(crate) fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
     match lab {
         Lab::Raft => [
-            choose!(language, "Consensus", "Konsensus"),
-            choose!(
-                language,
-                "How do servers elect a leader and keep one log?",
-                "Bagaimana server memilih leader dan menjaga satu log?"
-            ),
+            tr!(language, "Consensus"),
+            tr!(language, "How do servers elect a leader and keep one log?"),
         ],
-        Lab::Paxos => [
-            choose!(language, "Ballots", "Ballot"),
-            choose!(
-                language,
-                "When is a value chosen, and who knows it?",
-                "Kapan sebuah nilai terpilih, dan siapa yang tahu?"
-            ),
-        ],
+        Lab::Paxos => {
+            [tr!(language, "Ballots"), tr!(language, "When is a value chosen, and who knows it?")]
+        }
         Lab::Commit => [
-            choose!(language, "2PC and 3PC", "2PC dan 3PC"),
-            choose!(
-                language,
-                "How do you make a transfer all or nothing?",
-                "Bagaimana agar transfer berhasil utuh atau batal?"
-            ),
+            tr!(language, "2PC and 3PC"),
+            tr!(language, "How do you make a transfer all or nothing?"),
         ],
-        Lab::Pbft => [
-            choose!(language, "Liars", "Pembohong"),
-            choose!(
-                language,
-                "Can servers agree when one of them lies?",
-                "Bisakah server sepakat jika salah satunya berbohong?"
-            ),
-        ],
+        Lab::Pbft => {
+            [tr!(language, "Liars"), tr!(language, "Can servers agree when one of them lies?")]
+        }
         Lab::Generals => [
-            choose!(language, "Lost messages", "Pesan hilang"),
-            choose!(
-                language,
-                "Can two sides agree when messages get lost?",
-                "Bisakah dua pihak sepakat jika pesan bisa hilang?"
-            ),
+            tr!(language, "Lost messages"),
+            tr!(language, "Can two sides agree when messages get lost?"),
         ],
         Lab::Quorums => [
-            choose!(language, "No leader", "Tanpa leader"),
-            choose!(
-                language,
-                "Without a leader, does a read see the last write?",
-                "Tanpa leader, apakah pembacaan melihat penulisan terakhir?"
-            ),
+            tr!(language, "No leader"),
+            tr!(language, "Without a leader, does a read see the last write?"),
         ],
         Lab::Locks => [
-            choose!(language, "Deadlocks", "Deadlock"),
-            choose!(
-                language,
-                "Two clients wait for each other. Which one gives way?",
-                "Dua klien saling menunggu. Siapa yang mengalah?"
-            ),
+            tr!(language, "Deadlocks"),
+            tr!(language, "Two clients wait for each other. Which one gives way?"),
         ],
-        Lab::Cache => [
-            choose!(language, "Stale copies", "Salinan usang"),
-            choose!(
-                language,
-                "How do cached copies stay up to date?",
-                "Bagaimana salinan di cache tetap mutakhir?"
-            ),
-        ],
-        Lab::Brokers => [
-            choose!(language, "Duplicates", "Duplikat"),
-            choose!(
-                language,
-                "Why is a message processed twice?",
-                "Mengapa sebuah pesan diproses dua kali?"
-            ),
-        ],
-        Lab::Detectors => [
-            choose!(language, "Heartbeats", "Heartbeat"),
-            choose!(
-                language,
-                "Is a silent server dead, or just slow?",
-                "Server yang diam itu mati, atau hanya lambat?"
-            ),
-        ],
+        Lab::Cache => {
+            [tr!(language, "Stale copies"), tr!(language, "How do cached copies stay up to date?")]
+        }
+        Lab::Brokers => {
+            [tr!(language, "Duplicates"), tr!(language, "Why is a message processed twice?")]
+        }
+        Lab::Detectors => {
+            [tr!(language, "Heartbeats"), tr!(language, "Is a silent server dead, or just slow?")]
+        }
         Lab::System => [
-            choose!(language, "All together", "Semua bersama"),
-            choose!(
-                language,
-                "What happens when it all runs on one cluster?",
-                "Apa yang terjadi jika semuanya berjalan di satu klaster?"
-            ),
+            tr!(language, "All together"),
+            tr!(language, "What happens when it all runs on one cluster?"),
         ],
         #[allow(unreachable_patterns, reason = "there may be no declared lab")]
         _ => [language.lab_subject(lab); 2],

@@ -31,7 +31,7 @@ use crate::quiz::LabQuiz;
 use crate::search;
 #[cfg(test)]
 use crate::words as catalogue;
-use crate::words::{LabWords, Language, Text, choose};
+use crate::words::{LabWords, Language, Text, tr};
 
 /// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab is drawn as cards,
 /// unless it has a line here.
@@ -176,12 +176,12 @@ impl Language {
     pub fn lab(self, lab: Lab) -> &'static str {
         match lab {
             Lab::Raft => "Raft",
-            Lab::Locks => choose!(self, "Locks", "Lock"),
-            Lab::Cache => choose!(self, "Cache", "Cache"),
-            Lab::Generals => choose!(self, "Generals", "Jenderal"),
-            Lab::Brokers => choose!(self, "Queue", "Antrean"),
-            Lab::Detectors => choose!(self, "Detectors", "Detektor"),
-            Lab::System => choose!(self, "System", "Sistem"),
+            Lab::Locks => tr!(self, "Locks"),
+            Lab::Cache => tr!(self, "Cache"),
+            Lab::Generals => tr!(self, "Generals"),
+            Lab::Brokers => tr!(self, "Queue"),
+            Lab::Detectors => tr!(self, "Detectors"),
+            Lab::System => tr!(self, "System"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]
             _ => self.translate(DECLARED_NAMES[declared_index(lab)][0]),
         }
@@ -194,7 +194,7 @@ impl Language {
             0 => None,
             1 => Some(self.lab(Lab::Brokers)),
             2 => Some(self.lab(Lab::Cache)),
-            3 => Some(choose!(self, "Home", "Home", context = "the node that owns a cache line")),
+            3 => Some(tr!(self, "Home", context = "the node that owns a cache line")),
             _ => Some(self.lab(Lab::Detectors)),
         }
     }
@@ -204,14 +204,14 @@ impl Language {
     pub fn lab_subject(self, lab: Lab) -> &'static str {
         match lab {
             Lab::Raft => {
-                choose!(self, "Raft with a key-value store", "Raft dengan penyimpanan key-value")
+                tr!(self, "Raft with a key-value store")
             }
-            Lab::Locks => choose!(self, "Locks on Raft", "Lock di atas Raft"),
-            Lab::Cache => choose!(self, "A coherent cache", "Cache yang koheren"),
-            Lab::Generals => choose!(self, "The two generals", "Dua jenderal"),
-            Lab::Brokers => choose!(self, "A message queue", "Antrean pesan"),
-            Lab::Detectors => choose!(self, "Failure detectors", "Detektor kegagalan"),
-            Lab::System => choose!(self, "The whole system", "Seluruh sistem"),
+            Lab::Locks => tr!(self, "Locks on Raft"),
+            Lab::Cache => tr!(self, "A coherent cache"),
+            Lab::Generals => tr!(self, "The two generals"),
+            Lab::Brokers => tr!(self, "A message queue"),
+            Lab::Detectors => tr!(self, "Failure detectors"),
+            Lab::System => tr!(self, "The whole system"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]
             _ => self.translate(DECLARED_NAMES[declared_index(lab)][1]),
         }

@@ -10,7 +10,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::system::words::SystemWord;
 use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, choose, words};
+use crate::words::{LabWords, Language, tr, words};
 
 /// The words of the whole system.
 pub(crate) struct SystemWords;
@@ -53,9 +53,9 @@ impl LabWords for SystemWords {
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
         let said = match (setting == AnySetting::Shop(Setting::RingBy), value) {
-            (false, 0) => choose!(language, "off", "mati", context = "value of a setting"),
-            (false, _) => choose!(language, "on", "hidup", context = "value of a setting"),
-            (true, 0) => choose!(language, "controller", "pengatur"),
+            (false, 0) => tr!(language, "off", context = "value of a setting"),
+            (false, _) => tr!(language, "on", context = "value of a setting"),
+            (true, 0) => tr!(language, "controller"),
             (true, 1) => "φ accrual",
             (true, 2) => "timeout",
             (true, _) => "SWIM",
@@ -65,7 +65,7 @@ impl LabWords for SystemWords {
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
         if (setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0) {
-            choose!(language, "“Sold once” no longer applies.", "“Terjual sekali” tidak berlaku.")
+            tr!(language, "“Sold once” no longer applies.")
         } else {
             ""
         }
@@ -77,9 +77,9 @@ impl LabWords for SystemWords {
 
     fn metric(&self, language: Language, name: &str) -> &'static str {
         match name {
-            "shop_order_latency" => choose!(language, "Order latency", "Latensi pesanan"),
-            "shop_sales" => choose!(language, "Items sold", "Barang terjual"),
-            "shop_parcels" => choose!(language, "Parcels shipped", "Paket dikirim"),
+            "shop_order_latency" => tr!(language, "Order latency"),
+            "shop_sales" => tr!(language, "Items sold"),
+            "shop_parcels" => tr!(language, "Parcels shipped"),
             _ => {
                 let mut said =
                     Lab::System.layers().iter().map(|lab| words(*lab).metric(language, name));
@@ -115,9 +115,9 @@ impl LabWords for SystemWords {
             Bug::RemovalsForgotten,
         ];
         vec![
-            (choose!(language, "Selling", "Penjualan"), selling.map(AnyBug::Shop).into()),
-            (choose!(language, "Shipping", "Pengiriman"), shipping.map(AnyBug::Shop).into()),
-            (choose!(language, "Recovery", "Pemulihan"), recovery.map(AnyBug::Shop).into()),
+            (tr!(language, "Selling"), selling.map(AnyBug::Shop).into()),
+            (tr!(language, "Shipping"), shipping.map(AnyBug::Shop).into()),
+            (tr!(language, "Recovery"), recovery.map(AnyBug::Shop).into()),
         ]
     }
 }

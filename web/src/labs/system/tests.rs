@@ -46,7 +46,7 @@ fn each_list_of_pictures_belongs_to_exactly_one_story() {
 #[test]
 fn a_crash_is_read_down_one_card() {
     let model = at(4_000_000);
-    let (view, language) = (&*model.run.scene.view, Language::English);
+    let (view, language) = (&*model.run.scene.view, Language::ENGLISH);
     let card =
         Card { language, view, system: own(view), node: NodeId(2), name: NodeName::Server(3) };
     let first = |lab| match card.cell(lab, false).remove(0) {

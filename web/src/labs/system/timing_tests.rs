@@ -52,7 +52,7 @@ fn after_the_leader_crashes_the_order_waits_for_the_lock_and_then_for_the_queue(
         let order = order_at(&mut model, time_us);
         assert_eq!(order.timing.stage, Some(stage));
         assert_eq!(cause(&model.run.scene.view, &order), Some(expected));
-        assert_eq!(Language::English.order_state(&order).1, Language::English.awaiting(stage));
+        assert_eq!(Language::ENGLISH.order_state(&order).1, Language::ENGLISH.awaiting(stage));
     }
     let [lock_us, price_us, _, queue_us, _] = order_at(&mut model, 6_000_000).timing.spent_us(0);
     assert!(lock_us > 200_000 && price_us < 100_000 && queue_us > 1_000_000);

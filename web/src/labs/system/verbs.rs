@@ -10,7 +10,7 @@ use crate::labs::locks::form::{ScriptForm, orders};
 use crate::labs::page;
 use crate::labs::system::own;
 use crate::run::Run;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Lists the verbs of a node: an order for the first item, at the node if it is a shop and else at
 /// the first shop that runs. A layer without Raft that is shown alone has its own lab's verbs.
@@ -28,7 +28,7 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
         let item = script.steps().iter().find_map(|step| step.locks())?.to_string();
         let form = ScriptForm { client: shop, text: script.to_string() };
         let verb = Verb::new(
-            choose!(language, "Order", "Beli", context = "button: place an order"),
+            tr!(language, "Order", context = "button: place an order"),
             shop,
             Order::Run(script),
         );

@@ -6,7 +6,7 @@ use super::button;
 use crate::list::{Action, Following, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon, icon_button, paths};
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// Three lines, each after a dot.
 const LINES: &str = "M3 4h2v2H3zm4 0h10v2H7zM3 9h2v2H3zm4 0h10v2H7zm-4 5h2v2H3zm4 0h10v2H7z";
@@ -16,9 +16,9 @@ const LINES: &str = "M3 4h2v2H3zm4 0h10v2H7zM3 9h2v2H3zm4 0h10v2H7zm-4 5h2v2H3zm
 pub(crate) fn bar(following: &Following, page: &Page<Action>) -> Html {
     let (language, count) = (page.language, following.list.items.len());
     let name = words::name(language, &following.list.name);
-    let back = choose!(language, "Back to the list", "Kembali ke daftar");
-    let next = choose!(language, "Next item", "Butir berikut");
-    let finish = choose!(language, "Finish", "Selesai", context = "end a list");
+    let back = tr!(language, "Back to the list");
+    let next = tr!(language, "Next item");
+    let finish = tr!(language, "Finish", context = "end a list");
     let onward = match following.open {
         Some(_) if following.is_at_last_item() => button(page, "button", finish, Action::Next),
         Some(_) => button(page, "button", next, Action::Next),
@@ -43,7 +43,7 @@ pub(crate) fn bar(following: &Following, page: &Page<Action>) -> Html {
 
 /// Draws the link that takes the place of a challenge's own hand-in.
 pub(crate) fn to_hand_in(following: &Following, language: Language) -> Html {
-    let label = choose!(language, "Hand in with the list", "Kumpulkan lewat daftar");
+    let label = tr!(language, "Hand in with the list");
     let href = format!("#{}", following.link);
     html! { <a class="button list-hand-in-link" {href}>{ label }</a> }
 }

@@ -6,13 +6,13 @@ use yew::prelude::*;
 use super::{HAND_IN, NUMBER, Picker, button, copied_link, submit, typed};
 use crate::list::work::{Gathered, Work};
 use crate::list::{Action, Following, words};
-use crate::words::{Language, Word, choose, plural, say, sentences};
+use crate::words::{Language, Word, plural, say, sentences, tr};
 
 pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
     let (page, student) = (&picker.page, &picker.lists.student);
     let language = page.language;
-    let title = choose!(language, "Hand in", "Kumpulkan");
-    let change = choose!(language, "Change", "Ubah", context = "verb");
+    let title = tr!(language, "Hand in");
+    let change = tr!(language, "Change", context = "verb");
     let changing = Action::TypeNumber(student.clone());
     html! {
         <section id={HAND_IN} class="card list-hand-in" aria-label={title} tabindex="-1">
@@ -21,7 +21,7 @@ pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
                 { number_form(picker) }
             } else {
                 <p class="list-student">
-                    <b>{ say!(language, "Student {student}", "NIM {student}") }</b>
+                    <b>{ say!(language, "Student {student}") }</b>
                     { button(page, "list-text-button", change, changing) }
                 </p>
                 if let Some(gathered) = following.gathering.ready() {
@@ -37,12 +37,11 @@ pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
 
 fn number_form(picker: &Picker<'_>) -> Html {
     let page = &picker.page;
-    let label = choose!(page.language, "Your student number", "NIM Anda");
-    let take = choose!(page.language, "Use this number", "Pakai NIM ini");
-    let why = choose!(
+    let label = tr!(page.language, "Your student number");
+    let take = tr!(page.language, "Use this number");
+    let why = tr!(
         page.language,
-        "It gives you your own variant of each exercise. This browser keeps it with your work.",
-        "NIM menentukan varian tiap latihan. Browser ini menyimpannya bersama pekerjaan Anda."
+        "It gives you your own variant of each exercise. This browser keeps it with your work."
     );
     html! {
         <form onsubmit={submit(page, Action::UseNumber)}>
@@ -80,33 +79,17 @@ fn contents(following: &Following, gathered: &Gathered, language: Language) -> H
 
 fn sentence(language: Language, work: Work) -> String {
     match work {
-        Work::NotStarted => say!(
-            language,
-            "You have not started this, so it is not in the link.",
-            "Anda belum memulainya, jadi ini tidak ada di tautan.",
-        ),
+        Work::NotStarted => say!(language, "You have not started this, so it is not in the link.",),
         Work::Moves { is_reached, is_explained } => {
             let result = if is_reached {
-                choose!(
-                    language,
-                    "The link has your moves, which reach the goal.",
-                    "Tautan memuat langkah Anda, yang mencapai tujuan."
-                )
+                tr!(language, "The link has your moves, which reach the goal.")
             } else {
-                choose!(
-                    language,
-                    "The link has your moves, which do not reach the goal.",
-                    "Tautan memuat langkah Anda, yang belum mencapai tujuan."
-                )
+                tr!(language, "The link has your moves, which do not reach the goal.")
             };
             let explanation = if is_explained {
-                choose!(language, "It has your explanation.", "Penjelasan Anda juga termuat.")
+                tr!(language, "It has your explanation.")
             } else {
-                choose!(
-                    language,
-                    "You have written no explanation.",
-                    "Anda belum menulis penjelasan."
-                )
+                tr!(language, "You have written no explanation.")
             };
             sentences([result, explanation])
         }
@@ -115,34 +98,23 @@ fn sentence(language: Language, work: Work) -> String {
                 language,
                 lines,
                 "The link has your code as it is now, {lines} line.",
-                "The link has your code as it is now, {lines} lines.",
-                "Tautan memuat kode Anda saat ini, {lines} baris."
+                "The link has your code as it is now, {lines} lines."
             )
         }
-        Work::LongCode => say!(
-            language,
-            "Your code is too long, so it is not in the link.",
-            "Kode Anda terlalu panjang, jadi tidak ada di tautan.",
-        ),
+        Work::LongCode => say!(language, "Your code is too long, so it is not in the link.",),
     }
 }
 
 fn link(picker: &Picker<'_>, following: &Following, gathered: &Gathered) -> Html {
     let page = &picker.page;
-    let copy = choose!(page.language, "Copy my link", "Salin tautan saya");
-    let save = choose!(page.language, "Save as a file", "Simpan sebagai berkas");
-    let explains = choose!(
+    let copy = tr!(page.language, "Copy my link");
+    let save = tr!(page.language, "Save as a file");
+    let explains = tr!(
         page.language,
         "The link also holds your number, and how often you checked. Give it to your lecturer: \
          nothing is sent from here. After more work, copy it again.",
-        "Tautan juga memuat NIM dan jumlah pemeriksaan Anda. Berikan kepada dosen: tidak ada yang \
-         dikirim dari sini. Setelah mengerjakan lagi, salin ulang tautannya.",
     );
-    let too_long = choose!(
-        page.language,
-        "Your work is too long for one link. Shorten your code.",
-        "Pekerjaan Anda terlalu panjang untuk satu tautan. Perpendek kode Anda."
-    );
+    let too_long = tr!(page.language, "Your work is too long for one link. Shorten your code.");
     match &gathered.link {
         None => Html::default(),
         Some(Err(_)) => html! { <p class="list-trouble">{ too_long }</p> },

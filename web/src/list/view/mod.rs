@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::list::{Action, Edit, Lists, words};
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The ids of the elements that take the focus.
 pub(super) const NAME: &str = "list-name";
@@ -42,7 +42,7 @@ impl Picker<'_> {
     pub(crate) fn tick(&self, target: Target) -> Html {
         let (language, is_listed) = (self.page.language, self.lists.own().position(&target));
         let title = words::title(language, &target);
-        let label = say!(language, "Add to my list: {title}", "Tambahkan ke daftar saya: {title}");
+        let label = say!(language, "Add to my list: {title}");
         let onclick = self.page.on::<MouseEvent>(Action::Edit(Edit::Toggle(target)));
         html! {
             <button
@@ -57,7 +57,7 @@ impl Picker<'_> {
 
     /// Draws the button that appends several items.
     pub(crate) fn add_all(&self, targets: Vec<Target>) -> Html {
-        let label = choose!(self.page.language, "Add all to my list", "Tambahkan semua");
+        let label = tr!(self.page.language, "Add all to my list");
         button(&self.page, "list-text-button", label, Action::Edit(Edit::AddAll(targets)))
     }
 
@@ -66,7 +66,7 @@ impl Picker<'_> {
     pub(crate) fn start(&self, name: &str, targets: Vec<Target>) -> Html {
         let label = match targets.len() {
             0 => words::my_list(self.page.language),
-            _ => choose!(self.page.language, "Use as my list", "Jadikan daftar saya"),
+            _ => tr!(self.page.language, "Use as my list"),
         };
         button(&self.page, "button", label, Action::Edit(Edit::Start(name.to_owned(), targets)))
     }
@@ -84,7 +84,7 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
 
 /// Draws the button that opens marking for the list with this link.
 fn mark_button(page: &Page<Action>, link: String) -> Html {
-    let label = choose!(page.language, "Mark a class", "Nilai satu kelas");
+    let label = tr!(page.language, "Mark a class");
     button(page, "list-text-button", label, Action::Mark(link))
 }
 
@@ -105,10 +105,8 @@ fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
 
 /// Draws a link that has been copied, in case the clipboard has refused it.
 fn copied_link(page: &Page<Action>, address: &str, fragment: &str) -> Html {
-    let (link, label) = (
-        format!("{address}#{fragment}"),
-        choose!(page.language, "Link", "Tautan", context = "web address"),
-    );
+    let (link, label) =
+        (format!("{address}#{fragment}"), tr!(page.language, "Link", context = "web address"));
     let warning = words::length_warning(page.language, &link);
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {

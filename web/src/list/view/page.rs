@@ -7,7 +7,7 @@ use super::{Picker, button, hand_in, mark_button};
 use crate::list::work::Work;
 use crate::list::{Action, Following, words};
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The id of the part that scrolls. It gets the focus, as in the catalogue.
 const BODY: &str = "found";
@@ -33,14 +33,14 @@ pub(crate) fn page(
     let (count, done) = (list.items.len(), following.playable(0).filter(|it| is_done(*it)).count());
     let handed_in_by = following.handed_in_by();
     let summary = match handed_in_by {
-        Some(number) => say!(language, "Hand-in of student {number}", "Tugas dari NIM {number}"),
-        None => say!(language, "{done} of {count} done", "{done} dari {count} selesai"),
+        Some(number) => say!(language, "Hand-in of student {number}"),
+        None => say!(language, "{done} of {count} done"),
     };
     let mut onward = following.playable(following.place.unwrap_or(0)).chain(following.playable(0));
     let next = onward.find(|index| !is_done(*index));
-    let start = choose!(language, "Start", "Mulai", context = "begin a list");
-    let go_on = choose!(language, "Continue", "Lanjutkan");
-    let adopt = choose!(language, "Edit as my own list", "Sunting sebagai daftar saya");
+    let start = tr!(language, "Start", context = "begin a list");
+    let go_on = tr!(language, "Continue");
+    let adopt = tr!(language, "Edit as my own list");
     let label = if following.place.is_none() && done == 0 { start } else { go_on };
     let row = |(index, item)| row(following, index, item, is_done(index), page);
     let has_tasks = list.tasks().next().is_some();
@@ -63,7 +63,7 @@ pub(crate) fn page(
                 <footer>
                     { button(page, "list-text-button", words::leave(language), Action::Leave) }
                     if handed_in_by.is_none() {
-                        <span>{ choose!(language, "For lecturers:", "Untuk dosen:") }</span>
+                        <span>{ tr!(language, "For lecturers:") }</span>
                         { button(page, "list-text-button", adopt, Action::Adopt) }
                         if has_tasks {
                             { mark_button(page, following.link.clone()) }
@@ -85,10 +85,10 @@ fn row(
 ) -> Html {
     let language = page.language;
     let state = match following.gathering.work(index) {
-        _ if is_done && item.target.is_task() => choose!(language, "✓ solved", "✓ selesai"),
-        _ if is_done => choose!(language, "✓ seen", "✓ dilihat"),
+        _ if is_done && item.target.is_task() => tr!(language, "✓ solved"),
+        _ if is_done => tr!(language, "✓ seen"),
         Some(Work::NotStarted) | None => "",
-        Some(_) => choose!(language, "started", "dimulai", context = "state of an exercise"),
+        Some(_) => tr!(language, "started", context = "state of an exercise"),
     };
     let content = html! {
         <>

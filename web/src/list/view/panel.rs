@@ -10,14 +10,14 @@ use crate::list::draft::{Draft, Loss};
 use crate::list::{Action, Edit, words};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 pub(super) fn panel(picker: &Picker<'_>) -> Html {
     let (draft, page) = (&picker.lists.draft, &picker.page);
     let (list, language, title) = (&draft.list, page.language, words::my_list(page.language));
-    let clear = choose!(language, "Clear", "Kosongkan", context = "remove all items");
-    let name = choose!(language, "Name of the list", "Nama daftar");
-    let example = choose!(language, "Name it: Week 6", "Beri nama: Minggu 6");
+    let clear = tr!(language, "Clear", context = "remove all items");
+    let name = tr!(language, "Name of the list");
+    let example = tr!(language, "Name it: Week 6");
     let rows = list.items.iter().enumerate().map(|(index, item)| row(draft, index, item, page));
     let drop = draft.dragged.map(|_| edit::<PointerEvent>(page, Edit::Drag(None)));
     let class = classes!("my-list", draft.is_unfolded.then_some("unfolded"));
@@ -69,7 +69,7 @@ fn edit<E: 'static>(page: &Page<Action>, edit: Edit) -> Callback<E> {
 fn row(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
     let (language, is_chosen) = (page.language, draft.chosen == Some(index));
     let title = words::item(language, item);
-    let remove = say!(language, "Remove: {title}", "Hapus: {title}");
+    let remove = say!(language, "Remove: {title}");
     let pick_up = page.dispatch.reform(move |event: PointerEvent| {
         // A finger's events stay with the element that it has touched, unless they are released.
         let _ =
@@ -101,9 +101,9 @@ fn row(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
 
 /// Draws an item's name, and the buttons that move it.
 fn tools(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
-    let name = choose!(page.language, "Your name for it", "Nama dari Anda");
-    let up = choose!(page.language, "Move up", "Naikkan");
-    let down = choose!(page.language, "Move down", "Turunkan");
+    let name = tr!(page.language, "Your name for it");
+    let up = tr!(page.language, "Move up");
+    let down = tr!(page.language, "Move down");
     let mover = |id: &'static str, label: &'static str, picture, to: usize| {
         html! {
             <button
@@ -137,14 +137,10 @@ fn tools(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html 
 
 /// Draws the button for a link of the lecturer's own, or its form.
 fn own_link(draft: &Draft, page: &Page<Action>) -> Html {
-    let open = choose!(page.language, "Add a link of your own", "Tambahkan tautan sendiri");
-    let label = choose!(
-        page.language,
-        "Link to your run, story or exercise",
-        "Tautan simulasi, cerita, atau latihan Anda"
-    );
-    let add = choose!(page.language, "Add", "Tambah");
-    let cancel = choose!(page.language, "Cancel", "Batal");
+    let open = tr!(page.language, "Add a link of your own");
+    let label = tr!(page.language, "Link to your run, story or exercise");
+    let add = tr!(page.language, "Add");
+    let cancel = tr!(page.language, "Cancel");
     let Some(text) = &draft.typed_link else {
         let onclick = edit(page, Edit::TypeLink(Some(String::new())));
         return html! {
@@ -177,19 +173,16 @@ fn news(draft: &Draft, page: &Page<Action>) -> Html {
     let loss = draft.earlier.last().map(|(loss, before)| match loss {
         Loss::Removed(index) => {
             let title = words::item(language, &before.items[*index]);
-            say!(language, "Removed “{title}”.", "“{title}” dihapus.")
+            say!(language, "Removed “{title}”.")
         }
-        Loss::Cleared => say!(language, "The list was cleared.", "Daftar dikosongkan."),
+        Loss::Cleared => say!(language, "The list was cleared."),
         Loss::Replaced => {
-            say!(language, "Your earlier list was replaced.", "Daftar sebelumnya diganti.")
+            say!(language, "Your earlier list was replaced.")
         }
     });
-    let undo = choose!(language, "Undo", "Urungkan");
-    let unsaved = choose!(
-        language,
-        "This browser does not keep the list. Copy its link before you leave.",
-        "Browser ini tidak menyimpan daftar. Salin tautannya sebelum Anda pergi."
-    );
+    let undo = tr!(language, "Undo");
+    let unsaved =
+        tr!(language, "This browser does not keep the list. Copy its link before you leave.");
     html! {
         <div class="my-list-news" role="status">
             if let Some(refusal) = &draft.refusal {
@@ -212,13 +205,9 @@ fn news(draft: &Draft, page: &Page<Action>) -> Html {
 
 fn foot(picker: &Picker<'_>) -> Html {
     let (draft, page, link) = (&picker.lists.draft, &picker.page, picker.lists.own().link());
-    let copy = choose!(page.language, "Copy one link", "Salin satu tautan");
-    let plays = choose!(
-        page.language,
-        "It plays the items in this order.",
-        "Butir diputar dalam urutan ini."
-    );
-    let preview = choose!(page.language, "Open as a student", "Buka sebagai mahasiswa");
+    let copy = tr!(page.language, "Copy one link");
+    let plays = tr!(page.language, "It plays the items in this order.");
+    let preview = tr!(page.language, "Open as a student");
     html! {
         <footer>
             { button(page, "primary", copy, Action::CopyLink) }

@@ -25,7 +25,7 @@ pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) 
         let named = layout.taken.iter().filter(is_named).map(|taken| named(layout, taken, page));
         let fields = layout.taken.iter().map(|taken| field(*file, layout, taken, page));
         let source = SLOT;
-        let title = say!(page.language, "Columns of {source}", "Kolom dari {source}");
+        let title = say!(page.language, "Columns of {source}");
         html! {
             <details {key} class="marking-columns">
                 <summary>
@@ -56,9 +56,9 @@ fn named(layout: &Layout, taken: &Taken, page: &Page<Action>) -> Html {
     let (role, columns) = (words::role(language, taken.role), SLOT);
     let text = if is_guessed {
         // Translators: the role is what a table's columns hold, such as "Name".
-        say!(language, "{role}: {columns} (guessed)", "{role}: {columns} (dugaan)")
+        say!(language, "{role}: {columns} (guessed)")
     } else {
-        say!(language, "{role}: {columns}", "{role}: {columns}")
+        say!(language, "{role}: {columns}")
     };
     html! {
         <>

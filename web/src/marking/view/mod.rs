@@ -188,7 +188,7 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
 /// Says what became of an input.
 fn account(input: &Input, page: &Page<Action>) -> Html {
     let (file, status) = (SLOT, words::status(page.language, &input.status));
-    let text = say!(page.language, "{file}: {status}", "{file}: {status}");
+    let text = say!(page.language, "{file}: {status}");
     html! { <span>{ filled(&text, [html! { <bdi>{ &input.name }</bdi> }]) }</span> }
 }
 

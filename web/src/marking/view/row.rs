@@ -50,7 +50,7 @@ pub(super) fn row(
     let tries = claim.and_then(|claim| claim.tries).map(usize::from);
     let (look, place) = (look(row), (entry.source.clone(), was_watched));
     let student_name = entry.label();
-    let label = say!(language, "Watch: {student_name}", "Tonton: {student_name}");
+    let label = say!(language, "Watch: {student_name}");
     let watch = watch(row, page, place, label, word(words::WATCH).into());
     let count = |class: &'static str, label: Option<&'static str>, count: Option<usize>| {
         let class = classes!(class, count.is_none().then_some("none"));

@@ -6,19 +6,16 @@ use lockstep_core::marking::{CodeTest, FailedRun};
 use crate::words::{Language, Text, plural, say, text};
 use crate::write::list;
 
-pub(in crate::marking) const SEED: Text = text!("First seed", "Seed pertama");
-pub(in crate::marking) const RUNS: Text = text!("Runs (1 to 9999)", "Simulasi (1–9999)");
-pub(in crate::marking) const USE_SEEDS: Text = text!("Use these seeds", "Pakai seed ini");
-pub(in crate::marking) const CHECKED: Text = text!(
-    "Checked by running the code with your seeds",
-    "Diperiksa: kode dijalankan dengan seed Anda"
-);
-pub(in crate::marking) const FINDING: Text = text!("What happened", "Yang terjadi");
+pub(in crate::marking) const SEED: Text = text!("First seed");
+pub(in crate::marking) const RUNS: Text = text!("Runs (1 to 9999)");
+pub(in crate::marking) const USE_SEEDS: Text = text!("Use these seeds");
+pub(in crate::marking) const CHECKED: Text = text!("Checked by running the code with your seeds");
+pub(in crate::marking) const FINDING: Text = text!("What happened");
 
 /// Names a challenge among the exercises.
 pub(in crate::marking) fn title(language: Language, challenge: Challenge) -> String {
     let name = list::title(challenge, language);
-    say!(language, "Code challenge: {name}", "Tantangan kode: {name}")
+    say!(language, "Code challenge: {name}")
 }
 
 /// Says what is tested, and what a pass means.
@@ -31,8 +28,6 @@ pub(in crate::marking) fn test(language: Language, test: &CodeTest) -> String {
          it you can repeat this marking. A pass is no proof.",
         "Each student's code gets {runs} runs from seed {first_seed}. Keep the seed private; with \
          it you can repeat this marking. A pass is no proof.",
-        "Kode tiap mahasiswa diuji dalam {runs} simulasi mulai seed {first_seed}. Rahasiakan seed \
-         ini; dengannya penilaian bisa diulang. Lulus bukan bukti bahwa kodenya benar.",
     )
 }
 
@@ -42,13 +37,12 @@ pub(in crate::marking) fn headline(language: Language, passed: usize, students: 
         language,
         students,
         "{passed} of {students} student passed.",
-        "{passed} of {students} students passed.",
-        "{passed} dari {students} mahasiswa lulus."
+        "{passed} of {students} students passed."
     )
 }
 
 /// Lists the check that fails, and the seed.
 pub(in crate::marking) fn chips(language: Language, failure: &FailedRun) -> [String; 2] {
     let seed = failure.seed;
-    [failure.check.clone(), say!(language, "seed {seed}", "seed {seed}")]
+    [failure.check.clone(), say!(language, "seed {seed}")]
 }

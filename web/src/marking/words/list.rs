@@ -5,10 +5,10 @@ use lockstep_core::marking::{Column, ListRow, Task};
 use crate::words::{Language, Text, plural, say, text};
 use crate::write;
 
-pub(in crate::marking) const ALL: Text = text!("All tasks", "Semua soal");
-pub(in crate::marking) const SOLVED: Text = text!("Solved", "Selesai", context = "number of tasks");
-pub(in crate::marking) const REMARKS: Text = text!("Needs a closer look", "Perlu dicek");
-pub(in crate::marking) const TASKS: Text = text!("The list's tasks", "Soal dalam daftar");
+pub(in crate::marking) const ALL: Text = text!("All tasks");
+pub(in crate::marking) const SOLVED: Text = text!("Solved", context = "number of tasks");
+pub(in crate::marking) const REMARKS: Text = text!("Needs a closer look");
+pub(in crate::marking) const TASKS: Text = text!("The list's tasks");
 
 /// Returns a column's number in the list, and its title.
 pub(in crate::marking) fn heading(language: Language, column: &Column) -> String {
@@ -26,15 +26,14 @@ pub(in crate::marking) fn headline(language: Language, complete: usize, students
         language,
         students,
         "{complete} of {students} student solved every task.",
-        "{complete} of {students} students solved every task.",
-        "{complete} dari {students} mahasiswa menyelesaikan semua soal."
+        "{complete} of {students} students solved every task."
     )
 }
 
 pub(in crate::marking) fn use_own(language: Language, name: &str) -> String {
     match name.trim() {
-        "" => say!(language, "Use my list", "Pakai daftar saya"),
-        name => say!(language, "Use my list “{name}”", "Pakai daftar saya “{name}”"),
+        "" => say!(language, "Use my list"),
+        name => say!(language, "Use my list “{name}”"),
     }
 }
 
@@ -46,8 +45,7 @@ pub(in crate::marking) fn strays(language: Language, row: &ListRow) -> Option<St
             language,
             count,
             "{count} hand-in answers no task of this list.",
-            "{count} hand-ins answer no task of this list.",
-            "{count} tugas bukan jawaban soal di daftar ini."
+            "{count} hand-ins answer no task of this list."
         )
     })
 }

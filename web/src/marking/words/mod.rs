@@ -12,71 +12,56 @@ use lockstep_core::marking::read::{
 use lockstep_core::marking::{Group, ListRefusal, Refusal};
 
 use crate::marking::{Rejection, Status, Task};
-use crate::words::{Language, Text, choose, plural, say, text};
+use crate::words::{Language, Text, plural, say, text, tr};
 
-pub(super) const MARKING: Text = text!("Marking", "Penilaian", context = "grading of homework");
-pub(super) const INVITATION: Text = text!("Mark your class's hand-ins.", "Nilai tugas kelas Anda.");
-pub(super) const WORKING: Text = text!("Marking the hand-ins…", "Sedang menilai tugas…");
-pub(super) const EXERCISE: Text = text!("1. The exercise or list", "1. Latihan atau daftar");
-pub(super) const WHICH_EXERCISE: Text =
-    text!("Which exercise are these hand-ins for?", "Tugas ini untuk latihan yang mana?");
-pub(super) const BUILT_IN: Text =
-    text!("A built-in exercise or challenge", "Latihan atau tantangan bawaan");
-pub(super) const CHOOSE: Text = text!("Choose…", "Pilih…");
-pub(super) const OWN_LINK: Text =
-    text!("Or the link that you handed out", "Atau tautan yang Anda bagikan");
-pub(super) const USE_LINK: Text = text!("Use link", "Pakai tautan");
-pub(super) const OWN_FILE: Text = text!("Open an exercise file…", "Buka berkas latihan…");
-pub(super) const USE_EXERCISE: Text = text!("Use this exercise", "Pakai latihan ini");
-pub(super) const CHANGE: Text = text!("Change exercise", "Ganti latihan");
-pub(super) const HAND_INS: Text = text!("2. The hand-ins", "2. Tugas yang dikumpulkan");
+pub(super) const MARKING: Text = text!("Marking", context = "grading of homework");
+pub(super) const INVITATION: Text = text!("Mark your class's hand-ins.");
+pub(super) const WORKING: Text = text!("Marking the hand-ins…");
+pub(super) const EXERCISE: Text = text!("1. The exercise or list");
+pub(super) const WHICH_EXERCISE: Text = text!("Which exercise are these hand-ins for?");
+pub(super) const BUILT_IN: Text = text!("A built-in exercise or challenge");
+pub(super) const CHOOSE: Text = text!("Choose…");
+pub(super) const OWN_LINK: Text = text!("Or the link that you handed out");
+pub(super) const USE_LINK: Text = text!("Use link");
+pub(super) const OWN_FILE: Text = text!("Open an exercise file…");
+pub(super) const USE_EXERCISE: Text = text!("Use this exercise");
+pub(super) const CHANGE: Text = text!("Change exercise");
+pub(super) const HAND_INS: Text = text!("2. The hand-ins");
 pub(super) const DROP: Text = text!(
     "Drop files or a folder anywhere on this page: your course system's ZIP archive, a form's \
      responses as .xlsx, .ods or CSV, any text with links, or .js files.",
-    "Seret berkas atau folder ke mana saja di halaman ini: arsip ZIP dari LMS Anda, jawaban \
-     formulir dalam .xlsx, .ods, atau CSV, teks apa pun yang berisi tautan, atau berkas .js.",
 );
-pub(super) const CHOOSE_FILES: Text = text!("Choose files…", "Pilih berkas…");
-pub(super) const CHOOSE_FOLDER: Text = text!("Choose a folder…", "Pilih folder…");
-pub(super) const CORRECT: Text = text!("Change", "Ubah", context = "verb");
-pub(super) const NONE: Text = text!("none", "tidak ada");
-pub(super) const AUTOMATIC: Text = text!("Automatic", "Otomatis");
-pub(super) const NO_COLUMN: Text = text!("No column", "Tanpa kolom");
-pub(super) const PASTE: Text = text!(
-    "Or paste links, one student a line, with or without names",
-    "Atau tempel tautan, satu mahasiswa per baris, dengan atau tanpa nama",
-);
-pub(super) const ADD_PASTED: Text = text!("Add these links", "Tambahkan tautan ini");
-pub(super) const ADD_MORE: Text = text!("Add hand-ins", "Tambah tugas");
-pub(super) const CLEAR: Text = text!("Remove all hand-ins", "Hapus semua tugas");
-pub(super) const PRINT: Text = text!("Print", "Cetak");
-pub(super) const SAVE: Text = text!("Save as CSV", "Simpan CSV");
-pub(super) const STOP: Text = text!("Stop", "Hentikan");
-pub(super) const CONTINUE: Text = text!("Continue", "Lanjutkan");
-pub(super) const FAILED: Text = text!(
-    "The part of Lockstep that marks could not run. Check your connection and try again.",
-    "Bagian Lockstep yang menilai tidak bisa berjalan. Periksa koneksi Anda, lalu coba lagi.",
-);
-pub(super) const PRIVATE: Text = text!(
-    "Nothing leaves this device, and nothing is kept when you close or reload the page.",
-    "Tidak ada yang dikirim dari perangkat ini, dan tidak ada yang tersimpan setelah halaman \
-     ditutup atau dimuat ulang.",
-);
-pub(super) const CHECKED: Text =
-    text!("Checked by running each link again", "Diperiksa dengan menjalankan ulang tiap tautan");
-pub(super) const CLAIMED: Text =
-    text!("Reported by the student, not checked", "Menurut mahasiswa, tidak diperiksa");
-pub(super) const NAME: Text = text!("Name", "Nama");
-pub(super) const AS_GIVEN: Text = text!("(as given)", "(sesuai isian)");
-pub(super) const RESULT: Text = text!("Result", "Hasil");
-pub(super) const DEEDS: Text = text!("What they did", "Yang dilakukan");
-pub(super) const MOVES: Text = text!("Moves", "Langkah", context = "noun");
-pub(super) const TRIES: Text = text!("Tries", "Percobaan", context = "noun");
-pub(super) const CLAIMED_TRIES: Text = text!("Not checked · Tries", "Tidak diperiksa · Percobaan");
-pub(super) const REASON: Text = text!("Their explanation", "Penjelasan");
-pub(super) const WATCH: Text = text!("Watch", "Tonton", context = "play a run");
-pub(super) const FEWER: Text = text!("Show fewer", "Tampilkan lebih sedikit");
-pub(super) const LATE: Text = text!("late", "terlambat", context = "hand-in after the deadline");
+pub(super) const CHOOSE_FILES: Text = text!("Choose files…");
+pub(super) const CHOOSE_FOLDER: Text = text!("Choose a folder…");
+pub(super) const CORRECT: Text = text!("Change", context = "verb");
+pub(super) const NONE: Text = text!("none");
+pub(super) const AUTOMATIC: Text = text!("Automatic");
+pub(super) const NO_COLUMN: Text = text!("No column");
+pub(super) const PASTE: Text = text!("Or paste links, one student a line, with or without names",);
+pub(super) const ADD_PASTED: Text = text!("Add these links");
+pub(super) const ADD_MORE: Text = text!("Add hand-ins");
+pub(super) const CLEAR: Text = text!("Remove all hand-ins");
+pub(super) const PRINT: Text = text!("Print");
+pub(super) const SAVE: Text = text!("Save as CSV");
+pub(super) const STOP: Text = text!("Stop");
+pub(super) const CONTINUE: Text = text!("Continue");
+pub(super) const FAILED: Text =
+    text!("The part of Lockstep that marks could not run. Check your connection and try again.",);
+pub(super) const PRIVATE: Text =
+    text!("Nothing leaves this device, and nothing is kept when you close or reload the page.",);
+pub(super) const CHECKED: Text = text!("Checked by running each link again");
+pub(super) const CLAIMED: Text = text!("Reported by the student, not checked");
+pub(super) const NAME: Text = text!("Name");
+pub(super) const AS_GIVEN: Text = text!("(as given)");
+pub(super) const RESULT: Text = text!("Result");
+pub(super) const DEEDS: Text = text!("What they did");
+pub(super) const MOVES: Text = text!("Moves", context = "noun");
+pub(super) const TRIES: Text = text!("Tries", context = "noun");
+pub(super) const CLAIMED_TRIES: Text = text!("Not checked · Tries");
+pub(super) const REASON: Text = text!("Their explanation");
+pub(super) const WATCH: Text = text!("Watch", context = "play a run");
+pub(super) const FEWER: Text = text!("Show fewer");
+pub(super) const LATE: Text = text!("late", context = "hand-in after the deadline");
 
 /// Returns a task's title, which may be empty.
 pub(super) fn title(language: Language, task: &Task) -> String {
@@ -92,17 +77,16 @@ pub(super) fn headline(language: Language, reached: usize, students: usize) -> S
         language,
         students,
         "{reached} of {students} student reached the goal.",
-        "{reached} of {students} students reached the goal.",
-        "{reached} dari {students} mahasiswa mencapai tujuan."
+        "{reached} of {students} students reached the goal."
     )
 }
 
 pub(super) fn progress(language: Language, marked: usize, students: usize) -> String {
-    say!(language, "{marked} of {students} marked", "{marked} dari {students} sudah dinilai")
+    say!(language, "{marked} of {students} marked")
 }
 
 pub(super) fn stopped(language: Language, left: usize) -> String {
-    say!(language, "Stopped, with {left} still to mark.", "Dihentikan; {left} belum dinilai.")
+    say!(language, "Stopped, with {left} still to mark.")
 }
 
 /// Names a group, after the number of its rows.
@@ -113,36 +97,31 @@ pub(super) fn group(language: Language, task: &Task, group: Group, count: usize)
             count,
             "needs a closer look",
             "need a closer look",
-            "perlu dicek",
             context = "after a number of students"
         ),
         Group::NotReached if task.is_code() => {
-            say!(language, "failed", "gagal", context = "after a number of students")
+            say!(language, "failed", context = "after a number of students")
         }
         Group::NotReached => say!(
             language,
             "didn't reach it",
-            "tidak mencapai tujuan",
             context = "after a number of students; it is the goal"
         ),
         Group::Reached if task.is_code() => {
-            say!(language, "passed", "lulus", context = "after a number of students")
+            say!(language, "passed", context = "after a number of students")
         }
-        Group::Reached => say!(
-            language,
-            "reached the goal",
-            "mencapai tujuan",
-            context = "after a number of students"
-        ),
-        Group::NotMarked => say!(language, "not marked yet", "belum dinilai"),
+        Group::Reached => {
+            say!(language, "reached the goal", context = "after a number of students")
+        }
+        Group::NotMarked => say!(language, "not marked yet"),
     }
 }
 
 pub(super) fn flagged_reached(language: Language, task: &Task, count: usize) -> String {
     if task.is_code() {
-        say!(language, "{count} of them passed", "{count} di antaranya lulus")
+        say!(language, "{count} of them passed")
     } else {
-        say!(language, "{count} of them reached the goal", "{count} di antaranya mencapai tujuan")
+        say!(language, "{count} of them reached the goal")
     }
 }
 
@@ -154,7 +133,6 @@ pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> S
             count,
             "other passed",
             "others passed",
-            "lainnya lulus",
             context = "after a number of students"
         )
     } else {
@@ -163,7 +141,6 @@ pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> S
             count,
             "other reached the goal",
             "others reached the goal",
-            "lainnya mencapai tujuan",
             context = "after a number of students"
         )
     }
@@ -173,34 +150,30 @@ pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> S
 pub(super) fn more(language: Language, task: &Task, of: Group, count: usize) -> String {
     match of {
         Group::Attention => {
-            say!(language, "{count} more who need a closer look", "{count} lagi yang perlu dicek")
+            say!(language, "{count} more who need a closer look")
         }
         Group::NotReached if task.is_code() => {
-            say!(language, "{count} more who failed", "{count} lagi yang gagal")
+            say!(language, "{count} more who failed")
         }
-        Group::NotReached => say!(
-            language,
-            "{count} more who didn't reach it",
-            "{count} lagi yang tidak mencapai tujuan"
-        ),
+        Group::NotReached => say!(language, "{count} more who didn't reach it"),
         Group::Reached if task.is_code() => {
-            say!(language, "{count} more who passed", "{count} lagi yang lulus")
+            say!(language, "{count} more who passed")
         }
         Group::Reached => {
-            say!(language, "{count} more who reached the goal", "{count} lagi yang mencapai tujuan")
+            say!(language, "{count} more who reached the goal")
         }
         Group::NotMarked => {
-            say!(language, "{count} more not marked yet", "{count} lagi yang belum dinilai")
+            say!(language, "{count} more not marked yet")
         }
     }
 }
 
 pub(super) fn proposal(language: Language, title: &str) -> String {
-    say!(language, "The links match “{title}”.", "Tautannya cocok dengan “{title}”.")
+    say!(language, "The links match “{title}”.")
 }
 
 pub(super) fn pasted_text(language: Language, number: usize) -> String {
-    say!(language, "Pasted text {number}", "Teks tempelan {number}")
+    say!(language, "Pasted text {number}")
 }
 
 /// Says how the entries that were read add up to the rows.
@@ -210,8 +183,7 @@ pub(super) fn total(language: Language, entries: usize, students: usize) -> Stri
             language,
             students,
             "{students} student in all.",
-            "{students} students in all.",
-            "Seluruhnya {students} mahasiswa."
+            "{students} students in all."
         );
     }
     plural!(
@@ -221,28 +193,26 @@ pub(super) fn total(language: Language, entries: usize, students: usize) -> Stri
          counts.",
         "{entries} entries, {students} students: where a student has several, the last with a link \
          counts.",
-        "{entries} entri, {students} mahasiswa: jika ada beberapa dari satu mahasiswa, yang \
-         dinilai adalah yang terakhir berisi tautan.",
     )
 }
 
 /// Says what became of an input, after its name and a colon.
 pub(super) fn status(language: Language, status: &Status) -> String {
     match status {
-        Status::Reading => say!(language, "reading…", "sedang dibaca…"),
+        Status::Reading => say!(language, "reading…"),
         Status::Read(count) => {
-            plural!(language, *count, "{count} entry.", "{count} entries.", "{count} entri.")
+            plural!(language, *count, "{count} entry.", "{count} entries.")
         }
-        Status::Repeated => say!(language, "already added.", "sudah ditambahkan."),
+        Status::Repeated => say!(language, "already added."),
         Status::Exercise(_) => {
-            say!(language, "this is an exercise, not a hand-in.", "ini latihan, bukan tugas.")
+            say!(language, "this is an exercise, not a hand-in.")
         }
         Status::Refused(error) => {
             let problem = read_error(language, *error);
             // Translators: this ends a clause, such as "the file holds no hand-ins".
-            say!(language, "{problem}.", "{problem}.")
+            say!(language, "{problem}.")
         }
-        Status::Failed => say!(language, "this could not be read.", "tidak bisa dibaca."),
+        Status::Failed => say!(language, "this could not be read."),
     }
 }
 
@@ -250,90 +220,52 @@ pub(super) fn status(language: Language, status: &Status) -> String {
 fn read_error(language: Language, error: ReadError) -> String {
     let max_mib = MAX_FILE_BYTES >> 20;
     match error {
-        ReadError::TooLarge => say!(
-            language,
-            "the file is larger than {max_mib} MiB",
-            "berkasnya lebih dari {max_mib} MiB"
-        ),
+        ReadError::TooLarge => say!(language, "the file is larger than {max_mib} MiB"),
         ReadError::UnpacksTooLarge => {
             let max_mib = MAX_UNPACKED_BYTES >> 20;
-            say!(
-                language,
-                "the archive unpacks to more than {max_mib} MiB",
-                "isi arsipnya lebih dari {max_mib} MiB"
-            )
+            say!(language, "the archive unpacks to more than {max_mib} MiB")
         }
-        ReadError::TooManyEntries => say!(
-            language,
-            "the archive has more than {MAX_ENTRIES} entries",
-            "arsipnya berisi lebih dari {MAX_ENTRIES} berkas"
-        ),
-        ReadError::TooManySubmissions => say!(
-            language,
-            "the file has more than {MAX_SUBMISSIONS} hand-ins",
-            "isinya lebih dari {MAX_SUBMISSIONS} tugas"
-        ),
-        ReadError::TooManyCells => say!(
-            language,
-            "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns",
-            "isinya lebih dari {MAX_CELLS} sel atau {MAX_COLUMNS} kolom"
-        ),
-        ReadError::FolderTooLarge => say!(
-            language,
-            "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB",
-            "foldernya berisi lebih dari {MAX_ENTRIES} berkas atau {max_mib} MiB"
-        ),
+        ReadError::TooManyEntries => {
+            say!(language, "the archive has more than {MAX_ENTRIES} entries")
+        }
+        ReadError::TooManySubmissions => {
+            say!(language, "the file has more than {MAX_SUBMISSIONS} hand-ins")
+        }
+        ReadError::TooManyCells => {
+            say!(language, "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns")
+        }
+        ReadError::FolderTooLarge => {
+            say!(language, "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB")
+        }
         ReadError::Empty => {
-            say!(language, "the file holds no hand-ins", "tidak ada tugas di dalamnya")
+            say!(language, "the file holds no hand-ins")
         }
         ReadError::Unreadable(cause) => unreadable(language, cause).to_owned(),
     }
 }
 
-const fn unreadable(language: Language, cause: Unreadable) -> &'static str {
+fn unreadable(language: Language, cause: Unreadable) -> &'static str {
     match cause {
-        Unreadable::Pdf => choose!(
-            language,
-            "this is a PDF, which is not read; copy the link from it as text",
-            "ini PDF, yang tidak dibaca; salin tautannya sebagai teks"
-        ),
-        Unreadable::Picture => choose!(
-            language,
-            "this is a picture; the link is needed as text",
-            "ini gambar; tautannya harus berupa teks"
-        ),
-        Unreadable::Workbook => choose!(
-            language,
-            "this workbook has a binary format or a password; save it as CSV",
-            "spreadsheet ini berformat biner atau bersandi; simpan sebagai CSV"
-        ),
-        Unreadable::NotText => {
-            choose!(
-                language,
-                "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive",
-                "ini bukan teks, HTML, CSV, .xlsx, .ods, .docx, .odt, atau arsip ZIP"
-            )
+        Unreadable::Pdf => {
+            tr!(language, "this is a PDF, which is not read; copy the link from it as text")
         }
-        Unreadable::Encrypted => choose!(
-            language,
-            "this file needs a password; unpack it first",
-            "berkas ini perlu kata sandi; ekstrak dulu"
-        ),
-        Unreadable::Damaged => choose!(
-            language,
-            "the file is damaged, or uses an unsupported compression method",
-            "berkasnya rusak, atau metode kompresinya tidak didukung"
-        ),
-        Unreadable::NestedArchive => choose!(
-            language,
-            "this archive inside another was not opened; unpack it first",
-            "arsip ini bersarang terlalu dalam; ekstrak dulu"
-        ),
-        Unreadable::TooLarge => choose!(
-            language,
-            "this file is too large to be read along with the others",
-            "berkas ini terlalu besar untuk dibaca bersama yang lain"
-        ),
+        Unreadable::Picture => tr!(language, "this is a picture; the link is needed as text"),
+        Unreadable::Workbook => {
+            tr!(language, "this workbook has a binary format or a password; save it as CSV")
+        }
+        Unreadable::NotText => {
+            tr!(language, "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive")
+        }
+        Unreadable::Encrypted => tr!(language, "this file needs a password; unpack it first"),
+        Unreadable::Damaged => {
+            tr!(language, "the file is damaged, or uses an unsupported compression method")
+        }
+        Unreadable::NestedArchive => {
+            tr!(language, "this archive inside another was not opened; unpack it first")
+        }
+        Unreadable::TooLarge => {
+            tr!(language, "this file is too large to be read along with the others")
+        }
     }
 }
 
@@ -342,47 +274,32 @@ pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
     let problem = match rejection {
         Rejection::Refused(refused) => refusal(language, refused),
         Rejection::List(ListRefusal::NoTask) => {
-            return say!(
-                language,
-                "This list has no exercise or challenge to mark.",
-                "Daftar ini tidak punya latihan atau tantangan untuk dinilai.",
-            );
+            return say!(language, "This list has no exercise or challenge to mark.",);
         }
         Rejection::List(ListRefusal::Item(number, refused)) => {
             let problem = refusal(language, refused);
             return say!(
                 language,
                 "This list cannot be marked, because of item {number}: {problem}.",
-                "Daftar ini tidak bisa dinilai karena butir {number}: {problem}.",
             );
         }
         Rejection::BadFile(problem) => problem.clone(),
     };
     if problem.ends_with(['?', '.', '？', '。']) {
         // Translators: the problem ends with its own full stop or question mark.
-        say!(
-            language,
-            "This cannot be the exercise: {problem}",
-            "Ini tidak bisa dipakai sebagai latihan: {problem}"
-        )
+        say!(language, "This cannot be the exercise: {problem}")
     } else {
-        say!(
-            language,
-            "This cannot be the exercise: {problem}.",
-            "Ini tidak bisa dipakai sebagai latihan: {problem}."
-        )
+        say!(language, "This cannot be the exercise: {problem}.")
     }
 }
 
 fn refusal(language: Language, refusal: &Refusal) -> String {
     match refusal {
-        Refusal::HandIn => say!(
-            language,
-            "it is a student's hand-in. Use the one that you handed out",
-            "ini tugas seorang mahasiswa. Pakai latihan yang Anda bagikan",
-        ),
+        Refusal::HandIn => {
+            say!(language, "it is a student's hand-in. Use the one that you handed out",)
+        }
         Refusal::NoExercise => {
-            say!(language, "it has no task and goal", "tidak ada soal dan tujuannya")
+            say!(language, "it has no task and goal")
         }
         Refusal::Invalid(problem) => language.problem(problem),
     }
@@ -390,22 +307,22 @@ fn refusal(language: Language, refusal: &Refusal) -> String {
 
 /// Labels the folded list of inputs.
 pub(super) fn inputs(language: Language, count: usize) -> String {
-    say!(language, "{count} files and pasted texts", "{count} berkas dan teks tempelan")
+    say!(language, "{count} files and pasted texts")
 }
 
 /// Labels the folded list of tables.
 pub(super) fn tables(language: Language, count: usize) -> String {
-    say!(language, "Columns of {count} tables", "Kolom dari {count} tabel")
+    say!(language, "Columns of {count} tables")
 }
 
 /// Names the thing that a column holds.
 pub(super) fn role(language: Language, role: Role) -> &'static str {
     match role {
         Role::Name => language.translate(NAME),
-        Role::Number => choose!(language, "Student number", "NIM"),
-        Role::Id => choose!(language, "Course ID", "ID di LMS"),
-        Role::Email => choose!(language, "Email or username", "Email atau nama pengguna"),
-        Role::Time => choose!(language, "Time", "Waktu"),
-        Role::Link => choose!(language, "Link", "Tautan", context = "web address"),
+        Role::Number => tr!(language, "Student number"),
+        Role::Id => tr!(language, "Course ID"),
+        Role::Email => tr!(language, "Email or username"),
+        Role::Time => tr!(language, "Time"),
+        Role::Link => tr!(language, "Link", context = "web address"),
     }
 }

@@ -105,7 +105,7 @@ fn a_mistyped_round_trip_does_not_fall_back_to_the_published_one() {
 fn a_lab_s_timeout_is_too_short_only_for_far_places() {
     let longest_us = |regions| {
         let config = with_regions(Lab::Pbft, regions).config().expect("it is valid");
-        short_timeout(&config, Language::English).map(|(_, round_trip_us)| round_trip_us)
+        short_timeout(&config, Language::ENGLISH).map(|(_, round_trip_us)| round_trip_us)
     };
     assert_eq!(longest_us(&["jakarta", "singapore"]), None);
     assert_eq!(longest_us(&["jakarta", "sao_paulo"]), Some(342_000));

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::recording::{Action, Shown};
 use crate::ui::Page;
-use crate::words::{choose, plural};
+use crate::words::{plural, tr};
 
 /// The most changes that are listed.
 const MAX_CHANGES: usize = 50;
@@ -17,7 +17,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     }
     let change = |(index, change): (usize, &Change)| {
         let at = language.recorded_moment(summary.scale, change.leadership.period.to_us);
-        let label = choose!(language, "See it in a story", "Lihat dalam cerita");
+        let label = tr!(language, "See it in a story");
         html! {
             <li key={index} class={change.reason.is_inferred().then_some("inferred")}>
                 <p><time>{ at }</time>{ " " }{ language.change_reason(summary, change) }</p>
@@ -43,12 +43,11 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                         more,
                         "{more} more change: `lockstep trace` lists them all.",
                         "{more} more changes: `lockstep trace` lists them all.",
-                        "{more} pergantian lagi: `lockstep trace` mendaftar semuanya.",
                     ) }
                 </p>
             }
         </>
     };
-    let title = choose!(language, "Why the leader changed", "Mengapa leader berganti");
+    let title = tr!(language, "Why the leader changed");
     super::card("recorded-changes", title, content)
 }

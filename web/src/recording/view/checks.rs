@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::recording::{Action, Shown};
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     let (language, summary) = (page.language, &shown.excerpt.summary);
@@ -52,11 +52,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             { summary.model.map(|it| model(shown, it, page)).unwrap_or_default() }
         </>
     };
-    super::card(
-        "recorded-checks",
-        choose!(language, "Checks", "Pemeriksaan", context = "of a recording"),
-        content,
-    )
+    super::card("recorded-checks", tr!(language, "Checks", context = "of a recording"), content)
 }
 
 /// Names the history's model, and lets the user set what the file cannot tell.
@@ -65,10 +61,10 @@ fn model(shown: &Shown, model: Model, page: &Page<Action>) -> Html {
     let queue = |queue: Model| {
         let label = match queue {
             Model::Bag => {
-                choose!(language, "Any order, at most once", "Urutan bebas, paling banyak sekali")
+                tr!(language, "Any order, at most once")
             }
-            Model::TotalQueue => choose!(language, "At least once", "Paling sedikit sekali"),
-            _ => choose!(language, "First in, first out", "Masuk pertama, keluar pertama"),
+            Model::TotalQueue => tr!(language, "At least once"),
+            _ => tr!(language, "First in, first out"),
         };
         let onclick = page
             .on::<MouseEvent>(Action::Reread(Options { model: Some(queue), ..options.clone() }));
@@ -92,14 +88,14 @@ fn model(shown: &Shown, model: Model, page: &Page<Action>) -> Html {
     let name = model.name();
     html! {
         <div class="recorded-options">
-            <span>{ say!(language, "Model: {name}", "Model: {name}") }</span>
+            <span>{ say!(language, "Model: {name}") }</span>
             <span>{ for queues }</span>
             if model.has_initial() {
                 <label>
-                    { choose!(language, "Initial value", "Nilai awal") }
+                    { tr!(language, "Initial value") }
                     <input
                         value={shown.excerpt.summary.initial.clone().unwrap_or_default()}
-                        placeholder={choose!(language, "none", "tidak ada")}
+                        placeholder={tr!(language, "none")}
                         {onchange}
                     />
                 </label>

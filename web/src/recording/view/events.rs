@@ -7,7 +7,7 @@ use crate::recording::rows::{PAGE, Rows};
 use crate::recording::{Action, Item, Shown};
 use crate::ui::Page;
 use crate::words::number::grouped;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     let Some((.., Rows { items, skipped, total })) = &shown.drawn else { return Html::default() };
@@ -45,7 +45,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     };
     let end = skipped + items.len();
     let [first, last, all] = [end.min(skipped + 1), end, *total].map(|count| grouped(count as u64));
-    let search = choose!(language, "Search", "Cari");
+    let search = tr!(language, "Search");
     let content = html! {
         <>
             <div class="recorded-options">
@@ -60,19 +60,17 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                     { say!(
                         language,
                         "{first} to {last} of {all}",
-                        "{first} sampai {last} dari {all}",
                         context = "rows of a list",
                     ) }
                 </span>
                 if *total > PAGE {
-                    { turn(choose!(
+                    { turn(tr!(
                         language,
                         "Previous",
-                        "Sebelumnya",
                         context = "previous page",
                     ), skipped.checked_sub(PAGE)) }
                     { turn(
-                        choose!(language, "Next", "Berikutnya", context = "next page"),
+                        tr!(language, "Next", context = "next page"),
                         Some(end).filter(|end| end < total),
                     ) }
                 }
@@ -80,9 +78,5 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <ol>{ for items.iter().enumerate().map(row) }</ol>
         </>
     };
-    super::card(
-        "recorded-events",
-        choose!(language, "Events on the timeline", "Peristiwa di lini masa"),
-        content,
-    )
+    super::card("recorded-events", tr!(language, "Events on the timeline"), content)
 }

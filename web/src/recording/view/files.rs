@@ -10,20 +10,17 @@ use super::{LEFT_OUT, button};
 use crate::recording::{Action, LeftOut, Shown};
 use crate::ui::Page;
 use crate::words::number::grouped;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 /// The most remarks that are listed.
 const MAX_REMARKS: usize = 12;
 
-pub(super) const fn no_link(language: Language) -> &'static str {
-    choose!(
+pub(super) fn no_link(language: Language) -> &'static str {
+    tr!(
         language,
         "A recording is shared as a file: no link carries it, and this page forgets it on \
          reload. The file has the text of the lines that were used, and opens when it is dropped \
          on this page.",
-        "Rekaman dibagikan sebagai berkas: tidak ada tautan yang memuatnya, dan halaman ini \
-         melupakannya saat dimuat ulang. Berkas itu memuat teks baris yang dipakai, dan terbuka \
-         bila diseret ke halaman ini.",
     )
 }
 
@@ -42,11 +39,7 @@ pub(super) fn remarks(shown: &Shown, page: &Page<Action>) -> Html {
         let input: HtmlInputElement = event.target_dyn_into()?;
         let zone_us = parse_zone(input.value().trim());
         let is_valid = zone_us.is_some() || input.value().trim().is_empty();
-        let hint = choose!(
-            language,
-            "Type an offset from UTC, such as +07:00.",
-            "Ketik selisih dari UTC, misalnya +07:00."
-        );
+        let hint = tr!(language, "Type an offset from UTC, such as +07:00.");
         input.set_custom_validity(if is_valid { "" } else { hint });
         input.report_validity().then(|| Action::Reread(Options { zone_us, ..options.clone() }))
     });
@@ -55,10 +48,9 @@ pub(super) fn remarks(shown: &Shown, page: &Page<Action>) -> Html {
             <ul>{ for summary.remarks.iter().take(MAX_REMARKS).enumerate().map(remark) }</ul>
             if needs_zone {
                 <label class="recorded-options">
-                    { choose!(
+                    { tr!(
                         language,
                         "Time zone of lines without one",
-                        "Zona waktu untuk baris tanpa zona",
                     ) }
                     <input placeholder="+00:00" onchange={move |event| _ = reread.emit(event)} />
                 </label>
@@ -77,11 +69,10 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                 source.lines,
                 "{format}, {lines} line, {left_out} left out",
                 "{format}, {lines} lines, {left_out} left out",
-                "{format}, {lines} baris, {left_out} tidak dipakai",
             ),
             _ => language.recorded_remark(&shown.excerpt.summary, Remark::Skipped(index)),
         };
-        let label = choose!(language, "Show left-out lines", "Tampilkan baris yang tidak dipakai");
+        let label = tr!(language, "Show left-out lines");
         html! {
             <li key={index}>
                 <b>{ &source.name }</b>
@@ -99,7 +90,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <p class="recorded-note">{ no_link(language) }</p>
         </>
     };
-    super::card("recorded-files", choose!(language, "Files", "Berkas"), content)
+    super::card("recorded-files", tr!(language, "Files"), content)
 }
 
 fn left_out(
@@ -110,7 +101,7 @@ fn left_out(
     let (language, name) = (page.language, &shown.excerpt.summary.sources[*file].name);
     let text: Vec<String> =
         lines.iter().map(|(number, text)| format!("{number:>6}  {text}")).collect();
-    let title = say!(language, "Left-out lines of {name}", "Baris {name} yang tidak dipakai");
+    let title = say!(language, "Left-out lines of {name}");
     let next =
         lines.last().filter(|_| *has_more).map(|(line, _)| Action::ListLeftOut(*file, *line));
     html! {
@@ -118,14 +109,13 @@ fn left_out(
             <div class="recorded-options">
                 <b>{ &title }</b>
                 if let Some(next) = next {
-                    { button(page, choose!(
+                    { button(page, tr!(
                         language,
                         "Next",
-                        "Berikutnya",
                         context = "next page",
                     ), next) }
                 }
-                { button(page, choose!(language, "Close", "Tutup"), Action::CloseLeftOut) }
+                { button(page, tr!(language, "Close"), Action::CloseLeftOut) }
             </div>
             <pre id={LEFT_OUT} tabindex="0" role="group" aria-label={title.clone()}>
                 { text.join("\n") }

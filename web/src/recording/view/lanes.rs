@@ -14,7 +14,7 @@ use crate::timeline::{self, Picture, strokes};
 use crate::ui::Page;
 use crate::ui::icons::{icon, paths};
 use crate::ui::scale::{ems, view_box};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 pub(super) fn card(viewer: &Viewer, shown: &Shown, page: &Page<Action>) -> Html {
     let Some((_, picture, _)) = &shown.drawn else { return Html::default() };
@@ -45,11 +45,8 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
             Scale::Dates => format!("{} {}", date(from_us), &scale.number(from_us, 0)[..5]),
             _ => language.recorded_moment(scale, from_us),
         };
-        let text = if elections == 0 {
-            start
-        } else {
-            say!(language, "{start} (elections: {elections})", "{start} (pemilihan: {elections})")
-        };
+        let text =
+            if elections == 0 { start } else { say!(language, "{start} (elections: {elections})") };
         html! {
             <option key={from_us / HOUR_US} value={from_us.to_string()} selected=false>
                 { text }
@@ -58,7 +55,7 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
     };
     let shown = html! {
         <option key="shown" value="" selected=true>
-            { say!(language, "Shown: {from} to {to}", "Tampil: {from} sampai {to}") }
+            { say!(language, "Shown: {from} to {to}") }
         </option>
     };
     let choose = page.dispatch.filter_reform(|event: Event| {
@@ -74,14 +71,13 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
     };
     html! {
         <div class="recorded-hours">
-            { step(choose!(
+            { step(tr!(
                 language,
                 "Earlier",
-                "Sebelumnya",
                 context = "earlier hour",
             ), excerpt.earlier_us) }
             <select
-                aria-label={choose!(language, "Hour to show", "Jam yang ditampilkan")}
+                aria-label={tr!(language, "Hour to show")}
                 onchange={move |event: Event| {
                     let select = event.target_dyn_into::<HtmlSelectElement>();
                     choose.emit(event);
@@ -90,10 +86,9 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
             >
                 { for [shown].into_iter().chain(excerpt.hours.iter().map(option)) }
             </select>
-            { step(choose!(
+            { step(tr!(
                 language,
                 "Later",
-                "Berikutnya",
                 context = "later hour",
             ), excerpt.later_us) }
         </div>
@@ -126,34 +121,34 @@ fn lens(viewer: &Viewer, page: &Page<Action>) -> Html {
     html! {
         <div class="recorded-lens">
             { tool(
-                choose!(language, "Move left", "Geser ke kiri"),
+                tr!(language, "Move left"),
                 "ArrowLeft",
                 Some(paths::PREVIOUS),
                 Pan(-0.3),
                 is_zoomed,
             ) }
             { tool(
-                choose!(language, "Move right", "Geser ke kanan"),
+                tr!(language, "Move right"),
                 "ArrowRight",
                 Some(paths::NEXT),
                 Pan(0.3),
                 is_zoomed,
             ) }
             { tool(
-                choose!(language, "Zoom out", "Perkecil"),
+                tr!(language, "Zoom out"),
                 "-",
                 Some(paths::MINUS),
                 Zoom(2.0, None),
                 is_zoomed,
             ) }
             { tool(
-                choose!(language, "Zoom in", "Perbesar"),
+                tr!(language, "Zoom in"),
                 "+ =",
                 Some(paths::PLUS),
                 Zoom(0.5, None),
                 can_enlarge,
             ) }
-            { tool(choose!(language, "Show all", "Tampilkan semua"), "0", None, Whole, is_zoomed) }
+            { tool(tr!(language, "Show all"), "0", None, Whole, is_zoomed) }
         </div>
     }
 }
@@ -183,10 +178,9 @@ fn lanes(shown: &Shown, picture: &Picture, page: &Page<Action>) -> Html {
                 class="scrubber"
                 role="img"
                 tabindex="-1"
-                aria-label={choose!(
+                aria-label={tr!(
                     language,
                     "Timeline. The lists below have the same in words.",
-                    "Lini masa. Daftar di bawah memuat hal yang sama dalam kata-kata.",
                 )}
                 onpointerdown={press}
                 onpointermove={turn}
@@ -236,58 +230,38 @@ fn legend(shown: &Shown, page: &Page<Action>) -> Html {
             spans().any(|it| it.is_inferred),
             "stretch leader presumed inferred",
             LINE,
-            choose!(language, "inferred from a later line", "disimpulkan dari baris berikutnya"),
+            tr!(language, "inferred from a later line"),
         ),
         (
             spans().any(|it| it.is_presumed && !it.is_inferred),
             "stretch leader presumed",
             LINE,
-            choose!(language, "presumed: its log is silent", "dugaan: log-nya diam"),
+            tr!(language, "presumed: its log is silent"),
         ),
-        (
-            spans().next().is_some(),
-            "ahead",
-            LINE,
-            choose!(language, "state not logged", "status tidak tercatat"),
-        ),
+        (spans().next().is_some(), "ahead", LINE, tr!(language, "state not logged")),
         (
             has_mark("dot start"),
             "dot start",
             START,
-            choose!(language, "start", "mulai", context = "start of a process"),
+            tr!(language, "start", context = "start of a process"),
         ),
-        (
-            has_mark("dot parted"),
-            "dot parted",
-            strokes::PARTED,
-            choose!(language, "connection lost", "koneksi putus"),
-        ),
-        (
-            has_mark("dot joined"),
-            "dot joined",
-            strokes::JOINED,
-            choose!(language, "connected", "terhubung"),
-        ),
-        (has_outcome(Outcome::Ok), "bar ok", BOX, choose!(language, "operation", "operasi")),
-        (has_outcome(Outcome::Failed), "bar failed", BOX, choose!(language, "failed", "gagal")),
-        (
-            has_outcome(Outcome::Unknown),
-            "bar unknown",
-            BOX,
-            choose!(language, "outcome unknown", "hasil tak diketahui"),
-        ),
+        (has_mark("dot parted"), "dot parted", strokes::PARTED, tr!(language, "connection lost")),
+        (has_mark("dot joined"), "dot joined", strokes::JOINED, tr!(language, "connected")),
+        (has_outcome(Outcome::Ok), "bar ok", BOX, tr!(language, "operation")),
+        (has_outcome(Outcome::Failed), "bar failed", BOX, tr!(language, "failed")),
+        (has_outcome(Outcome::Unknown), "bar unknown", BOX, tr!(language, "outcome unknown")),
         (
             excerpt.operations.iter().any(|it| it.is_cause),
             "bar cause",
             BOX,
-            choose!(language, "contradiction", "kontradiksi"),
+            tr!(language, "contradiction"),
         ),
-        (has_fate(&[Fate::Lost]), "broken", strokes::CROSS, choose!(language, "lost", "hilang")),
+        (has_fate(&[Fate::Lost]), "broken", strokes::CROSS, tr!(language, "lost")),
         (
             has_fate(&[Fate::NotLogged, Fate::NotNeeded]),
             "not-logged",
             UNKNOWN,
-            choose!(language, "arrival not logged", "kedatangan tidak tercatat"),
+            tr!(language, "arrival not logged"),
         ),
     ];
     let signs = signs
@@ -327,19 +301,17 @@ fn picked(shown: &Shown, page: &Page<Action>) -> Html {
             </p>
             { button(
                 page,
-                choose!(language, "Zoom to it", "Perbesar ke sana"),
+                tr!(language, "Zoom to it"),
                 Action::ZoomTo(row.period),
             ) }
         </>
     }
 }
 
-const fn no_faults(language: Language) -> &'static str {
-    choose!(
+fn no_faults(language: Language) -> &'static str {
+    tr!(
         language,
         "Pick anything to see its line and its causes. Faults cannot be injected here: a \
          recording has no running code that could react to them.",
-        "Pilih apa saja untuk melihat baris dan sebabnya. Gangguan tidak bisa dibuat di sini: \
-         rekaman tidak punya kode berjalan yang bisa menanggapinya.",
     )
 }

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::recording::{Action, Item, Shown};
 use crate::ui::Page;
-use crate::words::{choose, plural, say};
+use crate::words::{plural, say, tr};
 
 /// The most rows of the table, and of the list of votes.
 const MAX_ROWS: usize = 100;
@@ -32,13 +32,12 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <table>
                 <thead>
                     <tr>
-                        <th>{ choose!(language, "Leader", "Leader") }</th>
-                        <th>{ choose!(language, "From", "Sejak", context = "start time") }</th>
-                        <th>{ choose!(language, "To", "Sampai", context = "end time") }</th>
-                        <th>{ choose!(
+                        <th>{ tr!(language, "Leader") }</th>
+                        <th>{ tr!(language, "From", context = "start time") }</th>
+                        <th>{ tr!(language, "To", context = "end time") }</th>
+                        <th>{ tr!(
                             language,
                             "End",
-                            "Akhir",
                             context = "how a leadership ended",
                         ) }</th>
                     </tr>
@@ -52,27 +51,21 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                         more,
                         "{more} more row: `lockstep trace` lists them all.",
                         "{more} more rows: `lockstep trace` lists them all.",
-                        "{more} baris lagi: `lockstep trace` mendaftar semuanya.",
                     ) }
                 </p>
             }
             if !missing.is_empty() {
                 <h3>
-                    { choose!(
+                    { tr!(
                         language,
                         "Votes and requests whose arrival is not logged",
-                        "Suara dan permintaan yang kedatangannya tidak tercatat",
                     ) }
                 </h3>
                 <ul class="missing-votes">{ for missing }</ul>
             }
         </>
     };
-    super::card(
-        "recorded-leaders",
-        choose!(language, "Who led when", "Siapa memimpin kapan"),
-        content,
-    )
+    super::card("recorded-leaders", tr!(language, "Who led when"), content)
 }
 
 fn row(
@@ -98,7 +91,7 @@ fn leader_row(index: usize, summary: &Summary, leader: &Leadership, page: &Page<
     let cells = [
         language.leader_name(summary, leader),
         if leader.begin == Begin::Earlier {
-            say!(language, "earlier", "sebelumnya", context = "before the logs begin")
+            say!(language, "earlier", context = "before the logs begin")
         } else {
             from
         },
@@ -113,12 +106,7 @@ fn gap_row(index: usize, summary: &Summary, gap: Gap, page: &Page<Action>) -> Ht
     let [from, to] = [gap.period.from_us, gap.period.to_us]
         .map(|it| language.recorded_moment(summary.scale, it));
     let length = language.gap_length(gap);
-    let cells = [
-        say!(language, "None known", "Tak diketahui"),
-        from,
-        to,
-        say!(language, "lasted {length}", "berlangsung {length}"),
-    ];
+    let cells = [say!(language, "None known"), from, to, say!(language, "lasted {length}")];
     row(index, "leaderless", page.on(Action::ZoomTo(gap.period)), cells)
 }
 

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use super::{Action, Shown, Trouble, Viewer};
 use crate::ui::Page;
 use crate::ui::file::listed;
-use crate::words::{choose, say, sentences};
+use crate::words::{say, sentences, tr};
 use crate::worker::recording::Job;
 
 /// The ids of the elements that get the focus: the heading, the button that saves, the lanes, and
@@ -37,13 +37,12 @@ pub(crate) fn view(viewer: &Viewer, page: &Page<Action>, notice: Html) -> Html {
         <main class={classes!("recording", viewer.shown.is_none().then_some("unopened"))}>
             <header>
                 <h2 id={TOP} tabindex="-1">
-                    { choose!(language, "Your own logs", "Log Anda sendiri") }
+                    { tr!(language, "Your own logs") }
                 </h2>
                 <p class="private">
-                    { choose!(
+                    { tr!(
                         language,
                         "Files are read in this browser. Nothing leaves your machine.",
-                        "Berkas dibaca di peramban ini. Tidak ada yang keluar dari komputer Anda.",
                     ) }
                 </p>
                 <div class="recording-tools">
@@ -78,25 +77,24 @@ fn recording(viewer: &Viewer, shown: &Shown, page: &Page<Action>) -> Html {
 
 fn tools(shown: &Shown, page: &Page<Action>) -> Html {
     let language = page.language;
-    let add = (!shown.input.files.is_empty()).then(|| {
-        chooser(page, "button", choose!(language, "Add files…", "Tambah berkas…"), Action::Add)
-    });
+    let add = (!shown.input.files.is_empty())
+        .then(|| chooser(page, "button", tr!(language, "Add files…"), Action::Add));
     html! {
         <>
             { chooser(
                 page,
                 "button",
-                choose!(language, "Open files…", "Buka berkas…"),
+                tr!(language, "Open files…"),
                 Action::Open,
             ) }
             { add.unwrap_or_default() }
             { button(
                 page,
-                choose!(language, "Save picture", "Simpan gambar"),
+                tr!(language, "Save picture"),
                 Action::SavePicture,
             ) }
             <button id={SAVE} class="primary" onclick={page.on::<MouseEvent>(Action::Save)}>
-                { choose!(language, "Share as a file", "Bagikan sebagai berkas") }
+                { tr!(language, "Share as a file") }
             </button>
         </>
     }
@@ -107,36 +105,30 @@ fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     let language = page.language;
     if let Some(pending) = &viewer.pending {
         let doing = match pending.job {
-            Job::Save(_) => choose!(language, "Saving…", "Menyimpan…"),
-            Job::First if pending.percent >= 100 => choose!(language, "Checking…", "Memeriksa…"),
-            _ => choose!(language, "Reading…", "Membaca…"),
+            Job::Save(_) => tr!(language, "Saving…"),
+            Job::First if pending.percent >= 100 => tr!(language, "Checking…"),
+            _ => tr!(language, "Reading…"),
         };
         return html! {
             <p class="working">
                 { doing }
                 <progress max="100" value={pending.percent.to_string()} aria-label={doing} />
-                { button(page, choose!(language, "Stop", "Hentikan"), Action::Stop) }
+                { button(page, tr!(language, "Stop"), Action::Stop) }
             </p>
         };
     }
     match &viewer.trouble {
         Some(Trouble::Refused(problem)) => {
             let problem = language.recording_problem(problem);
-            let text = say!(
-                language,
-                "These files cannot be shown: {problem}",
-                "Berkas ini tidak bisa ditampilkan: {problem}"
-            );
+            let text = say!(language, "These files cannot be shown: {problem}");
             html! { <p class="refused-files">{ text }</p> }
         }
         Some(Trouble::NoWorker) => html! {
             <p class="refused-files">
-                { choose!(
+                { tr!(
                     language,
                     "The reader did not load, or ran out of memory. Check the connection, and \
                      try again.",
-                    "Pembaca tidak termuat, atau kehabisan memori. Periksa koneksi, lalu coba \
-                     lagi.",
                 ) }
             </p>
         },
@@ -157,7 +149,7 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
                 { sentences([heading, verdict.as_str()]) }{ " " }
                 { button(
                     page,
-                    choose!(language, "Zoom to it", "Perbesar ke sana"),
+                    tr!(language, "Zoom to it"),
                     Action::ZoomTo(failure.period),
                 ) }
             </p>

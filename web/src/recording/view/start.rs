@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{button, chooser, files};
 use crate::recording::Action;
 use crate::ui::Page;
-use crate::words::{choose, say};
+use crate::words::{say, tr};
 
 /// The function with which a program prints its events, from the documented example.
 const PYTHON: &str = include_str!("../../../../docs/examples/lockstep_trace.py");
@@ -22,10 +22,9 @@ pub(super) fn start(page: &Page<Action>) -> Html {
         <>
             <section class="drop-zone">
                 <h3>
-                    { choose!(
+                    { tr!(
                         language,
                         "Who led when, and which answer was wrong?",
-                        "Siapa memimpin kapan, dan jawaban mana yang salah?",
                     ) }
                 </h3>
                 <p>
@@ -33,48 +32,40 @@ pub(super) fn start(page: &Page<Action>) -> Html {
                         language,
                         "Drop all files of one cluster here, together. They may be gzipped, and \
                          have up to {max_mib} MiB.",
-                        "Seret semua berkas dari satu klaster ke sini sekaligus. Boleh dalam \
-                         gzip, hingga {max_mib} MiB.",
                     ) }
                 </p>
                 <div>
                     { chooser(
                         page,
                         "primary",
-                        choose!(language, "Open files…", "Buka berkas…"),
+                        tr!(language, "Open files…"),
                         Action::Open,
                     ) }
                     { button(
                         page,
-                        choose!(language, "Show an example", "Tampilkan contoh"),
+                        tr!(language, "Show an example"),
                         Action::Open(Vec::new()),
                     ) }
                 </div>
             </section>
             <dl class="known-formats">
-                { format("etcd", choose!(
+                { format("etcd", tr!(
                     language,
                     "Each member's log, in JSON or text, also from journalctl or kubectl logs.",
-                    "Log tiap anggota, JSON atau teks, juga dari journalctl atau kubectl logs.",
                 )) }
-                { format(choose!(language, "Client histories", "Riwayat klien"), choose!(
+                { format(tr!(language, "Client histories"), tr!(
                     language,
                     "Jepsen's history.edn, history.txt or jepsen.log, Porcupine's files, or \
                      operations in JSON.",
-                    "history.edn, history.txt, atau jepsen.log dari Jepsen, berkas Porcupine, \
-                     atau operasi dalam JSON.",
                 )) }
-                { format("Maelstrom", choose!(
+                { format("Maelstrom", tr!(
                     language,
                     "jepsen.log of a test with --log-net-send and --log-net-recv.",
-                    "jepsen.log dari uji dengan --log-net-send dan --log-net-recv.",
                 )) }
-                { format(choose!(language, "Your own program", "Program Anda sendiri"), choose!(
+                { format(tr!(language, "Your own program"), tr!(
                     language,
                     "One JSON object for each event, printed as below. A shared recording is \
                      such a file.",
-                    "Satu objek JSON per peristiwa, dicetak seperti di bawah. Rekaman yang \
-                     dibagikan juga berkas seperti ini.",
                 )) }
             </dl>
             <pre class="trace-code" tabindex="0" role="group" aria-label="Python">

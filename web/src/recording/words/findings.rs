@@ -8,63 +8,60 @@ use lockstep_core::recording::{
     Why,
 };
 
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 impl Language {
-    pub(in crate::recording) const fn recorded_check(
+    pub(in crate::recording) fn recorded_check(
         self,
         check: Check,
         model: Option<Model>,
     ) -> &'static str {
         match (check, model) {
             (Check::ElectionSafety, _) => {
-                choose!(self, "One leader in a term", "Satu leader per term")
+                tr!(self, "One leader in a term")
             }
             (Check::OneVotePerTerm, _) => {
-                choose!(self, "One vote in a term", "Satu suara per term")
+                tr!(self, "One vote in a term")
             }
-            (Check::LogMatching, _) => choose!(self, "Logs match", "Log cocok"),
+            (Check::LogMatching, _) => tr!(self, "Logs match"),
             (Check::History, Some(Model::Coherence)) => {
-                choose!(self, "Coherent history", "Riwayat koheren")
+                tr!(self, "Coherent history")
             }
             (Check::History, Some(Model::TotalQueue)) => {
-                choose!(self, "No element lost", "Tidak ada elemen hilang")
+                tr!(self, "No element lost")
             }
-            (Check::History, _) => choose!(self, "Linearizable history", "Riwayat linearizable"),
+            (Check::History, _) => tr!(self, "Linearizable history"),
         }
     }
 
     /// Returns the words before the sentence of a failure, if that does not name the property.
-    pub(in crate::recording) const fn failure_heading(
+    pub(in crate::recording) fn failure_heading(
         self,
         check: Check,
         model: Option<Model>,
     ) -> &'static str {
         match (check, model) {
             (Check::History, Some(Model::Coherence)) => {
-                choose!(self, "Not coherent.", "Tidak koheren.")
+                tr!(self, "Not coherent.")
             }
             (Check::History, Some(Model::TotalQueue)) => {
-                choose!(self, "Not complete.", "Tidak lengkap.")
+                tr!(self, "Not complete.")
             }
-            (Check::History, _) => choose!(self, "Not linearizable.", "Tidak linearizable."),
+            (Check::History, _) => tr!(self, "Not linearizable."),
             _ => "",
         }
     }
 
-    pub(in crate::recording) const fn recorded_verdict_name(
-        self,
-        verdict: &Verdict,
-    ) -> &'static str {
+    pub(in crate::recording) fn recorded_verdict_name(self, verdict: &Verdict) -> &'static str {
         match verdict {
-            Verdict::Holds => choose!(self, "holds", "terpenuhi", context = "verdict of a check"),
-            Verdict::Fails(_) => choose!(self, "fails", "gagal", context = "verdict of a check"),
+            Verdict::Holds => tr!(self, "holds", context = "verdict of a check"),
+            Verdict::Fails(_) => tr!(self, "fails", context = "verdict of a check"),
             Verdict::NoEvidence | Verdict::Unfit(_) | Verdict::BeginsLate => {
-                choose!(self, "no evidence", "tanpa bukti")
+                tr!(self, "no evidence")
             }
-            Verdict::Undecided => choose!(self, "undecided", "belum diputuskan"),
+            Verdict::Undecided => tr!(self, "undecided"),
             Verdict::DataLost(_) | Verdict::Rewound(_) => {
-                choose!(self, "not applicable", "tidak berlaku")
+                tr!(self, "not applicable")
             }
         }
     }
@@ -79,117 +76,84 @@ impl Language {
             (Verdict::Fails(found), _) => failure(self, summary, found),
             (Verdict::DataLost(node), _) => {
                 let name = summary.name(*node);
-                say!(
-                    self,
-                    "It is broken only after {name} has restarted without its data.",
-                    "Baru dilanggar setelah {name} mulai ulang tanpa datanya."
-                )
+                say!(self, "It is broken only after {name} has restarted without its data.")
             }
             (Verdict::Rewound(node), _) => {
                 let name = summary.name(*node);
                 say!(
                     self,
                     "It holds before and after the terms of {name} began again, but not across.",
-                    "Terpenuhi sebelum dan sesudah term {name} dimulai ulang, tetapi tidak jika \
-                     digabung.",
                 )
             }
-            (Verdict::Unfit(Some(what)), _) => say!(
-                self,
-                "The history cannot be checked: {what}.",
-                "Riwayat tidak bisa diperiksa: {what}."
-            ),
-            (Verdict::Unfit(None), _) => say!(
-                self,
-                "No model has these operations, so they are not checked.",
-                "Tidak ada model untuk operasi ini, jadi tidak diperiksa."
-            ),
+            (Verdict::Unfit(Some(what)), _) => say!(self, "The history cannot be checked: {what}."),
+            (Verdict::Unfit(None), _) => {
+                say!(self, "No model has these operations, so they are not checked.")
+            }
             (Verdict::BeginsLate, _) => say!(
                 self,
                 "An operation sees a value before any write has completed, so the log may begin in \
                  the middle of a run. To check it, set the initial value; null means none.",
-                "Sebuah operasi melihat nilai sebelum ada penulisan yang selesai, jadi log mungkin \
-                 dimulai di tengah jalan. Untuk memeriksanya, isi nilai awal; null berarti kosong.",
             ),
-            (Verdict::Undecided, _) => say!(
-                self,
-                "The search ran out of its budget; try `lockstep check --budget`.",
-                "Anggaran pencarian habis; coba `lockstep check --budget`."
-            ),
-            (Verdict::Holds, Check::ElectionSafety) => say!(
-                self,
-                "No logged term has two leaders.",
-                "Tidak ada term tercatat dengan dua leader."
-            ),
-            (Verdict::Holds, Check::OneVotePerTerm) => say!(
-                self,
-                "No node has logged votes for two others in one term.",
-                "Tidak ada node yang tercatat memilih dua node lain dalam satu term."
-            ),
+            (Verdict::Undecided, _) => {
+                say!(self, "The search ran out of its budget; try `lockstep check --budget`.")
+            }
+            (Verdict::Holds, Check::ElectionSafety) => {
+                say!(self, "No logged term has two leaders.")
+            }
+            (Verdict::Holds, Check::OneVotePerTerm) => {
+                say!(self, "No node has logged votes for two others in one term.")
+            }
             (Verdict::Holds, Check::LogMatching) => {
-                say!(self, "The logged entries agree.", "Entri yang tercatat saling cocok.")
+                say!(self, "The logged entries agree.")
             }
             (Verdict::Holds, Check::History) => {
-                say!(self, "The operations fit the model.", "Semua operasi sesuai dengan model.")
+                say!(self, "The operations fit the model.")
             }
             (Verdict::NoEvidence, Check::ElectionSafety) => say!(
                 self,
                 "No line names a leader with its term. In a trace, that is an event “state” with \
                  the state “leader” and a “term”.",
-                "Tidak ada baris yang menyebut leader beserta term-nya. Di trace, itu adalah event \
-                 “state” dengan state “leader” dan sebuah “term”.",
             ),
-            (Verdict::NoEvidence, Check::OneVotePerTerm) => say!(
-                self,
-                "No line tells of a vote with its term.",
-                "Tidak ada baris yang menyebut suara beserta term-nya."
-            ),
+            (Verdict::NoEvidence, Check::OneVotePerTerm) => {
+                say!(self, "No line tells of a vote with its term.")
+            }
             (Verdict::NoEvidence, Check::LogMatching) => {
-                say!(self, "No line lists log entries.", "Tidak ada baris yang memuat entri log.")
+                say!(self, "No line lists log entries.")
             }
             (Verdict::NoEvidence, Check::History) => {
-                say!(self, "There is no client history.", "Tidak ada riwayat klien.")
+                say!(self, "There is no client history.")
             }
         }
     }
 
-    pub(in crate::recording) const fn recorded_begin(
-        self,
-        leader: &Leadership,
-    ) -> Option<&'static str> {
+    pub(in crate::recording) fn recorded_begin(self, leader: &Leadership) -> Option<&'static str> {
         Some(match (leader.begin, leader.term) {
             (Begin::Elected, _) => return None,
-            (Begin::Reported, _) => choose!(self, "reported by another node", "menurut node lain"),
-            (Begin::Earlier, Some(_)) => choose!(self, "inferred", "disimpulkan"),
+            (Begin::Reported, _) => tr!(self, "reported by another node"),
+            (Begin::Earlier, Some(_)) => tr!(self, "inferred"),
             (Begin::Earlier, None) => {
-                choose!(self, "inferred, term unknown", "disimpulkan, term tak diketahui")
+                tr!(self, "inferred, term unknown")
             }
         })
     }
 
     pub(in crate::recording) fn recorded_ending(self, scale: Scale, leader: &Leadership) -> String {
         let last_line = match leader.last_line_us.map(|it| self.recorded_moment(scale, it)) {
-            Some(at) => say!(self, "its last line is at {at}", "baris terakhirnya pada {at}"),
-            None => say!(self, "no line of its own", "tidak ada baris darinya"),
+            Some(at) => say!(self, "its last line is at {at}"),
+            None => say!(self, "no line of its own"),
         };
         match leader.ending {
             Ending::SteppedDown => {
-                say!(self, "stepped down", "mundur", context = "end of a leadership")
+                say!(self, "stepped down", context = "end of a leadership")
             }
-            Ending::Stopped => say!(self, "stopped", "berhenti", context = "end of a leadership"),
+            Ending::Stopped => say!(self, "stopped", context = "end of a leadership"),
             // Translators: the placeholder is a clause, such as "its last line is at 2.5 s".
-            Ending::Silent => say!(
-                self,
-                "the others lost it; {last_line}",
-                "yang lain kehilangan dia; {last_line}"
-            ),
-            Ending::Restarted => say!(
-                self,
-                "went down at an unknown time, and started again; {last_line}",
-                "mati pada waktu yang tak diketahui, lalu mulai ulang; {last_line}"
-            ),
+            Ending::Silent => say!(self, "the others lost it; {last_line}"),
+            Ending::Restarted => {
+                say!(self, "went down at an unknown time, and started again; {last_line}")
+            }
             Ending::NotLogged => {
-                say!(self, "no end is logged; {last_line}", "akhirnya tidak tercatat; {last_line}")
+                say!(self, "no end is logged; {last_line}")
             }
         }
     }
@@ -198,11 +162,7 @@ impl Language {
         match it {
             Remark::NoLog(node) => {
                 let name = summary.name(node);
-                say!(
-                    self,
-                    "There is no log of {name}: its lane has only what the others tell.",
-                    "Tidak ada log dari {name}: jalurnya hanya memuat keterangan node lain."
-                )
+                say!(self, "There is no log of {name}: its lane has only what the others tell.")
             }
             Remark::Shifted(node) => {
                 shifted(self, summary.name(node), summary.lanes[node].shift_us)
@@ -212,54 +172,36 @@ impl Language {
                 let by = self.recorded_duration(summary.lanes[node].delay_us);
                 say!(
                     self,
-                    "Some events of {name} were delayed by up to {by}, to follow their causes.",
-                    "Beberapa peristiwa {name} ditunda hingga {by}, agar mengikuti sebabnya."
+                    "Some events of {name} were delayed by up to {by}, to follow their causes."
                 )
             }
-            Remark::Lacks(Lack::Zone) => say!(
-                self,
-                "Some times have no time zone, and are taken for UTC.",
-                "Sebagian waktu tidak menyebut zona, dan dianggap UTC."
-            ),
-            Remark::Lacks(Lack::Year) => say!(
-                self,
-                "The times have no year, and are shown from the year 2000 on.",
-                "Waktunya tidak menyebut tahun, dan ditampilkan mulai tahun 2000."
-            ),
+            Remark::Lacks(Lack::Zone) => {
+                say!(self, "Some times have no time zone, and are taken for UTC.")
+            }
+            Remark::Lacks(Lack::Year) => {
+                say!(self, "The times have no year, and are shown from the year 2000 on.")
+            }
             Remark::WholeSeconds => say!(
                 self,
-                "Some times are in whole seconds, so a duration can be off by up to a second.",
-                "Sebagian waktu dalam detik bulat, jadi durasi bisa meleset hingga satu detik."
+                "Some times are in whole seconds, so a duration can be off by up to a second."
             ),
             Remark::OtherUnit => say!(
                 self,
                 "If the times count from 1970, they are not in microseconds, and all durations are \
                  wrong.",
-                "Jika waktu dihitung sejak 1970, satuannya bukan mikrodetik, dan semua durasi \
-                 salah.",
             ),
-            Remark::MissingTerms => say!(
-                self,
-                "Some terms are missing from the logs, so it is unknown who led then.",
-                "Beberapa term tidak ada di log, jadi leader pada saat itu tidak diketahui."
-            ),
-            Remark::NoOverlap => say!(
-                self,
-                "The history and the logs have no time in common.",
-                "Riwayat dan log tidak mencakup waktu yang sama."
-            ),
+            Remark::MissingTerms => {
+                say!(self, "Some terms are missing from the logs, so it is unknown who led then.")
+            }
+            Remark::NoOverlap => say!(self, "The history and the logs have no time in common."),
             Remark::CutOff(file) => {
                 let source = &summary.sources[file];
                 let (name, line) = (&source.name, source.cut_off.unwrap_or_default());
-                say!(self, "{name} is cut off in line {line}.", "{name} terpotong di baris {line}.")
+                say!(self, "{name} is cut off in line {line}.")
             }
             Remark::Trailer(file) => {
                 let name = &summary.sources[file].name;
-                say!(
-                    self,
-                    "{name} has other bytes after its gzipped data; they were not read.",
-                    "{name} memuat byte lain setelah data gzip-nya; byte itu tidak dibaca."
-                )
+                say!(self, "{name} has other bytes after its gzipped data; they were not read.")
             }
             Remark::Rewound(node, time_us) => {
                 let (name, at) = (summary.name(node), self.recorded_moment(summary.scale, time_us));
@@ -267,9 +209,6 @@ impl Language {
                     self,
                     "At {at}, {name} is back in a lower term, as after a restore from a snapshot \
                      or a loss of data. The terms before and after are checked apart.",
-                    "Pada {at}, {name} kembali ke term yang lebih rendah, seperti setelah \
-                     pemulihan dari snapshot atau kehilangan data. Term sebelum dan sesudahnya \
-                     diperiksa terpisah.",
                 )
             }
             Remark::Apart(nodes) => {
@@ -278,14 +217,12 @@ impl Language {
                     self,
                     "No line connects {one} and {other} or their peers: they may be of two \
                      clusters.",
-                    "Tidak ada baris yang menghubungkan {one} dan {other} atau rekannya: mungkin \
-                     mereka dari dua klaster.",
                 )
             }
             Remark::Skipped(file) => {
                 let (name, skipped) = (&summary.sources[file].name, &summary.sources[file].skipped);
                 let reason = skipped.as_ref().map(|it| cause(self, it)).unwrap_or_default();
-                say!(self, "{name} was left out: {reason}.", "{name} tidak dipakai: {reason}.")
+                say!(self, "{name} was left out: {reason}.")
             }
         }
     }
@@ -293,10 +230,10 @@ impl Language {
     pub(in crate::recording) fn recording_problem(self, it: &Problem) -> String {
         let mut problem = cause(self, &it.cause);
         if let Some(line) = it.line {
-            problem = say!(self, "line {line}: {problem}", "baris {line}: {problem}");
+            problem = say!(self, "line {line}: {problem}");
         }
         if let Some(file) = &it.file {
-            problem = say!(self, "{file}: {problem}", "{file}: {problem}");
+            problem = say!(self, "{file}: {problem}");
         }
         problem
     }
@@ -307,14 +244,12 @@ fn shifted(language: Language, name: &str, shift_us: i64) -> String {
     if shift_us < 0 {
         say!(
             language,
-            "The clock of {name} was moved back by {by}, so that no effect precedes its cause.",
-            "Jam {name} dimundurkan {by}, agar tidak ada akibat yang mendahului sebabnya."
+            "The clock of {name} was moved back by {by}, so that no effect precedes its cause."
         )
     } else {
         say!(
             language,
-            "The clock of {name} was moved ahead by {by}, so that no effect precedes its cause.",
-            "Jam {name} dimajukan {by}, agar tidak ada akibat yang mendahului sebabnya."
+            "The clock of {name} was moved ahead by {by}, so that no effect precedes its cause."
         )
     }
 }
@@ -327,89 +262,54 @@ fn cause(language: Language, cause: &Cause) -> String {
                 language,
                 "the files have more than {max_mib} MiB together; cut the logs to the time in \
                  question",
-                "semua berkas berjumlah lebih dari {max_mib} MiB; potong log ke rentang waktu yang \
-                 diperlukan",
             )
         }
         Cause::TooLargeAtOnce => {
             let max_mib = MAX_WHOLE_BYTES >> 20;
-            say!(
-                language,
-                "a history, a file in UTF-16 or a line may have at most {max_mib} MiB",
-                "riwayat, berkas UTF-16, atau satu baris paling besar {max_mib} MiB"
-            )
+            say!(language, "a history, a file in UTF-16 or a line may have at most {max_mib} MiB")
         }
         Cause::TooManyEvents => say!(
             language,
-            "there are more than {MAX_EVENTS} events; cut the logs to the time in question",
-            "ada lebih dari {MAX_EVENTS} peristiwa; potong log ke rentang waktu yang diperlukan"
+            "there are more than {MAX_EVENTS} events; cut the logs to the time in question"
         ),
-        Cause::TooManyLanes => say!(
-            language,
-            "there are more than {MAX_LANES} nodes and clients",
-            "ada lebih dari {MAX_LANES} node dan klien"
-        ),
-        Cause::Empty => say!(language, "the file is empty", "berkasnya kosong"),
+        Cause::TooManyLanes => say!(language, "there are more than {MAX_LANES} nodes and clients"),
+        Cause::Empty => say!(language, "the file is empty"),
         Cause::Archive => {
-            say!(language, "this is an archive; unpack it first", "ini arsip; ekstrak dulu")
+            say!(language, "this is an archive; unpack it first")
         }
         Cause::UnknownFormat => say!(
             language,
-            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace",
-            "ini bukan log etcd, riwayat klien, log Maelstrom, atau trace Lockstep"
+            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace"
         ),
-        Cause::SingleQuotes => say!(
-            language,
-            "JSON needs double quotes; in Python, print json.dumps(line)",
-            "JSON memerlukan tanda kutip ganda; di Python, cetak json.dumps(line)"
-        ),
+        Cause::SingleQuotes => {
+            say!(language, "JSON needs double quotes; in Python, print json.dumps(line)")
+        }
         Cause::NoEvents => say!(
             language,
             "no line tells of an election, a message or an operation; etcd logs its elections at \
              the level info",
-            "tidak ada baris tentang pemilihan, pesan, atau operasi; etcd mencatat pemilihan pada \
-             level info",
         ),
         Cause::TwoClusters([one, other]) => say!(
             language,
-            "the logs are of two clusters, {one} and {other}; open one cluster at a time",
-            "log ini dari dua klaster, {one} dan {other}; buka satu per satu"
+            "the logs are of two clusters, {one} and {other}; open one cluster at a time"
         ),
         Cause::OtherScale => say!(
             language,
             "its times cannot be put on one axis with the others, because only some of them are \
              dates",
-            "waktunya tidak bisa disatukan dengan yang lain, karena hanya sebagian yang berupa \
-             tanggal",
         ),
-        Cause::SecondHistory(first) => say!(
-            language,
-            "{first} already has a history; open one at a time",
-            "{first} sudah memuat riwayat; buka satu per satu"
-        ),
+        Cause::SecondHistory(first) => {
+            say!(language, "{first} already has a history; open one at a time")
+        }
         Cause::Malformed(what) => what.clone(),
         Cause::TwoGroups([one, other]) => say!(
             language,
             "the logs seem to be of two clusters: {one} and {other} lead the same term, and no \
              line connects them or their peers; open one cluster at a time",
-            "log ini tampaknya dari dua klaster: {one} dan {other} memimpin term yang sama, dan \
-             tidak ada baris yang menghubungkan mereka atau rekannya; buka satu per satu",
         ),
-        Cause::Folder => say!(
-            language,
-            "this is a folder; give the files in it",
-            "ini folder; berikan berkas di dalamnya"
-        ),
-        Cause::NoOperations => say!(
-            language,
-            "the test ran no operation",
-            "pengujian ini tidak menjalankan operasi apa pun"
-        ),
-        Cause::TestCrashed => say!(
-            language,
-            "the test crashed here, and ran no operation",
-            "pengujian gagal di sini, sebelum menjalankan operasi"
-        ),
+        Cause::Folder => say!(language, "this is a folder; give the files in it"),
+        Cause::NoOperations => say!(language, "the test ran no operation"),
+        Cause::TestCrashed => say!(language, "the test crashed here, and ran no operation"),
     }
 }
 
@@ -423,8 +323,7 @@ fn failure(language: Language, summary: &Summary, Failure { period, finding }: &
             // Translators: one and other are nodes; first and second are times.
             say!(
                 language,
-                "Term {term} has two leaders: {one} from {first}, and {other} from {second}.",
-                "Term {term} punya dua leader: {one} sejak {first}, dan {other} sejak {second}."
+                "Term {term} has two leaders: {one} from {first}, and {other} from {second}."
             )
         }
         Finding::TwoVotes { term, voter, candidates } => {
@@ -434,8 +333,6 @@ fn failure(language: Language, summary: &Summary, Failure { period, finding }: &
                 language,
                 "{voter} voted twice in term {term}: for {one} at {first}, and for {other} at \
                  {second}.",
-                "{voter} memilih dua kali di term {term}: {one} pada {first}, dan {other} pada \
-                 {second}.",
             )
         }
         Finding::LogsDiffer { index, term, nodes } => {
@@ -444,8 +341,6 @@ fn failure(language: Language, summary: &Summary, Failure { period, finding }: &
                 language,
                 "{one} and {other} both stored entry {index} of term {term}, but their logs differ \
                  up to it.",
-                "{one} dan {other} sama-sama menyimpan entri {index} dari term {term}, tetapi log \
-                 mereka berbeda sampai situ.",
             )
         }
         Finding::History { why, operations } => {
@@ -461,67 +356,49 @@ fn contradiction(language: Language, scale: Scale, why: Why, operations: &[Opera
     let answer = last.answer.as_deref().unwrap_or("?");
     // Translators: one is an operation, such as “get x” by c1. This clause is {got} in the next
     // texts, where other is an earlier operation, and at and before are times.
-    let got = say!(
-        language,
-        "The {one} returned {answer} at {at}",
-        "{one} menghasilkan {answer} pada {at}"
-    );
+    let got = say!(language, "The {one} returned {answer} at {at}");
     match why.kind {
         Contradiction::StaleRead => match earlier.answer.as_deref() {
             Some("ok" | "true") | None => say!(
                 language,
-                "{got}, although the {other} had completed at {before}, before that read began.",
-                "{got}, padahal {other} sudah selesai pada {before}, sebelum pembacaan itu dimulai."
+                "{got}, although the {other} had completed at {before}, before that read began."
             ),
             Some(value) => say!(
                 language,
-                "{got}, although the {other} had already returned {value} at {before}.",
-                "{got}, padahal {other} sudah menghasilkan {value} pada {before}."
+                "{got}, although the {other} had already returned {value} at {before}."
             ),
         },
-        Contradiction::NeverWritten => say!(
-            language,
-            "{got}, but nobody had written the value that it saw.",
-            "{got}, tetapi nilai yang dilihatnya belum pernah ditulis."
-        ),
+        Contradiction::NeverWritten => {
+            say!(language, "{got}, but nobody had written the value that it saw.")
+        }
         Contradiction::WrittenByFailure => say!(
             language,
             "{got}, but only the {other} wrote the value that it saw, and that is logged as \
              failed.",
-            "{got}, tetapi nilai itu hanya ditulis {other}, yang tercatat gagal.",
         ),
         Contradiction::HeldTwice => say!(
             language,
-            "The {one} succeeded at {at}, although the lock from the {other} was never released.",
-            "{one} berhasil pada {at}, padahal lock dari {other} belum dilepas."
+            "The {one} succeeded at {at}, although the lock from the {other} was never released."
         ),
-        Contradiction::TakenTwice => say!(
-            language,
-            "{got}, although the {other} took the same element.",
-            "{got}, padahal {other} mengambil elemen yang sama."
-        ),
-        Contradiction::PassedOver => say!(
-            language,
-            "{got}, although the element of the {other} was first in the queue.",
-            "{got}, padahal elemen dari {other} ada di depan antrean."
-        ),
+        Contradiction::TakenTwice => {
+            say!(language, "{got}, although the {other} took the same element.")
+        }
+        Contradiction::PassedOver => {
+            say!(language, "{got}, although the element of the {other} was first in the queue.")
+        }
         Contradiction::Lost(count) => plural!(
             language,
             count,
             "The {one} was acknowledged at {at}, but its element never came out.",
-            "{count} acknowledged elements never came out; the first is that of the {one} at {at}.",
-            "{count} elemen yang diakui tidak pernah keluar; yang pertama dari {one} pada {at}."
+            "{count} acknowledged elements never came out; the first is that of the {one} at {at}."
         ),
         Contradiction::Incoherent => say!(
             language,
-            "{got}, and no order of the marked operations agrees with each client's own order.",
-            "{got}, dan tidak ada urutan operasi bertanda yang sesuai dengan urutan tiap klien."
+            "{got}, and no order of the marked operations agrees with each client's own order."
         ),
         Contradiction::NoOrder => say!(
             language,
             "{got}, and no order of the marked operations within their times gives these answers.",
-            "{got}, dan tidak ada urutan operasi bertanda, dalam rentang waktunya, yang memberi \
-             jawaban ini.",
         ),
     }
 }
@@ -529,8 +406,8 @@ fn contradiction(language: Language, scale: Scale, why: Why, operations: &[Opera
 /// Names an operation with its client. Jepsen's processes have only a number.
 fn operation(language: Language, Operation { request, client, .. }: &Operation) -> String {
     if client.parse::<u64>().is_ok() {
-        say!(language, "“{request}” by process {client}", "“{request}” oleh klien {client}")
+        say!(language, "“{request}” by process {client}")
     } else {
-        say!(language, "“{request}” by {client}", "“{request}” oleh klien {client}")
+        say!(language, "“{request}” by {client}")
     }
 }

@@ -5,7 +5,7 @@ use lockstep_core::recording::{
 };
 
 use crate::recording::Item;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// An item in words.
 #[derive(Default)]
@@ -38,7 +38,7 @@ impl Language {
                 Row {
                     period: message.period(),
                     who: format!("{from} → {to}"),
-                    what: say!(self, "{kind}: {outcome}", "{kind}: {outcome}"),
+                    what: say!(self, "{kind}: {outcome}"),
                     ..event.map(|event| self.event_row(excerpt, event)).unwrap_or_default()
                 }
             }
@@ -56,10 +56,8 @@ impl Language {
             }
             Item::Fault(index) => {
                 let fault = &excerpt.faults[index];
-                let (period, what) = (
-                    Period::new(fault.time_us, fault.time_us),
-                    say!(self, "injected fault", "gangguan buatan"),
-                );
+                let (period, what) =
+                    (Period::new(fault.time_us, fault.time_us), say!(self, "injected fault"));
                 Row { period, what, text: fault.text.to_string(), ..Row::default() }
             }
             Item::Span(lane, index) => {
@@ -69,15 +67,11 @@ impl Language {
                     true if span.is_inferred => say!(
                         self,
                         "{state}, inferred: no line states it, but a later one loses the leader",
-                        "{state}, disimpulkan: tidak ada baris yang menyatakannya, tetapi baris \
-                         berikutnya kehilangan leader",
                     ),
                     true => say!(
                         self,
                         "{state}, presumed: it logs nothing in this time, and no other node \
                          contradicts it",
-                        "{state}, dugaan: ia tidak menulis log selama ini, dan tidak ada node \
-                         lain yang membantahnya",
                     ),
                     false => state,
                 };
@@ -95,8 +89,8 @@ impl Language {
     pub(in crate::recording) fn recorded_operation(self, operation: &Operation) -> String {
         let result = match operation.outcome {
             Outcome::Ok => operation.answer.as_deref().unwrap_or("ok"),
-            Outcome::Failed => choose!(self, "failed", "gagal"),
-            Outcome::Unknown => choose!(self, "unknown", "tak diketahui"),
+            Outcome::Failed => tr!(self, "failed"),
+            Outcome::Unknown => tr!(self, "unknown", context = "outcome in a log"),
         };
         format!("{} → {result}", operation.request)
     }
@@ -104,20 +98,16 @@ impl Language {
     fn fate(self, message: &Message) -> String {
         let took = self.recorded_duration(message.period().length_us());
         match message.fate {
-            Fate::Arrived if message.sent.is_none() => say!(
-                self,
-                "arrived; its sending is not logged",
-                "tiba; pengirimannya tidak tercatat"
-            ),
-            Fate::Arrived => say!(self, "arrived after {took}", "tiba setelah {took}"),
-            Fate::Lost => say!(self, "lost", "hilang"),
-            Fate::NotLogged => say!(self, "no arrival is logged", "kedatangannya tidak tercatat"),
+            Fate::Arrived if message.sent.is_none() => {
+                say!(self, "arrived; its sending is not logged")
+            }
+            Fate::Arrived => say!(self, "arrived after {took}"),
+            Fate::Lost => say!(self, "lost"),
+            Fate::NotLogged => say!(self, "no arrival is logged"),
             Fate::NotNeeded => say!(
                 self,
                 "no arrival is logged; the candidate won without it, and a winner logs no more \
                  votes",
-                "kedatangannya tidak tercatat; kandidat menang tanpa suara ini, dan pemenang \
-                 tidak mencatat suara lagi",
             ),
         }
     }
@@ -148,83 +138,73 @@ impl Language {
             What::State { name, term, is_earlier, .. } => {
                 let state = self.state_in_term(name, *term);
                 if *is_earlier {
-                    say!(
-                        self,
-                        "is already {state} (inferred)",
-                        "sudah menjadi {state} (disimpulkan)"
-                    )
+                    say!(self, "is already {state} (inferred)")
                 } else {
                     // Translators: this and the texts near it follow the name of a node.
-                    say!(self, "becomes {state}", "menjadi {state}")
+                    say!(self, "becomes {state}")
                 }
             }
-            What::Follows { is_earlier: true, .. } | What::Followed { .. } => say!(
-                self,
-                "already follows {peer} (inferred)",
-                "sudah mengikuti {peer} (disimpulkan)"
-            ),
+            What::Follows { is_earlier: true, .. } | What::Followed { .. } => {
+                say!(self, "already follows {peer} (inferred)")
+            }
             What::Follows { term, .. } => {
-                say!(self, "follows {peer}, term {term}", "mengikuti {peer}, term {term}")
+                say!(self, "follows {peer}, term {term}")
             }
             What::LostLeader { .. } => {
-                say!(self, "loses its leader {peer}", "kehilangan leader {peer}")
+                say!(self, "loses its leader {peer}")
             }
             What::Stored(entries) => {
                 let last = entries.last().map_or(0, |(index, ..)| *index);
-                say!(self, "stores its log up to entry {last}", "menyimpan log sampai entri {last}")
+                say!(self, "stores its log up to entry {last}")
             }
-            What::Sent { kind, to: None, .. } => say!(self, "sends {kind}", "mengirim {kind}"),
+            What::Sent { kind, to: None, .. } => say!(self, "sends {kind}"),
             What::Sent { kind, .. } => {
-                say!(self, "sends {kind} to {peer}", "mengirim {kind} ke {peer}")
+                say!(self, "sends {kind} to {peer}")
             }
             What::Ended { message, kind, from, is_lost } => {
                 let kind = if kind.is_empty() { message } else { kind };
                 match (is_lost, from) {
-                    (true, _) => say!(self, "{kind} is lost", "{kind} hilang"),
-                    (false, None) => say!(self, "receives {kind}", "menerima {kind}"),
+                    (true, _) => say!(self, "{kind} is lost"),
+                    (false, None) => say!(self, "receives {kind}"),
                     (false, Some(_)) => {
-                        say!(self, "receives {kind} from {peer}", "menerima {kind} dari {peer}")
+                        say!(self, "receives {kind} from {peer}")
                     }
                 }
             }
             What::Connection { is_open: true, .. } => {
-                say!(self, "connects to {peer}", "terhubung ke {peer}")
+                say!(self, "connects to {peer}")
             }
             What::Connection { .. } => {
-                say!(self, "loses its connection to {peer}", "kehilangan koneksi ke {peer}")
+                say!(self, "loses its connection to {peer}")
             }
-            What::Started { .. } => say!(self, "starts", "mulai berjalan"),
-            What::Stopped => say!(self, "stops", "berhenti", context = "a node"),
-            What::Alive => say!(self, "is running", "masih berjalan"),
-            What::HigherTerm { .. } => say!(
-                self,
-                "hears of a higher term from {peer}",
-                "mendengar term yang lebih tinggi dari {peer}"
-            ),
+            What::Started { .. } => say!(self, "starts"),
+            What::Stopped => say!(self, "stops", context = "a node"),
+            What::Alive => say!(self, "is running"),
+            What::HigherTerm { .. } => say!(self, "hears of a higher term from {peer}"),
             What::Trouble { kind, .. } => self.recorded_trouble(*kind).to_owned(),
-            What::Rewound => say!(self, "is back in a lower term", "kembali ke term lebih rendah"),
-            What::Configured(_) => say!(self, "names its settings", "menyebut pengaturannya"),
+            What::Rewound => say!(self, "is back in a lower term"),
+            What::Configured(_) => say!(self, "names its settings"),
             What::Noted => String::new(),
         }
     }
 
-    const fn recorded_trouble(self, kind: Trouble) -> &'static str {
+    fn recorded_trouble(self, kind: Trouble) -> &'static str {
         match kind {
-            Trouble::QuorumLost => choose!(self, "loses its quorum", "kehilangan kuorum"),
-            Trouble::SlowDisk => choose!(self, "has a slow disk", "disknya lambat"),
+            Trouble::QuorumLost => tr!(self, "loses its quorum"),
+            Trouble::SlowDisk => tr!(self, "has a slow disk"),
             Trouble::LateHeartbeat => {
-                choose!(self, "sends a heartbeat late", "heartbeat terlambat")
+                tr!(self, "sends a heartbeat late")
             }
-            Trouble::Removed => choose!(self, "is removed", "dikeluarkan"),
-            Trouble::Fatal => choose!(self, "has a fatal error", "mengalami galat fatal"),
-            Trouble::Killed => choose!(self, "is killed", "dimatikan paksa"),
+            Trouble::Removed => tr!(self, "is removed"),
+            Trouble::Fatal => tr!(self, "has a fatal error"),
+            Trouble::Killed => tr!(self, "is killed"),
         }
     }
 
     /// Names a node's state, with its term if that is known.
     pub(in crate::recording) fn state_in_term(self, state: &str, term: Option<u64>) -> String {
         match term {
-            Some(term) => say!(self, "{state}, term {term}", "{state}, term {term}"),
+            Some(term) => say!(self, "{state}, term {term}"),
             None => state.to_owned(),
         }
     }

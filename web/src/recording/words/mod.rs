@@ -13,7 +13,7 @@ use lockstep_core::recording::{
 };
 
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 impl Language {
     /// Writes a moment: `06:11:20.885`, `2.500 s` or `line 35`.
@@ -22,8 +22,8 @@ impl Language {
         match scale {
             Scale::Dates => number,
             Scale::Seconds => number + " s",
-            Scale::Lines => say!(self, "line {number}", "baris {number}"),
-            Scale::Events => say!(self, "event {number}", "peristiwa {number}"),
+            Scale::Lines => say!(self, "line {number}"),
+            Scale::Events => say!(self, "event {number}"),
         }
     }
 
@@ -36,27 +36,19 @@ impl Language {
         let day = date(excerpt.period.from_us);
         match excerpt.summary.scale {
             Scale::Dates if excerpt.summary.remarks.contains(&Remark::Lacks(Lack::Year)) => {
-                say!(self, "Times as logged", "Waktu sesuai log")
+                say!(self, "Times as logged")
             }
             Scale::Dates => format!("{day}, UTC"),
-            Scale::Seconds => say!(self, "Seconds", "Detik"),
-            Scale::Lines => say!(
-                self,
-                "Lines of the file, which has no times",
-                "Baris berkas, yang tidak memuat waktu"
-            ),
-            Scale::Events => say!(
-                self,
-                "Events of the file, which has no times",
-                "Peristiwa berkas, yang tidak memuat waktu"
-            ),
+            Scale::Seconds => say!(self, "Seconds"),
+            Scale::Lines => say!(self, "Lines of the file, which has no times"),
+            Scale::Events => say!(self, "Events of the file, which has no times"),
         }
     }
 
     /// Returns the note below a lane's name, if it needs one.
     pub(super) fn lane_note(self, lane: &Lane) -> Option<String> {
         if !lane.has_log {
-            return Some(say!(self, "no log", "tanpa log"));
+            return Some(say!(self, "no log"));
         }
         let (sign, by_us) = match lane.shift_us {
             0 if lane.delay_us == 0 => return None,
@@ -65,40 +57,40 @@ impl Language {
         };
         let by = self.recorded_duration(by_us);
         // Translators: the shift of a node's clock, such as "clock +3 ms".
-        Some(say!(self, "clock {sign}{by}", "jam {sign}{by}"))
+        Some(say!(self, "clock {sign}{by}"))
     }
 
     /// Labels a span that no line of its node confirms.
-    pub(super) const fn doubt(self, span: &Span) -> Option<&'static str> {
+    pub(super) fn doubt(self, span: &Span) -> Option<&'static str> {
         match (span.is_inferred, span.is_presumed) {
-            (true, _) => Some(choose!(self, "inferred", "disimpulkan")),
-            (false, true) => Some(choose!(self, "presumed", "dugaan")),
+            (true, _) => Some(tr!(self, "inferred")),
+            (false, true) => Some(tr!(self, "presumed")),
             (false, false) => None,
         }
     }
 
     pub(super) fn gap_length(self, gap: Gap) -> String {
         let length = self.recorded_duration(gap.period.length_us());
-        if gap.is_minimum { say!(self, "at least {length}", "sedikitnya {length}") } else { length }
+        if gap.is_minimum { say!(self, "at least {length}") } else { length }
     }
 
     pub(super) fn gap_label(self, gap: Gap) -> String {
         let length = self.recorded_duration(gap.period.length_us());
         let sign = if gap.is_minimum { "≥ " } else { "" };
         // Translators: the sign is "≥ " or empty.
-        say!(self, "no known leader, {sign}{length}", "leader tak diketahui, {sign}{length}")
+        say!(self, "no known leader, {sign}{length}")
     }
 
     pub(super) fn failure_label(self, finding: &Finding) -> String {
         match finding {
             Finding::TwoLeaders { term, .. } => {
-                say!(self, "two leaders in term {term}", "dua leader di term {term}")
+                say!(self, "two leaders in term {term}")
             }
             Finding::TwoVotes { term, .. } => {
-                say!(self, "two votes in term {term}", "dua suara di term {term}")
+                say!(self, "two votes in term {term}")
             }
-            Finding::LogsDiffer { .. } => say!(self, "logs differ", "log berbeda"),
-            Finding::History { .. } => say!(self, "contradiction", "kontradiksi"),
+            Finding::LogsDiffer { .. } => say!(self, "logs differ"),
+            Finding::History { .. } => say!(self, "contradiction"),
         }
     }
 
@@ -108,10 +100,10 @@ impl Language {
         match (leader.term, self.recorded_begin(leader)) {
             // Translators: the doubt is a remark such as "inferred".
             (Some(term), Some(doubt)) => {
-                say!(self, "{name} (term {term}, {doubt})", "{name} (term {term}, {doubt})")
+                say!(self, "{name} (term {term}, {doubt})")
             }
-            (Some(term), None) => say!(self, "{name} (term {term})", "{name} (term {term})"),
-            (None, Some(doubt)) => say!(self, "{name} ({doubt})", "{name} ({doubt})"),
+            (Some(term), None) => say!(self, "{name} (term {term})"),
+            (None, Some(doubt)) => say!(self, "{name} ({doubt})"),
             (None, None) => name.to_owned(),
         }
     }
@@ -128,29 +120,19 @@ impl Language {
         let Some(next) = next else {
             return Some(explained(match (first.begin, first.ending) {
                 // Other hours may have other leaders.
-                (_, Ending::NotLogged) if !is_whole => say!(
-                    self,
-                    "{one} is the only known leader in the time shown.",
-                    "{one} satu-satunya leader yang diketahui pada waktu yang ditampilkan."
-                ),
-                _ if !is_whole => {
-                    say!(self, "{one} led until {to}.", "{one} memimpin sampai {to}.")
+                (_, Ending::NotLogged) if !is_whole => {
+                    say!(self, "{one} is the only known leader in the time shown.")
                 }
-                (Begin::Earlier, Ending::NotLogged) => say!(
-                    self,
-                    "{one} is the only leader that the logs tell of.",
-                    "{one} satu-satunya leader yang disebut log."
-                ),
-                (_, Ending::NotLogged) => say!(
-                    self,
-                    "{one} leads from {from}. No line tells of a change.",
-                    "{one} memimpin sejak {from}. Tidak ada baris yang menyebut pergantian."
-                ),
-                _ => say!(
-                    self,
-                    "{one} led until {to}. No later leader is logged.",
-                    "{one} memimpin sampai {to}. Tidak ada leader berikutnya di log."
-                ),
+                _ if !is_whole => {
+                    say!(self, "{one} led until {to}.")
+                }
+                (Begin::Earlier, Ending::NotLogged) => {
+                    say!(self, "{one} is the only leader that the logs tell of.")
+                }
+                (_, Ending::NotLogged) => {
+                    say!(self, "{one} leads from {from}. No line tells of a change.")
+                }
+                _ => say!(self, "{one} led until {to}. No later leader is logged."),
             }));
         };
         let (other, elected) = (self.leader_name(summary, next), at(next.period.from_us));
@@ -163,20 +145,12 @@ impl Language {
                 self,
                 "{one} led until {to}. No leader is known for {apart}; then {other} leads from \
                  {elected}.",
-                "{one} memimpin sampai {to}. Selama {apart} tidak ada leader yang diketahui; \
-                 lalu {other} memimpin sejak {elected}.",
             ),
-            Ordering::Equal => say!(
-                self,
-                "{other} took over from {one} at {elected}.",
-                "{other} menggantikan {one} pada {elected}."
-            ),
+            Ordering::Equal => say!(self, "{other} took over from {one} at {elected}."),
             Ordering::Greater => say!(
                 self,
                 "{other} leads from {elected}, while {one} takes itself for the leader for \
                  another {apart}.",
-                "{other} memimpin sejak {elected}, sementara {one} masih menganggap dirinya \
-                 leader selama {apart}.",
             ),
         };
         let change = explained(change);
@@ -186,14 +160,9 @@ impl Language {
         if more == 0 {
             return Some(change);
         }
-        let later = say!(self, "Later changes: {more}.", "Pergantian berikutnya: {more}.");
-        let longest = longest.map(|longest| {
-            say!(
-                self,
-                "Longest time without a known leader: {longest}.",
-                "Terlama tanpa leader yang diketahui: {longest}."
-            )
-        });
+        let later = say!(self, "Later changes: {more}.");
+        let longest =
+            longest.map(|longest| say!(self, "Longest time without a known leader: {longest}."));
         Some(sentences([change, later].into_iter().chain(longest)))
     }
 
@@ -203,17 +172,13 @@ impl Language {
         Some(match (&report.verdict, summary.model) {
             (Verdict::Fails(_) | Verdict::NoEvidence, _) => return None,
             (Verdict::Holds, Some(Model::Coherence)) => {
-                say!(self, "The history is coherent.", "Riwayatnya koheren.")
+                say!(self, "The history is coherent.")
             }
             (Verdict::Holds, Some(Model::TotalQueue)) => {
-                say!(
-                    self,
-                    "Every acknowledged element came out of the queue.",
-                    "Setiap elemen yang diakui sudah keluar dari antrean."
-                )
+                say!(self, "Every acknowledged element came out of the queue.")
             }
             (Verdict::Holds, _) => {
-                say!(self, "The history is linearizable.", "Riwayatnya linearizable.")
+                say!(self, "The history is linearizable.")
             }
             (verdict, _) => self.recorded_verdict(summary, report.check, verdict),
         })
@@ -223,10 +188,6 @@ impl Language {
     pub(super) fn plain_headline(self, excerpt: &Excerpt) -> String {
         let [events, messages] =
             [excerpt.events.len(), excerpt.messages.len()].map(|it| grouped(it as u64));
-        say!(
-            self,
-            "No line here tells of a leader. Events: {events}. Messages: {messages}.",
-            "Tidak ada baris di sini yang menyebut leader. Peristiwa: {events}. Pesan: {messages}.",
-        )
+        say!(self, "No line here tells of a leader. Events: {events}. Messages: {messages}.",)
     }
 }

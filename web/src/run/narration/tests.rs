@@ -13,7 +13,7 @@ use crate::by_hand::Action::{DeliverAll, Switch, Tap};
 use crate::interventions::Command;
 use crate::run::{Play, Selection};
 
-const ENGLISH: Language = Language::English;
+const ENGLISH: Language = Language::ENGLISH;
 
 /// n3's ballot overtakes n1's, whose `accept` then comes too late for n2.
 const DUEL: &str = r#"{ "lockstep": 1, "lab": "paxos", "until": "1s",
@@ -86,7 +86,7 @@ fn the_users_move_is_told_apart_from_the_script() {
     act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2)))), Command::Crash.into()]);
     let sentence = |model: &Model, language| model.run.last_step(language).map(|it| it.sentence);
     assert_eq!(sentence(&model, ENGLISH).as_deref(), Some("You crashed n3."));
-    assert_eq!(sentence(&model, Language::Indonesian).as_deref(), Some("Anda mematikan n3."));
+    assert_eq!(sentence(&model, Language::indonesian()).as_deref(), Some("Anda mematikan n3."));
     assert_eq!(stepped(&mut model, 1)[0].sentence, "The script crashes n1.");
 }
 

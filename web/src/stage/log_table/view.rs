@@ -14,7 +14,7 @@ use crate::stage::log_table::{Summary, asked, summary};
 use crate::stage::server::{command, preset_key, state, term_class};
 use crate::ui::icons::state_class;
 use crate::words::number::{real, tenths, whole};
-use crate::words::{Language, Word, choose};
+use crate::words::{Language, Word, tr};
 
 /// The width of the column of names.
 const NAME_WIDTH: f64 = 42.0;
@@ -135,7 +135,7 @@ fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -
     let snapshot = (server.first_index > first).then(|| {
         let bar = cells(first, server.first_index - first);
         let name = language.word(Word::Snapshot);
-        let short = choose!(language, "snap.", "snap.");
+        let short = tr!(language, "snap.");
         let name = if bar.width < width(name) * 0.9 { short } else { name };
         let name = fitted("", Point::new(bar.middle(), baseline), name, bar.width - 4.0);
         html! { <g class="cell compacted">{ rectangle(bar) }{ name }</g> }

@@ -54,31 +54,19 @@ impl Language {
 
     fn asked_liars(self, answer: &str) -> [String; 2] {
         let statement = match self.named(answer) {
-            Some(liars) => say!(self, "{liars} lied", "{liars} telah berbohong"),
-            None => say!(self, "no server has lied", "belum ada server yang berbohong"),
+            Some(liars) => say!(self, "{liars} lied"),
+            None => say!(self, "no server has lied"),
         };
-        [say!(self, "Which servers have lied?", "Server mana yang telah berbohong?"), statement]
+        [say!(self, "Which servers have lied?"), statement]
     }
 
     fn asked_misled(self, answer: &str) -> [String; 2] {
-        let question = say!(
-            self,
-            "Which honest servers disagree after a lie?",
-            "Server jujur mana yang berselisih setelah ada kebohongan?",
-        );
+        let question = say!(self, "Which honest servers disagree after a lie?",);
         let statement = match self.named(answer) {
             Some(honest) => {
-                say!(
-                    self,
-                    "the honest servers {honest} disagree",
-                    "server jujur {honest} berselisih"
-                )
+                say!(self, "the honest servers {honest} disagree")
             }
-            None => say!(
-                self,
-                "no lie has made honest servers disagree",
-                "belum ada kebohongan yang membuat server jujur berselisih",
-            ),
+            None => say!(self, "no lie has made honest servers disagree",),
         };
         [question, statement]
     }
@@ -87,12 +75,12 @@ impl Language {
         let known = Check::all().find(|check| check.name() == name);
         let check = known.map_or(name, |check| self.check(check));
         let statement = match answer {
-            "holds" => say!(self, "“{check}” holds", "“{check}” terpenuhi"),
-            "fails" => say!(self, "“{check}” fails", "“{check}” dilanggar"),
-            "not reached" => say!(self, "“{check}” is not reached", "“{check}” belum tercapai"),
-            _ => say!(self, "“{check}” is not applicable", "“{check}” tidak berlaku"),
+            "holds" => say!(self, "“{check}” holds"),
+            "fails" => say!(self, "“{check}” fails"),
+            "not reached" => say!(self, "“{check}” is not reached"),
+            _ => say!(self, "“{check}” is not applicable"),
         };
-        [say!(self, "Does “{check}” hold?", "Apakah “{check}” terpenuhi?"), statement]
+        [say!(self, "Does “{check}” hold?"), statement]
     }
 
     /// The nodes of an answer in a row: "n1 and n2". `None` if there are none.
@@ -134,7 +122,7 @@ mod tests {
 
     #[test]
     fn every_query_is_a_question_and_every_answer_a_statement() {
-        let language = Language::English;
+        let language = Language::ENGLISH;
         for lab in Lab::with_protocol() {
             let asked = asked(lab);
             for (query, answer) in &asked {
@@ -142,7 +130,7 @@ mod tests {
                 assert!(question.ends_with('?') && !question.contains("  "), "{question}");
                 let statement = language.statement(lab, query, answer);
                 assert!(!statement.is_empty() && !statement.contains("  "), "{query}");
-                let other = Language::Indonesian.statement(lab, query, answer);
+                let other = Language::indonesian().statement(lab, query, answer);
                 assert!(!other.contains("nobody") && !other.contains("nothing"), "{other}");
                 let word = |query: &str| query.split(' ').next().map(str::to_owned);
                 let alike = asked.iter().filter(|(other, _)| word(other) == word(query));
@@ -156,7 +144,7 @@ mod tests {
     #[test]
     fn no_two_topics_of_a_lab_ask_the_same() {
         for (lab, language) in
-            Lab::ALL.into_iter().flat_map(|lab| Language::ALL.map(|it| (lab, it)))
+            Lab::ALL.into_iter().flat_map(|lab| Language::complete().map(|it| (lab, it)))
         {
             let open = |word: &str, count| format!("{word}{}", " …".repeat(count));
             let topics = topics(lab).into_iter().map(|topic| open(topic.word, topic.about.len()));
@@ -173,7 +161,7 @@ mod tests {
 
     #[test]
     fn who_does_something_is_one_or_several_or_nobody() {
-        let english = |query, answer| Language::English.statement(Lab::Locks, query, answer);
+        let english = |query, answer| Language::ENGLISH.statement(Lab::Locks, query, answer);
         assert_eq!(english("leader", "n3"), "n3 leads");
         assert_eq!(english("leader", "nobody"), "nobody leads");
         assert_eq!(english("queue stock", "c1 c2"), "c1 and c2 wait for stock");
@@ -181,8 +169,8 @@ mod tests {
         assert_eq!(english("committed", "at least 5"), "at least 5 entries are committed");
         assert_eq!(english("lost stock", "2"), "2 updates of stock are lost");
         assert_eq!(english("check log_matching", "fails"), "“Log matching” fails");
-        let indonesian = Language::Indonesian.statement(Lab::Locks, "holder stock", "nobody");
+        let indonesian = Language::indonesian().statement(Lab::Locks, "holder stock", "nobody");
         assert_eq!(indonesian, "tak ada yang memegang stock");
-        assert_eq!(Language::English.question(Lab::Raft, "leader"), "Who is the leader?");
+        assert_eq!(Language::ENGLISH.question(Lab::Raft, "leader"), "Who is the leader?");
     }
 }

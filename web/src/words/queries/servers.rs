@@ -3,7 +3,7 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, plural, say};
+use crate::words::{plural, say, tr};
 
 impl Asked<'_> {
     /// A question about servers or the store, and what is answered to it.
@@ -12,94 +12,64 @@ impl Asked<'_> {
         let nothing = answer == NOTHING;
         match word {
             "leader" => [
-                choose!(language, "Who is the leader?", "Siapa leader-nya?").to_owned(),
+                tr!(language, "Who is the leader?").to_owned(),
                 match language.named(answer) {
-                    None => say!(language, "nobody leads", "tak ada yang memimpin"),
-                    Some(who) => plural!(
-                        language,
-                        answer.split(' ').count(),
-                        "{who} leads",
-                        "{who} lead",
-                        "{who} memimpin"
-                    ),
+                    None => say!(language, "nobody leads"),
+                    Some(who) => {
+                        plural!(language, answer.split(' ').count(), "{who} leads", "{who} lead")
+                    }
                 },
             ],
-            "role" => [say!(language, "What is {of}'s role?", "Apa peran {of}?"), self.role()],
+            "role" => [say!(language, "What is {of}'s role?"), self.role()],
             "voted" => [
-                say!(language, "Who did {of} vote for?", "Siapa yang dipilih {of}?"),
+                say!(language, "Who did {of} vote for?"),
                 match language.named(answer) {
-                    None => say!(language, "{of} has not voted", "{of} belum memilih"),
+                    None => say!(language, "{of} has not voted"),
                     Some(whom) => {
-                        say!(language, "{of} has voted for {whom}", "{of} memilih {whom}")
+                        say!(language, "{of} has voted for {whom}")
                     }
                 },
             ],
             "leaders" => [
-                choose!(language, "Who claims to be leader?", "Siapa yang mengaku leader?")
-                    .to_owned(),
+                tr!(language, "Who claims to be leader?").to_owned(),
                 match language.named(answer) {
                     None => {
-                        say!(language, "nobody claims to be leader", "tak ada yang mengaku leader")
+                        say!(language, "nobody claims to be leader")
                     }
                     Some(who) => plural!(
                         language,
                         answer.split(' ').count(),
                         "{who} claims to be leader",
-                        "{who} claim to be leader",
-                        "{who} mengaku leader"
+                        "{who} claim to be leader"
                     ),
                 },
             ],
             "voters" => [
-                say!(
-                    language,
-                    "According to {of}, who may vote?",
-                    "Menurut {of}, siapa yang boleh memilih?"
-                ),
+                say!(language, "According to {of}, who may vote?"),
                 match language.named(answer) {
-                    None => say!(
-                        language,
-                        "according to {of}, nobody may vote",
-                        "menurut {of}, tak ada yang boleh memilih"
-                    ),
-                    Some(who) => say!(
-                        language,
-                        "according to {of}, {who} may vote",
-                        "menurut {of}, {who} boleh memilih"
-                    ),
+                    None => say!(language, "according to {of}, nobody may vote"),
+                    Some(who) => say!(language, "according to {of}, {who} may vote"),
                 },
             ],
             "snapshot" => [
-                say!(
-                    language,
-                    "Where does {of}'s snapshot end?",
-                    "Sampai entri mana snapshot {of}?",
-                ),
+                say!(language, "Where does {of}'s snapshot end?",),
                 match nothing {
-                    true => say!(language, "{of} has no snapshot", "{of} tidak punya snapshot"),
-                    false => say!(
-                        language,
-                        "{of} has a snapshot up to entry {answer}",
-                        "snapshot {of} sampai entri {answer}",
-                    ),
+                    true => say!(language, "{of} has no snapshot"),
+                    false => say!(language, "{of} has a snapshot up to entry {answer}",),
                 },
             ],
             "tuned" => [
-                say!(language, "What is {of}'s tuned timeout?", "Berapa timeout adaptif {of}?"),
+                say!(language, "What is {of}'s tuned timeout?"),
                 match nothing {
                     true => {
-                        say!(language, "{of} has no tuned timeout", "timeout {of} tidak adaptif")
+                        say!(language, "{of} has no tuned timeout")
                     }
-                    false => say!(
-                        language,
-                        "{of}'s tuned timeout is {answer} ms",
-                        "timeout adaptif {of} {answer} ms"
-                    ),
+                    false => say!(language, "{of}'s tuned timeout is {answer} ms"),
                 },
             ],
             "term" => [
-                say!(language, "Which term is {of} in?", "Di term berapa {of}?"),
-                say!(language, "{of} is in term {answer}", "{of} di term {answer}"),
+                say!(language, "Which term is {of} in?"),
+                say!(language, "{of} is in term {answer}"),
             ],
             _ => self.of_logs(),
         }
@@ -109,61 +79,38 @@ impl Asked<'_> {
         let Self { language, word, about: [of, ..], answer } = *self;
         match word {
             "entries" => [
-                say!(language, "How long is {of}'s log?", "Berapa panjang log {of}?"),
+                say!(language, "How long is {of}'s log?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "{of}'s log has no entries",
-                        "log {of} berisi tidak ada entri"
-                    ),
+                    NOTHING => say!(language, "{of}'s log has no entries"),
                     _ => plural!(
                         language,
                         count(answer),
                         "{of}'s log has {answer} entry",
-                        "{of}'s log has {answer} entries",
-                        "log {of} berisi {answer} entri"
+                        "{of}'s log has {answer} entries"
                     ),
                 },
             ],
             "committed" => [
-                say!(
-                    language,
-                    "How many entries are committed?",
-                    "Berapa entri yang sudah di-commit?"
-                ),
+                say!(language, "How many entries are committed?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "no entries are committed",
-                        "tidak ada entri sudah di-commit"
-                    ),
+                    NOTHING => say!(language, "no entries are committed"),
                     _ => plural!(
                         language,
                         count(answer),
                         "{answer} entry is committed",
-                        "{answer} entries are committed",
-                        "{answer} entri sudah di-commit"
+                        "{answer} entries are committed"
                     ),
                 },
             ],
             "copies" => [
-                say!(
-                    language,
-                    "How many servers store {of}'s request?",
-                    "Berapa server yang menyimpan permintaan {of}?"
-                ),
+                say!(language, "How many servers store {of}'s request?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "no servers store {of}'s request",
-                        "tidak ada server menyimpan permintaan {of}"
-                    ),
+                    NOTHING => say!(language, "no servers store {of}'s request"),
                     _ => plural!(
                         language,
                         count(answer),
                         "{answer} server stores {of}'s request",
-                        "{answer} servers store {of}'s request",
-                        "{answer} server menyimpan permintaan {of}"
+                        "{answer} servers store {of}'s request"
                     ),
                 },
             ],
@@ -175,11 +122,11 @@ impl Asked<'_> {
     fn role(&self) -> String {
         let Self { language, about: [of, ..], answer, .. } = *self;
         match answer {
-            "leader" => say!(language, "{of} is a leader", "{of} adalah leader"),
-            "follower" => say!(language, "{of} is a follower", "{of} adalah follower"),
-            "candidate" => say!(language, "{of} is a candidate", "{of} adalah candidate"),
-            "paused" => say!(language, "{of} is paused", "{of} dijeda"),
-            _ => say!(language, "{of} is down", "{of} mati"),
+            "leader" => say!(language, "{of} is a leader"),
+            "follower" => say!(language, "{of} is a follower"),
+            "candidate" => say!(language, "{of} is a candidate"),
+            "paused" => say!(language, "{of} is paused"),
+            _ => say!(language, "{of} is down"),
         }
     }
 
@@ -187,75 +134,50 @@ impl Asked<'_> {
         let Self { language, word, about: [of, ..], answer } = *self;
         match word {
             "kept" => [
-                say!(
-                    language,
-                    "Is {of}'s last request committed?",
-                    "Apakah permintaan terakhir {of} di-commit?",
-                ),
+                say!(language, "Is {of}'s last request committed?",),
                 language.either(
                     answer,
-                    say!(language, "{of}'s request is committed", "permintaan {of} di-commit"),
-                    say!(
-                        language,
-                        "{of}'s request is not committed",
-                        "permintaan {of} tidak di-commit",
-                    ),
+                    say!(language, "{of}'s request is committed"),
+                    say!(language, "{of}'s request is not committed",),
                 ),
             ],
             "told" => [
-                say!(language, "What answer did {of} get?", "Apa jawaban untuk {of}?"),
+                say!(language, "What answer did {of} get?"),
                 match answer {
                     NOTHING | "nothing yet" => {
-                        say!(language, "{of} is waiting for an answer", "{of} menunggu jawaban")
+                        say!(language, "{of} is waiting for an answer")
                     }
-                    "unknown" => say!(
-                        language,
-                        "{of} does not know its request's outcome",
-                        "{of} tidak tahu hasil permintaannya",
-                    ),
+                    "unknown" => say!(language, "{of} does not know its request's outcome",),
                     _ => {
-                        say!(
-                            language,
-                            "{of} got the answer: {answer}",
-                            "{of} mendapat jawaban: {answer}"
-                        )
+                        say!(language, "{of} got the answer: {answer}")
                     }
                 },
             ],
             "answered" => [
-                say!(language, "Did {of} get an answer?", "Apakah {of} mendapat jawaban?"),
+                say!(language, "Did {of} get an answer?"),
                 language.either(
                     answer,
-                    say!(language, "{of} has an answer", "{of} mendapat jawaban"),
-                    say!(language, "{of} has no answer", "{of} tidak mendapat jawaban"),
+                    say!(language, "{of} has an answer"),
+                    say!(language, "{of} has no answer"),
                 ),
             ],
             "outcome" => self.outcome(),
             "latency" => [
-                say!(language, "How long did {of} wait, in ms?", "Berapa ms {of} menunggu?"),
+                say!(language, "How long did {of} wait, in ms?"),
                 match answer {
-                    NOTHING => say!(language, "{of} has no answer", "{of} tidak mendapat jawaban"),
-                    _ => say!(
-                        language,
-                        "{of}'s request took {answer} ms",
-                        "permintaan {of} butuh {answer} ms",
-                    ),
+                    NOTHING => say!(language, "{of} has no answer"),
+                    _ => say!(language, "{of}'s request took {answer} ms",),
                 },
             ],
             "survivors" => [
-                say!(
-                    language,
-                    "How many servers are outside the largest place?",
-                    "Berapa server yang ada di luar tempat terbesar?",
-                ),
+                say!(language, "How many servers are outside the largest place?",),
                 match answer {
-                    NOTHING => say!(language, "no server has a place", "server tak punya tempat"),
+                    NOTHING => say!(language, "no server has a place"),
                     _ => plural!(
                         language,
                         count(answer),
                         "{answer} server is outside the largest place",
-                        "{answer} servers are outside the largest place",
-                        "{answer} server ada di luar tempat terbesar"
+                        "{answer} servers are outside the largest place"
                     ),
                 },
             ],
@@ -266,37 +188,13 @@ impl Asked<'_> {
     /// What became of one request.
     fn outcome(&self) -> [String; 2] {
         let Self { language, about: [of, number, _], answer, .. } = *self;
-        let question = say!(
-            language,
-            "What happened to {of}'s request {number}?",
-            "Apa hasil permintaan ke-{number} {of}?"
-        );
+        let question = say!(language, "What happened to {of}'s request {number}?");
         let statement = match answer {
-            NOTHING => say!(
-                language,
-                "{of}'s request {number} is never sent",
-                "permintaan ke-{number} {of} tidak dikirim"
-            ),
-            "committed" => say!(
-                language,
-                "{of}'s request {number} is committed, but not answered",
-                "permintaan ke-{number} {of} di-commit, tetapi tak dijawab"
-            ),
-            "uncommitted" => say!(
-                language,
-                "{of}'s request {number} is not committed",
-                "permintaan ke-{number} {of} tidak di-commit"
-            ),
-            "unanswered" => say!(
-                language,
-                "{of}'s request {number} is not answered",
-                "permintaan ke-{number} {of} tidak dijawab"
-            ),
-            _ => say!(
-                language,
-                "{of}'s request {number} is answered: {answer}",
-                "permintaan ke-{number} {of} dijawab: {answer}"
-            ),
+            NOTHING => say!(language, "{of}'s request {number} is never sent"),
+            "committed" => say!(language, "{of}'s request {number} is committed, but not answered"),
+            "uncommitted" => say!(language, "{of}'s request {number} is not committed"),
+            "unanswered" => say!(language, "{of}'s request {number} is not answered"),
+            _ => say!(language, "{of}'s request {number} is answered: {answer}"),
         };
         [question, statement]
     }
@@ -306,10 +204,10 @@ impl Asked<'_> {
     pub(crate) fn value(&self) -> [String; 2] {
         let Self { language, about: [of, ..], answer, .. } = *self;
         let statement = match answer {
-            NOTHING => say!(language, "{of} has no value", "{of} tidak punya nilai"),
+            NOTHING => say!(language, "{of} has no value"),
             _ => format!("{of} = {answer}"),
         };
-        [say!(language, "What is the value of {of}?", "Berapa nilai {of}?"), statement]
+        [say!(language, "What is the value of {of}?"), statement]
     }
 }
 

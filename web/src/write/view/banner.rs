@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::run::Run;
 use crate::ui::Page;
 use crate::words::number::grouped;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 use crate::worker::test::Tally;
 use crate::write::update::MORE_RUNS;
 use crate::write::view::button;
@@ -57,12 +57,7 @@ impl Banner {
         let title = list::title(writing.challenge, language);
         let faults = tasks::task(writing.challenge, language).faults;
         let [headline, remark] = words::passed(language, tally, faults);
-        Self {
-            verdict: say!(language, "Passed: {title}", "Lolos: {title}"),
-            headline,
-            remark,
-            failure_step: None,
-        }
+        Self { verdict: say!(language, "Passed: {title}"), headline, remark, failure_step: None }
     }
 
     /// Draws it, with the buttons that lead on.
@@ -83,8 +78,8 @@ impl Banner {
 }
 
 fn to_failure(step: u64, run: &Run, page: &Page<Action>) -> Html {
-    let replay = choose!(page.language, "Watch from the start", "Tonton dari awal");
-    let back = choose!(page.language, "Go to the failure", "Ke saat gagal");
+    let replay = tr!(page.language, "Watch from the start");
+    let back = tr!(page.language, "Go to the failure");
     match run.scene.steps() {
         0 if step == 0 => Html::default(),
         now if now == step => button(page, "button", replay, Action::Replay),
@@ -96,9 +91,9 @@ fn after_pass(writing: &Writing, page: &Page<Action>) -> Html {
     let (language, runs) = (page.language, grouped(MORE_RUNS));
     let next = list::in_order().skip_while(|it| *it != writing.challenge).nth(1).map(|next| {
         let title = list::title(next, language);
-        let label = say!(language, "Next: {title}", "Lanjut: {title}");
+        let label = say!(language, "Next: {title}");
         button(page, "button strong", &label, Action::Choose(next))
     });
-    let more = say!(language, "Try {runs} more runs", "Coba {runs} simulasi lagi");
+    let more = say!(language, "Try {runs} more runs");
     html! { <>{ button(page, "button", &more, Action::TestMore) }{ for next }</> }
 }

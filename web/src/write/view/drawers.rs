@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::run::Run;
 use crate::ui::Page;
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 use crate::write::words::{self, api, tasks};
 use crate::write::{Action, Drawer, Writing};
 
@@ -54,22 +54,14 @@ fn Reference(props: &Props) -> Html {
 fn task(challenge: Challenge, language: Language) -> Html {
     let tasks::Task { input, output, faults, checks } = tasks::task(challenge, language);
     let names = [
-        choose!(language, "You get", "Masukan"),
-        choose!(language, "You do", "Tugas"),
-        choose!(language, "Faults", "Gangguan"),
-        choose!(language, "Checked", "Diuji", context = "heading of the checks of a task"),
+        tr!(language, "You get"),
+        tr!(language, "You do"),
+        tr!(language, "Faults"),
+        tr!(language, "Checked", context = "heading of the checks of a task"),
     ];
-    let form = choose!(
-        language,
-        "`reply {id}` stands for the message `{ type: \"reply\", id }`.",
-        "`reply {id}` berarti pesan `{ type: \"reply\", id }`."
-    );
-    let story = choose!(
-        language,
-        "Watch the story behind this challenge",
-        "Tonton cerita di balik tantangan ini"
-    );
-    let has_reply = tasks::task(challenge, Language::English).output.contains("`reply");
+    let form = tr!(language, "`reply {id}` stands for the message `{ type: \"reply\", id }`.");
+    let story = tr!(language, "Watch the story behind this challenge");
+    let has_reply = tasks::task(challenge, Language::ENGLISH).output.contains("`reply");
     let row = |(name, text): (&'static str, &'static str)| {
         html! { <><dt>{ name }</dt><dd>{ with_code(text) }</dd></> }
     };
@@ -108,7 +100,7 @@ fn console(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
         shown.flat_map(|it| it.console.iter().map(|line| (it.node, line))).collect();
     lines.sort_by_key(|(_, line)| line.step);
     let choice = |node: Option<NodeId>| {
-        let all = || choose!(language, "All", "Semua").to_owned();
+        let all = || tr!(language, "All").to_owned();
         html! {
             <button
                 class="button"
@@ -130,11 +122,8 @@ fn console(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
             </li>
         }
     };
-    let nothing = choose!(
-        language,
-        "Nothing has been printed up to this moment. Use `console.log(…)`.",
-        "Belum ada yang dicetak sampai saat ini. Pakai `console.log(…)`.",
-    );
+    let nothing =
+        tr!(language, "Nothing has been printed up to this moment. Use `console.log(…)`.",);
     html! {
         <div class="console">
             <div>{ choice(None) }{ for servers.iter().map(|it| choice(Some(it.node))) }</div>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::ui::Page;
 use crate::ui::dropdown::Dropdown;
 use crate::ui::file::read;
-use crate::words::choose;
+use crate::words::tr;
 use crate::write::view::button;
 use crate::write::{Action, Drawer, Writing, words};
 
@@ -25,8 +25,8 @@ pub(super) fn row(writing: &Writing, page: &Page<Action>, hand_in: Html) -> Html
     };
     let record = writing.record();
     let is_saved = record.draft.is_some() && !record.is_unsaved && writing.foreign.is_none();
-    let saved = choose!(language, "Saved", "Tersimpan");
-    let place = choose!(language, "Saved in this browser", "Tersimpan di browser ini");
+    let saved = tr!(language, "Saved");
+    let place = tr!(language, "Saved in this browser");
     html! {
         <div class="code-foot">
             { for [Drawer::Task, Drawer::Api, Drawer::Console].map(toggle) }
@@ -39,17 +39,17 @@ pub(super) fn row(writing: &Writing, page: &Page<Action>, hand_in: Html) -> Html
 
 /// Draws the button that saves the text as a file.
 pub(super) fn save(page: &Page<Action>) -> Html {
-    let label = choose!(page.language, "Save as a .js file", "Simpan sebagai berkas .js");
+    let label = tr!(page.language, "Save as a .js file");
     button(page, "button", label, Action::Save)
 }
 
 fn menu(writing: &Writing, page: &Page<Action>) -> Html {
     let language = page.language;
-    let file = choose!(language, "File", "Berkas", context = "name of a menu");
-    let open = choose!(language, "Open a .js file…", "Buka berkas .js…");
-    let link = choose!(language, "Copy a link to this code", "Salin tautan ke kode ini");
-    let reset = choose!(language, "Reset to starter", "Kembali ke kode awal");
-    let earlier = choose!(language, "Restore an earlier version", "Pulihkan versi sebelumnya");
+    let file = tr!(language, "File", context = "name of a menu");
+    let open = tr!(language, "Open a .js file…");
+    let link = tr!(language, "Copy a link to this code");
+    let reset = tr!(language, "Reset to starter");
+    let earlier = tr!(language, "Restore an earlier version");
     let load = page.dispatch.reform(Action::Load);
     let onchange = move |event: Event| {
         let files = event.target_dyn_into().and_then(|input: HtmlInputElement| input.files());

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::run::Run;
 use crate::timeline::Timeline;
 use crate::ui::Page;
-use crate::words::{Word, choose, say};
+use crate::words::{Word, say, tr};
 use crate::write::marks::{Handler, Marks};
 use crate::write::{Action, Problem, Writing, list, words};
 
@@ -36,7 +36,7 @@ pub(crate) fn challenges(
     is_solved: &dyn Fn(&str) -> bool,
 ) -> Html {
     let language = page.language;
-    let passed = choose!(language, "passed", "lolos", context = "state of a challenge");
+    let passed = tr!(language, "passed", context = "state of a challenge");
     let item = |challenge: Challenge| {
         let is_passed = is_solved(&list::record(challenge));
         let sign = match challenge as usize {
@@ -61,7 +61,7 @@ pub(crate) fn challenges(
         }
     };
     html! {
-        <nav class="challenges" aria-label={choose!(language, "Challenges", "Tantangan")}>
+        <nav class="challenges" aria-label={tr!(language, "Challenges")}>
             <ol>{ for list::in_order().map(item) }</ol>
         </nav>
     }
@@ -74,8 +74,8 @@ pub(crate) fn switch(writing: &Writing, page: &Page<Action>) -> Html {
         let pressed = (writing.shows_run == shows_run).to_string();
         html! { <button class="button" aria-pressed={pressed} {onclick}>{ label }</button> }
     };
-    let code = choose!(page.language, "Code", "Kode", context = "noun");
-    let run = choose!(page.language, "Picture", "Gambar", context = "picture of a run");
+    let code = tr!(page.language, "Code", context = "noun");
+    let run = tr!(page.language, "Picture", context = "picture of a run");
     html! { <div class="code-switch">{ button(code, false) }{ button(run, true) }</div> }
 }
 
@@ -113,14 +113,10 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
 /// Draws the goal with Run and Test, and a test's progress.
 fn head(writing: &Writing, page: &Page<Action>) -> Html {
     let language = page.language;
-    let run = choose!(language, "Run", "Jalankan", context = "verb");
-    let test = choose!(language, "Test", "Uji", context = "verb");
-    let stop = choose!(language, "Stop", "Hentikan");
-    let keys = choose!(
-        language,
-        "Run has no faults. Test (Ctrl+Enter) searches for a failure.",
-        "Uji (Ctrl+Enter) mencari simulasi yang gagal."
-    );
+    let run = tr!(language, "Run", context = "verb");
+    let test = tr!(language, "Test", context = "verb");
+    let stop = tr!(language, "Stop");
+    let keys = tr!(language, "Run has no faults. Test (Ctrl+Enter) searches for a failure.");
     // One button for both, so that it keeps the focus.
     let (label, action) =
         if writing.test.is_some() { (stop, Action::Stop) } else { (test, Action::Test) };
@@ -158,12 +154,10 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
     let long =
         (bytes > Program::MAX_BYTES).then(|| trouble(&words::too_long(language, bytes), None));
     let unsaved = writing.record().is_unsaved.then(|| {
-        let text = choose!(
+        let text = tr!(
             language,
             "This browser's storage is full or blocked. Your code lasts only until you close \
              this page.",
-            "Penyimpanan browser ini penuh atau diblokir. Kode Anda hanya bertahan sampai halaman \
-             ini ditutup.",
         );
         trouble(text, Some(foot::save(page)))
     });
@@ -173,22 +167,15 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
 /// Says so if the editor shows other code than the draft, or than the run.
 fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     let (text, label, action) = if writing.foreign.is_some() {
-        let text = choose!(
-            page.language,
-            "This is not your draft. If you edit it, yours is kept under File.",
-            "Ini bukan draf Anda. Jika diubah, draf Anda ada di Berkas."
-        );
-        let label = choose!(page.language, "Show my draft", "Lihat draf saya");
+        let text =
+            tr!(page.language, "This is not your draft. If you edit it, yours is kept under File.");
+        let label = tr!(page.language, "Show my draft");
         (text, label, Action::ShowDraft)
     } else if writing.is_text_of(run) {
         return Html::default();
     } else {
-        let text = choose!(
-            page.language,
-            "The run shows an earlier version of this code.",
-            "Simulasi ini memakai versi kode sebelumnya."
-        );
-        let label = choose!(page.language, "Show that version", "Lihat versi itu");
+        let text = tr!(page.language, "The run shows an earlier version of this code.");
+        let label = tr!(page.language, "Show that version");
         (text, label, Action::ShowRunCode)
     };
     html! { <div class="code-note"><p>{ text }</p>{ button(page, "button", label, action) }</div> }
@@ -201,9 +188,9 @@ fn editor(writing: &Writing, run: &Run, timeline: &Timeline, page: &Page<Action>
     let badge = handler.map(|Handler { node, is_current, .. }| {
         let node = names.name(node);
         if is_current {
-            say!(language, "{node} just ran this", "{node} baru menjalankan ini")
+            say!(language, "{node} just ran this")
         } else {
-            say!(language, "{node} last ran this", "{node} terakhir menjalankan ini")
+            say!(language, "{node} last ran this")
         }
     });
     let dispatch = page.dispatch.clone();
@@ -213,11 +200,7 @@ fn editor(writing: &Writing, run: &Run, timeline: &Timeline, page: &Page<Action>
             dispatch.emit(Action::Edit(text));
         }
     };
-    let label = choose!(
-        language,
-        "Your node's code. Press Escape and then Tab to leave the editor.",
-        "Kode node Anda. Tekan Escape lalu Tab untuk keluar dari editor.",
-    );
+    let label = tr!(language, "Your node's code. Press Escape and then Tab to leave the editor.",);
     html! {
         <code-editor
             key={writing.edition}

@@ -9,9 +9,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Three Paxos servers have promised n1's ballot. n1 votes for X, and asks the other two \
-             to vote for it too.",
-            "Tiga server Paxos sudah berjanji pada ballot n1. n1 memberi suara untuk X, dan \
-             meminta suara dua server lainnya."
+             to vote for it too."
         ),
     )
     .without_picture(),
@@ -20,10 +18,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "n1 and n2 voted for X in one ballot, and n1 crashed. n3 has never heard of X, and \
-             wants Y. It begins a higher ballot, and needs promises from a majority.",
-            "n1 dan n2 memberi suara untuk X dalam satu ballot, lalu n1 crash. n3 belum pernah \
-             mendengar X, dan ingin Y. Ia memulai ballot lebih tinggi, dan butuh janji dari \
-             mayoritas."
+             wants Y. It begins a higher ballot, and needs promises from a majority."
         ),
     ),
     asks(
@@ -31,9 +26,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Three of five servers have chosen X in ballot 2.1. n4 has promised only ballot 1.5, \
-             whose accept for Y is still on its way to n4.",
-            "Tiga dari lima server sudah memilih X di ballot 2.1. n4 baru berjanji pada ballot \
-             1.5, yang accept-nya untuk Y masih dalam perjalanan ke n4."
+             whose accept for Y is still on its way to n4."
         ),
     ),
     asks(
@@ -41,9 +34,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "Three of five servers voted for X in ballot 2.1. n4 and n5 voted for Y in ballot 1.5. \
-             n5 still wants Y, and begins a higher ballot.",
-            "Tiga dari lima server memberi suara untuk X di ballot 2.1. n4 dan n5 memberi suara \
-             untuk Y di ballot 1.5. n5 masih ingin Y, dan memulai ballot lebih tinggi."
+             n5 still wants Y, and begins a higher ballot."
         ),
     ),
     asks(
@@ -51,9 +42,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Of three Paxos servers, n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X \
-             in a higher ballot. There are no other votes.",
-            "Dari tiga server Paxos, n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, \
-             dan n3 untuk X di ballot lebih tinggi. Tidak ada suara lain."
+             in a higher ballot. There are no other votes."
         ),
     )
     .without_picture(),
@@ -62,9 +51,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "n1 voted for X in ballot 1.1, n2 for Y in 2.2, and n3 for X in a higher ballot. n3 \
-             has crashed. n1 begins a new ballot, which only n2 can answer.",
-            "n1 memberi suara untuk X di ballot 1.1, n2 untuk Y di 2.2, dan n3 untuk X di ballot \
-             lebih tinggi. n3 crash. n1 memulai ballot baru, yang hanya bisa dijawab n2."
+             has crashed. n1 begins a new ballot, which only n2 can answer."
         ),
     ),
     asks(
@@ -73,10 +60,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         text!(
             "n1 wants X and n3 wants Y. n3's prepare has reached n2 just before n1's accept. An \
              overtaken proposer begins a higher ballot at once, and all messages take equally \
-             long.",
-            "n1 ingin X dan n3 ingin Y. Prepare dari n3 tiba di n2 tepat sebelum accept dari n1. \
-             Proposer yang disalip langsung memulai ballot lebih tinggi, dan semua pesan sama \
-             lamanya."
+             long."
         ),
     ),
     asks(
@@ -84,9 +68,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "Two Paxos proposers keep overtaking each other. From now on, an overtaken proposer \
-             waits for a random time, longer than a ballot takes.",
-            "Dua proposer Paxos terus saling menyalip. Mulai sekarang, proposer yang disalip \
-             menunggu selama waktu acak, lebih lama daripada satu ballot."
+             waits for a random time, longer than a ballot takes."
         ),
     ),
     asks(
@@ -94,9 +76,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "n1 wants X and n3 wants Y. No server crashes and no message is lost, but a proposer \
-             that has asked for promises is paused until the other overtakes it.",
-            "n1 ingin X dan n3 ingin Y. Tak ada server yang crash atau pesan yang hilang, tetapi \
-             proposer yang sudah meminta janji dijeda sampai disalip yang lain."
+             that has asked for promises is paused until the other overtakes it."
         ),
     ),
     asks(
@@ -104,9 +84,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In Multi-Paxos, the leader's requests for votes in slot 3 were lost. It goes on, and \
-             asks for votes for c1's command in slot 4.",
-            "Dalam Multi-Paxos, permintaan suara leader untuk slot 3 hilang. Ia lanjut, dan \
-             meminta suara untuk perintah c1 di slot 4."
+             asks for votes for c1's command in slot 4."
         ),
     ),
     asks(
@@ -114,9 +92,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "In Multi-Paxos, slots 1, 2 and 4 are chosen. The leader n1, which alone has voted in \
-             slot 3, crashes. n2 takes over with n3's promise.",
-            "Dalam Multi-Paxos, slot 1, 2, dan 4 sudah terpilih. Leader n1, satu-satunya yang \
-             memberi suara di slot 3, crash. n2 mengambil alih dengan janji n3."
+             slot 3, crashes. n2 takes over with n3's promise."
         ),
     ),
     asks(
@@ -124,9 +100,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "n1 and n2 have chosen three commands in ballot 1.1. n1 crashes. n3 restarts with an \
-             empty log, and asks n2 to promise ballot 1.3.",
-            "n1 dan n2 sudah memilih tiga perintah di ballot 1.1. n1 crash. n3 hidup lagi dengan \
-             log kosong, dan meminta janji n2 untuk ballot 1.3."
+             empty log, and asks n2 to promise ballot 1.3."
         ),
     ),
     asks(
@@ -134,9 +108,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "In Multi-Paxos, n1 and n2 have chosen commands for slots 1 to 3, and n1 has crashed. \
-             n3, whose log is empty, becomes the leader with n2's promise.",
-            "Dalam Multi-Paxos, n1 dan n2 sudah memilih perintah untuk slot 1 sampai 3, lalu n1 \
-             crash. n3, yang log-nya kosong, menjadi leader dengan janji n2."
+             n3, whose log is empty, becomes the leader with n2's promise."
         ),
     ),
     asks(
@@ -144,9 +116,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. \
-             n1 leads. n3 and n4 crash, and c1 sends a command.",
-            "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. \
-             n1 memimpin. n3 dan n4 crash, lalu c1 mengirim perintah."
+             n1 leads. n3 and n4 crash, and c1 sends a command."
         ),
     ),
     asks(
@@ -154,9 +124,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "Among four Paxos servers, a new leader needs 3 promises and a command needs 2 votes. \
-             n3 and n4 are down, and the leader n1 has restarted. n2 begins a ballot.",
-            "Di antara empat server Paxos, leader baru butuh 3 janji dan perintah butuh 2 suara. \
-             n3 dan n4 mati, dan leader n1 baru di-restart. n2 memulai ballot."
+             n3 and n4 are down, and the leader n1 has restarted. n2 begins a ballot."
         ),
     ),
     as_told("paxos-disjoint-quorums", 1),
@@ -165,9 +133,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Both phases of Paxos need only 2 of the 4 servers here. n1 and n2 have chosen X. \
-             Behind a partition, n4 wants Y, and can reach n3.",
-            "Kedua fase Paxos di sini hanya butuh 2 dari 4 server. n1 dan n2 sudah memilih X. Di \
-             balik partisi, n4 ingin Y, dan bisa menghubungi n3."
+             Behind a partition, n4 wants Y, and can reach n3."
         ),
     ),
     asks(
@@ -175,9 +141,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "In two-phase commit, n1, n2 and n3 have locked their accounts and voted yes. The \
-             coordinator is about to write its decision to disk.",
-            "Dalam two-phase commit, n1, n2, dan n3 sudah mengunci rekeningnya dan menjawab ya. \
-             Koordinator akan menulis keputusannya ke disk."
+             coordinator is about to write its decision to disk."
         ),
     ),
     asks(
@@ -185,9 +149,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         5,
         text!(
             "In two-phase commit, the coordinator has a commit record for T1. All three \
-             participants have committed, and are sending their acknowledgements (acks).",
-            "Dalam two-phase commit, koordinator punya catatan commit untuk T1. Ketiga partisipan \
-             sudah commit, dan sedang mengirim konfirmasi (ack)."
+             participants have committed, and are sending their acknowledgements (acks)."
         ),
     ),
     asks(
@@ -195,9 +157,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In two-phase commit, transfer T1 involves n1, n2 and n3. n1 and n2 have voted yes. n3 \
-             is down, and the coordinator's timeout is about to expire.",
-            "Dalam two-phase commit, transfer T1 melibatkan n1, n2, dan n3. n1 dan n2 menjawab ya. \
-             n3 mati, dan timeout koordinator hampir habis."
+             is down, and the coordinator's timeout is about to expire."
         ),
     ),
     asks(
@@ -205,9 +165,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "In two-phase commit, n1, n2 and n3 each hold one account. n3 is down, so the \
-             coordinator has aborted T1, which involved all three.",
-            "Dalam two-phase commit, n1, n2, dan n3 masing-masing memegang satu rekening. n3 mati, \
-             jadi koordinator membatalkan T1, yang melibatkan ketiganya."
+             coordinator has aborted T1, which involved all three."
         ),
     ),
     asks(
@@ -215,18 +173,14 @@ pub(super) const QUESTIONS: &[Practised] = &[
         1,
         text!(
             "In two-phase commit, all three participants have voted yes on transfer T1. The \
-             coordinator is about to crash, before it decides.",
-            "Dalam two-phase commit, ketiga partisipan menjawab ya untuk transfer T1. Koordinator \
-             akan crash sebelum memutuskan."
+             coordinator is about to crash, before it decides."
         ),
     ),
     asks(
         "commit-blocks",
         2,
         text!(
-            "In two-phase commit, n1, n2 and n3 voted yes on T1, whose coordinator then crashed.",
-            "Dalam two-phase commit, n1, n2, dan n3 menjawab ya untuk T1, lalu koordinatornya \
-             crash."
+            "In two-phase commit, n1, n2 and n3 voted yes on T1, whose coordinator then crashed."
         ),
     ),
     asks(
@@ -234,9 +188,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "In two-phase commit, all voted yes on T1, but the coordinator crashed before it wrote \
-             a decision. Its disk records only commits.",
-            "Dalam two-phase commit, semua menjawab ya untuk T1, tetapi koordinator crash sebelum \
-             menulis keputusan. Disknya hanya mencatat commit."
+             a decision. Its disk records only commits."
         ),
     ),
     asks(
@@ -244,9 +196,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In two-phase commit, the coordinator decided to commit T1 and crashed. Only n1 got \
-             the decision. n2 and n3 are in doubt, and will ask every node for it.",
-            "Dalam two-phase commit, koordinator memutuskan commit untuk T1 lalu crash. Hanya n1 \
-             yang menerima keputusannya. n2 dan n3 ragu, dan akan bertanya ke semua node."
+             the decision. n2 and n3 are in doubt, and will ask every node for it."
         ),
     ),
     asks(
@@ -254,9 +204,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "n1 has committed transfer T1 and paid 30, and is cut off. n2 and n3 are in doubt. The \
-             coordinator has lost its disk, and presumes abort where it has no record.",
-            "n1 sudah meng-commit transfer T1 dan membayar 30, lalu terputus. n2 dan n3 ragu. \
-             Koordinator kehilangan disknya, dan menganggap transaksi tanpa catatan sebagai abort."
+             coordinator has lost its disk, and presumes abort where it has no record."
         ),
     ),
     asks(
@@ -264,9 +212,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "n1 has committed transfer T1 and paid 30. Behind a partition, n2 and n3, which should \
-             receive the money, have aborted T1.",
-            "n1 sudah meng-commit transfer T1 dan membayar 30. Di balik partisi, n2 dan n3, yang \
-             seharusnya menerima uang itu, membatalkan T1."
+             receive the money, have aborted T1."
         ),
     )
     .without_picture(),
@@ -275,9 +221,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In three-phase commit, all have voted yes on T1. The coordinator has crashed before \
-             sending any pre-commit. The participants will time out and compare their states.",
-            "Dalam three-phase commit, semua menjawab ya untuk T1. Koordinator crash sebelum \
-             mengirim pre-commit. Partisipan akan timeout dan membandingkan statusnya."
+             sending any pre-commit. The participants will time out and compare their states."
         ),
     ),
     asks(
@@ -285,9 +229,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In three-phase commit, only n1 got pre-commit before the coordinator crashed. A \
-             partition cuts n1 off, and it takes the silence of n2 and n3 for crashes.",
-            "Dalam three-phase commit, hanya n1 yang menerima pre-commit sebelum koordinator \
-             crash. Partisi memutus n1, dan ia menganggap n2 dan n3 yang diam itu crash."
+             partition cuts n1 off, and it takes the silence of n2 and n3 for crashes."
         ),
     ),
     asks(
@@ -296,9 +238,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         text!(
             "In three-phase commit, all voted yes, but only n1 got pre-commit before the \
              coordinator crashed. A partition cuts n1 off, and n2 and n3 take its silence for a \
-             crash.",
-            "Dalam three-phase commit, semua menjawab ya, tetapi hanya n1 yang menerima pre-commit \
-             sebelum koordinator crash. Partisi memutus n1, dan n2 serta n3 menganggapnya crash."
+             crash."
         ),
     ),
     asks(
@@ -306,9 +246,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         1,
         text!(
             "All participants voted yes on T1. The coordinator proposes commit to three Paxos \
-             acceptors, a1 to a3.",
-            "Semua partisipan menjawab ya untuk T1. Koordinator mengusulkan commit kepada tiga \
-             acceptor Paxos, a1 sampai a3."
+             acceptors, a1 to a3."
         ),
     ),
     asks(
@@ -316,9 +254,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Two of three Paxos acceptors, a1 and a2, accepted commit for T1. The coordinator \
-             crashed. n1 takes over with a higher ballot, which a1 and a2 promise.",
-            "Dua dari tiga acceptor Paxos, a1 dan a2, menerima commit untuk T1. Koordinator crash. \
-             n1 mengambil alih dengan ballot lebih tinggi, dan mendapat janji a1 dan a2."
+             crashed. n1 takes over with a higher ballot, which a1 and a2 promise."
         ),
     )
     .without_picture(),
@@ -327,9 +263,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "Three Paxos acceptors hold the decision on T1, whose coordinator has crashed. \
-             Participant n3 is in doubt, and a partition leaves it only acceptor a3.",
-            "Tiga acceptor Paxos menyimpan keputusan T1, yang koordinatornya crash. Partisipan n3 \
-             ragu, dan karena partisi ia hanya bisa menghubungi acceptor a3."
+             Participant n3 is in doubt, and a partition leaves it only acceptor a3."
         ),
     ),
     asks(
@@ -337,9 +271,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         5,
         text!(
             "Paxos has chosen commit for T1. Participant n3 is in doubt, because a partition \
-             leaves it only one of the three acceptors. It keeps trying.",
-            "Paxos sudah memilih commit untuk T1. Partisipan n3 ragu, karena partisi hanya \
-             menyisakan satu dari tiga acceptor baginya. Ia terus mencoba."
+             leaves it only one of the three acceptors. It keeps trying."
         ),
     ),
     asks(
@@ -347,9 +279,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In PBFT, any one of four replicas may lie. The primary n1 gives request A the \
-             sequence number 1, and tells the backups in a pre-prepare.",
-            "Dalam PBFT, salah satu dari empat replika bisa berbohong. Primary n1 memberi \
-             permintaan A nomor urut 1, dan mengabarkannya ke backup lewat pre-prepare."
+             sequence number 1, and tells the backups in a pre-prepare."
         ),
     )
     .without_picture(),
@@ -358,9 +288,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         5,
         text!(
             "Four replicas run PBFT. A client sends its request to the primary. Pre-prepare, \
-             prepare and commit follow, and every replica replies.",
-            "Empat replika menjalankan PBFT. Klien mengirim permintaannya ke primary. Menyusul \
-             pre-prepare, prepare, dan commit, lalu setiap replika membalas."
+             prepare and commit follow, and every replica replies."
         ),
     ),
     asks(
@@ -368,9 +296,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Of four replicas, the primary n1 lies. It votes for A as number 1 towards n2 and n3, \
-             and for B towards n4. Each backup votes for what it heard.",
-            "Dari empat replika, primary n1 berbohong. Untuk nomor 1, ia memberi suara A kepada n2 \
-             dan n3, dan suara B kepada n4. Tiap backup memberi suara sesuai yang didengarnya."
+             and for B towards n4. Each backup votes for what it heard."
         ),
     )
     .without_picture(),
@@ -379,9 +305,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Of four replicas, only the primary lies. It has voted for both A and B as number 1, \
-             which gave A three votes and B two.",
-            "Dari empat replika, hanya primary yang berbohong. Ia memberi suara untuk A dan B \
-             sebagai nomor 1, sehingga A mendapat tiga suara dan B dua."
+             which gave A three votes and B two."
         ),
     ),
     asks(
@@ -389,9 +313,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         4,
         text!(
             "The lying primary told n4 that number 1 is B. But A got three of four votes, and n2 \
-             and n3 have executed it.",
-            "Primary yang berbohong memberi tahu n4 bahwa nomor 1 adalah B. Namun A mendapat tiga \
-             dari empat suara, dan n2 serta n3 sudah menjalankannya."
+             and n3 have executed it."
         ),
     ),
     asks(
@@ -399,9 +321,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "In PBFT, one of four replicas may lie. c1 has asked for x. The first reply to arrive \
-             will be n4's, which claims that x is “lie”.",
-            "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x. Balasan pertama \
-             akan datang dari n4, yang mengaku bahwa x adalah “lie”."
+             will be n4's, which claims that x is “lie”."
         ),
     )
     .without_picture(),
@@ -410,9 +330,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "In PBFT, one of four replicas may lie. c1 has asked for x, and has two replies: “lie” \
-             from n4, and 1 from n3.",
-            "Dalam PBFT, satu dari empat replika bisa berbohong. c1 menanyakan x, dan mendapat dua \
-             balasan: “lie” dari n4, dan 1 dari n3."
+             from n4, and 1 from n3."
         ),
     )
     .without_picture(),
@@ -421,9 +339,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         1,
         text!(
             "Three replicas use a quorum of two. The primary n1 lies: it tells n2 that number 1 is \
-             A, and n3 that it is B.",
-            "Tiga replika memakai kuorum dua. Primary n1 berbohong: ia memberi tahu n2 bahwa nomor \
-             1 adalah A, dan n3 bahwa nomor itu B."
+             A, and n3 that it is B."
         ),
     ),
     asks(
@@ -431,9 +347,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Three replicas use a quorum of two. The primary n1 lies: it votes with n2 for A as \
-             number 1, and with n3 for B.",
-            "Tiga replika memakai kuorum dua. Primary n1 berbohong: untuk nomor 1, ia memberi \
-             suara A bersama n2, dan suara B bersama n3."
+             number 1, and with n3 for B."
         ),
     )
     .without_picture(),
@@ -442,9 +356,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         1,
         text!(
             "Three replicas require all three votes for every step. The liar n3 talks to nobody. \
-             c1 sends a request.",
-            "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
-             bicara kepada siapa pun. c1 mengirim permintaan."
+             c1 sends a request."
         ),
     ),
     asks(
@@ -452,9 +364,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Three replicas require all three votes for every step. The liar n3 talks to nobody, \
-             so request A is stuck.",
-            "Tiga replika mensyaratkan ketiga suara untuk setiap langkah. Si pembohong n3 tidak \
-             bicara kepada siapa pun, jadi permintaan A macet."
+             so request A is stuck."
         ),
     ),
     asks(
@@ -462,9 +372,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Among three replicas, a quorum of two lets one liar split them, and a quorum of three \
-             lets it stop them.",
-            "Pada tiga replika, kuorum dua membuat satu pembohong bisa memecah mereka, dan kuorum \
-             tiga membuatnya bisa menghentikan mereka."
+             lets it stop them."
         ),
     ),
     as_told("pbft-two-liars", 1),
@@ -473,9 +381,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Four replicas use a quorum of three. n1 and n2 both lie: they vote with n3 for A as \
-             number 1, and with n4 for B.",
-            "Empat replika memakai kuorum tiga. n1 dan n2 sama-sama berbohong: untuk nomor 1, \
-             mereka memberi suara A bersama n3, dan suara B bersama n4."
+             number 1, and with n4 for B."
         ),
     )
     .without_picture(),
@@ -484,9 +390,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!(
             "Of four PBFT replicas, the primary n1 has crashed. n2 and n3 have timed out, and both \
-             ask for view 1.",
-            "Dari empat replika PBFT, primary n1 crash. n2 dan n3 sudah timeout, dan keduanya \
-             meminta view 1."
+             ask for view 1."
         ),
     ),
     asks(
@@ -494,10 +398,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "All three backups prepared A as number 1, but only n4 executed it. The primary \
-             crashed. n2 begins view 1 with the backups' view changes. Both A and B are waiting.",
-            "Ketiga backup sudah prepared untuk A sebagai nomor 1, tetapi hanya n4 yang \
-             menjalankannya. Primary crash. n2 memulai view 1 dengan view change para backup. A \
-             dan B sama-sama menunggu."
+             crashed. n2 begins view 1 with the backups' view changes. Both A and B are waiting."
         ),
     ),
     as_told("pbft-checkpoint", 1),
@@ -506,9 +407,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "Three of four PBFT replicas have executed A and B, and have a stable checkpoint after \
-             them. n4 restarts, and has executed nothing.",
-            "Tiga dari empat replika PBFT sudah menjalankan A dan B, dan punya checkpoint stabil \
-             sesudahnya. n4 hidup lagi, dan belum menjalankan apa pun."
+             them. n4 restarts, and has executed nothing."
         ),
     ),
     asks(
@@ -516,10 +415,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         1,
         text!(
             "Of four PBFT replicas, one may lie and an honest one may lag. With fast reads, c1 \
-             asks all of them for x, and they reply without the three phases.",
-            "Dari empat replika PBFT, satu bisa berbohong dan satu yang jujur bisa tertinggal. \
-             Dengan pembacaan cepat, c1 menanyakan x ke semuanya, dan mereka membalas tanpa tiga \
-             fase."
+             asks all of them for x, and they reply without the three phases."
         ),
     )
     .without_picture(),
@@ -528,10 +424,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "c1 needs matching replies from three of four replicas. The lying primary leaves n4 \
-             out of the write C, and withholds its own reply. n2 and n3 have replied.",
-            "c1 butuh balasan yang sama dari tiga di antara empat replika. Primary yang berbohong \
-             tidak menyertakan n4 dalam penulisan C, dan menahan balasannya sendiri. n2 dan n3 \
-             sudah membalas."
+             out of the write C, and withholds its own reply. n2 and n3 have replied."
         ),
     ),
     asks(
@@ -539,9 +432,7 @@ pub(super) const QUESTIONS: &[Practised] = &[
         3,
         text!(
             "A general attacks if he has every message that he expects. n1 has them all. The last \
-             message, his own confirmation to n2, is lost.",
-            "Jenderal menyerang jika semua pesan yang dinantikannya sudah tiba. n1 sudah menerima \
-             semuanya. Pesan terakhir, konfirmasinya sendiri kepada n2, hilang."
+             message, his own confirmation to n2, is lost."
         ),
     ),
 ];

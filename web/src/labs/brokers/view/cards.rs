@@ -82,7 +82,7 @@ impl Stage<'_> {
         };
         // The whole system's consumers are called workers, which their letter alone does not say.
         let name = &who.name;
-        let long = say!(page.language, "worker {name}", "worker {name}");
+        let long = say!(page.language, "worker {name}");
         let beside = |title: &str| area.width - 2.0 * EDGE - width(title) * 1.25 - 4.0;
         let title = match shown.run.session.names().name(who.node) {
             NodeName::Worker(_) if width(&remark) <= 1.15 * beside(&long) => long,
@@ -234,7 +234,7 @@ impl Stage<'_> {
         };
         let remark = producer.putting.as_ref().map_or_else(String::new, |(message, _)| {
             let message = self.short(message);
-            say!(language, "sends {message}", "mengirim {message}")
+            say!(language, "sends {message}")
         });
         let second = language.queue_producer(producer);
         self.card(&who, classes!("small"), remark, self.line(who.node, &second))

@@ -49,11 +49,8 @@ pub(in crate::labs::brokers) fn ring(
     } else {
         language.queue(QueueWord::Ring)
     };
-    let version = if radius < ROOMY_RADIUS {
-        format!("v{epoch}")
-    } else {
-        say!(language, "version {epoch}", "versi {epoch}")
-    };
+    let version =
+        if radius < ROOMY_RADIUS { format!("v{epoch}") } else { say!(language, "version {epoch}") };
     html! {
         <g class="queue-ring" transform={format!("translate({x} {y})")}>
             <g transform="rotate(-90)">{ for arcs.chain(marks).map(arc) }</g>

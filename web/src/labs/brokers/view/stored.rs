@@ -142,7 +142,7 @@ mod tests {
     /// Describes a broker's card: each list with its label, its tiles and its count.
     fn card(model: &Model, broker: usize) -> String {
         let (names, view) = (model.run.session.names(), own(&model.run.scene.view));
-        let tiles = StoredTiles::new(Language::English, names, view, &view.brokers[broker]);
+        let tiles = StoredTiles::new(Language::ENGLISH, names, view, &view.brokers[broker]);
         let describe = |list: &ChipList| {
             let chips: Vec<_> =
                 list.chips.iter().map(|chip| format!("{} {}", chip.class, chip.text)).collect();
@@ -172,7 +172,7 @@ mod tests {
 
     #[test]
     fn cards_say_what_a_node_is_waiting_for() {
-        let english = Language::English;
+        let english = Language::ENGLISH;
         let broker = |time_us| {
             let model = story("queue-bug-never-reclaimed", time_us);
             english.queue_broker(&own(&model.run.scene.view).brokers[0], 1)

@@ -1,6 +1,6 @@
 //! Fixed texts of the queue lab.
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A fixed text of the queue lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,86 +108,74 @@ pub enum QueueWord {
 impl Language {
     /// A fixed text of the queue lab.
     #[must_use]
-    pub const fn queue(self, word: QueueWord) -> &'static str {
+    pub fn queue(self, word: QueueWord) -> &'static str {
         match word {
             QueueWord::Signs => {
-                choose!(
-                    self,
-                    "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.",
-                    "Angka: pesan. Putus-putus: salinan. ✓: selesai. Garis: sisa waktu ack.",
-                )
+                tr!(self, "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.",)
             }
-            QueueWord::Messages => choose!(self, "List", "Daftar", context = "noun"),
-            QueueWord::Promises => choose!(self, "Terms", "Istilah", context = "glossary"),
-            QueueWord::Figures => choose!(self, "Figures", "Angka", context = "metrics"),
-            QueueWord::Waits => choose!(self, "waiting here", "menunggu di sini"),
-            QueueWord::IsOut => choose!(self, "with a consumer", "di consumer"),
-            QueueWord::Copy => choose!(self, "copy", "salinan", context = "noun"),
-            QueueWord::Dead => choose!(self, "dead letter", "dead letter"),
-            QueueWord::Ring => choose!(self, "ring", "ring"),
-            QueueWord::Memory => choose!(self, "memory", "memori"),
-            QueueWord::Disk => choose!(self, "disk", "disk"),
-            QueueWord::Puts => choose!(self, "sends", "mengirim"),
-            QueueWord::Message => choose!(self, "Message", "Pesan"),
-            QueueWord::Body => choose!(self, "Text", "Isi"),
-            QueueWord::Group => choose!(self, "Group", "Grup"),
-            QueueWord::State => choose!(self, "State", "Status"),
-            QueueWord::Where => choose!(self, "Where", "Di mana"),
-            QueueWord::NoMessages => choose!(
-                self,
-                "No messages yet. Select a producer and choose Send.",
-                "Belum ada pesan. Pilih producer, lalu tekan Kirim.",
-            ),
-            QueueWord::Owner => choose!(self, "owner", "pemilik"),
-            QueueWord::OnDisk => choose!(self, "on disk at", "di disk"),
-            QueueWord::Deliveries => choose!(self, "deliveries", "pengiriman"),
-            QueueWord::Redeliveries => choose!(self, "redeliveries", "dikirim ulang"),
-            QueueWord::WorkedOn => choose!(self, "processed", "diproses"),
-            QueueWord::Duplicates => choose!(self, "duplicates", "duplikat"),
-            QueueWord::Age => choose!(self, "stored for", "tersimpan selama"),
+            QueueWord::Messages => tr!(self, "List", context = "noun"),
+            QueueWord::Promises => tr!(self, "Terms", context = "glossary"),
+            QueueWord::Figures => tr!(self, "Figures", context = "metrics"),
+            QueueWord::Waits => tr!(self, "waiting here"),
+            QueueWord::IsOut => tr!(self, "with a consumer"),
+            QueueWord::Copy => tr!(self, "copy", context = "noun"),
+            QueueWord::Dead => tr!(self, "dead letter"),
+            QueueWord::Ring => tr!(self, "ring"),
+            QueueWord::Memory => tr!(self, "memory"),
+            QueueWord::Disk => tr!(self, "disk"),
+            QueueWord::Puts => tr!(self, "sends"),
+            QueueWord::Message => tr!(self, "Message"),
+            QueueWord::Body => tr!(self, "Text"),
+            QueueWord::Group => tr!(self, "Group"),
+            QueueWord::State => tr!(self, "State"),
+            QueueWord::Where => tr!(self, "Where"),
+            QueueWord::NoMessages => {
+                tr!(self, "No messages yet. Select a producer and choose Send.",)
+            }
+            QueueWord::Owner => tr!(self, "owner"),
+            QueueWord::OnDisk => tr!(self, "on disk at"),
+            QueueWord::Deliveries => tr!(self, "deliveries"),
+            QueueWord::Redeliveries => tr!(self, "redeliveries"),
+            QueueWord::WorkedOn => tr!(self, "processed"),
+            QueueWord::Duplicates => tr!(self, "duplicates"),
+            QueueWord::Age => tr!(self, "stored for"),
             QueueWord::Ready => {
-                choose!(self, "ready", "siap dikirim", context = "messages that can be delivered")
+                tr!(self, "ready", context = "messages that can be delivered")
             }
-            QueueWord::Oldest => choose!(self, "longest wait", "terlama menunggu"),
-            QueueWord::Done => choose!(self, "done", "selesai"),
-            QueueWord::Moved => choose!(self, "moved by last change", "pindah di ring terakhir"),
-            QueueWord::TimeToStore => choose!(self, "Time to store", "Sampai tersimpan"),
-            QueueWord::Share => choose!(self, "share of the ring", "bagian dari ring"),
-            QueueWord::Stored => choose!(self, "stored", "tersimpan"),
-            QueueWord::Remove => choose!(self, "Remove from ring", "Keluarkan dari ring"),
-            QueueWord::Add => choose!(self, "Add to ring", "Masukkan ke ring"),
-            QueueWord::Leave => choose!(self, "Leave", "Keluar", context = "verb: leave the queue"),
-            QueueWord::Join => choose!(self, "Rejoin", "Kembali"),
-            QueueWord::DestroyDisk => choose!(self, "Destroy disk", "Hancurkan disk"),
-            QueueWord::Put => choose!(self, "sent", "sudah dikirim"),
-            QueueWord::Queued => choose!(self, "not yet sent", "belum dikirim"),
+            QueueWord::Oldest => tr!(self, "longest wait"),
+            QueueWord::Done => tr!(self, "done"),
+            QueueWord::Moved => tr!(self, "moved by last change"),
+            QueueWord::TimeToStore => tr!(self, "Time to store"),
+            QueueWord::Share => tr!(self, "share of the ring"),
+            QueueWord::Stored => tr!(self, "stored"),
+            QueueWord::Remove => tr!(self, "Remove from ring"),
+            QueueWord::Add => tr!(self, "Add to ring"),
+            QueueWord::Leave => tr!(self, "Leave", context = "verb: leave the queue"),
+            QueueWord::Join => tr!(self, "Rejoin"),
+            QueueWord::DestroyDisk => tr!(self, "Destroy disk"),
+            QueueWord::Put => tr!(self, "sent", context = "state of a queue's message"),
+            QueueWord::Queued => tr!(self, "not yet sent"),
             QueueWord::Misses => {
-                choose!(self, "missing", "tak merespons", context = "brokers that do not respond")
+                tr!(self, "missing", context = "brokers that do not respond")
             }
-            QueueWord::Effects => choose!(self, "effects", "efek"),
-            QueueWord::OfMessages => choose!(self, "unique messages", "pesan unik"),
-            QueueWord::Producer => choose!(self, "Producer", "Producer"),
-            QueueWord::Consumer => choose!(self, "Consumer", "Consumer"),
-            QueueWord::Times => choose!(self, "Times", "Kali", context = "number of repetitions"),
-            QueueWord::WorkTime => choose!(self, "Work, ms", "Proses, ms"),
-            QueueWord::NotAPut => choose!(
-                self,
-                "Times: 1 to 1000. Work: 1 to 600000 ms, or empty for the default",
-                "Kali: 1 sampai 1000. Proses: 1 sampai 600000 ms, atau kosong untuk nilai bawaan",
-            ),
-            QueueWord::Hint => choose!(
+            QueueWord::Effects => tr!(self, "effects"),
+            QueueWord::OfMessages => tr!(self, "unique messages"),
+            QueueWord::Producer => tr!(self, "Producer"),
+            QueueWord::Consumer => tr!(self, "Consumer"),
+            QueueWord::Times => tr!(self, "Times", context = "number of repetitions"),
+            QueueWord::WorkTime => tr!(self, "Work, ms"),
+            QueueWord::NotAPut => {
+                tr!(self, "Times: 1 to 1000. Work: 1 to 600000 ms, or empty for the default",)
+            }
+            QueueWord::Hint => tr!(
                 self,
                 "Crash a consumer while it is working: its message is redelivered when the timeout \
                  expires.",
-                "Matikan consumer yang sedang memproses: pesannya dikirim ulang setelah timeout \
-                 habis.",
             ),
-            QueueWord::Quiz => choose!(
+            QueueWord::Quiz => tr!(
                 self,
                 "Every node here has the same planted bug. Send messages, crash nodes and change \
                  the ring until a check fails. Then name the bug.",
-                "Satu bug yang sama ditanam di semua node. Kirim pesan, matikan node, dan ubah \
-                 ring sampai ada uji yang dilanggar. Lalu tebak bug-nya.",
             ),
         }
     }

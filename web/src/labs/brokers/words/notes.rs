@@ -7,7 +7,7 @@ use lockstep_core::labs::brokers::protocol::note::Note;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::Ring;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// What a node says of itself.
@@ -20,60 +20,37 @@ impl Language {
         let message = note.id().map(|id| id_name(id, names)).unwrap_or_default();
         match note {
             Note::Accepted(_) => {
-                say!(self, "{node} accepts {message}.", "{node} menerima {message}.")
+                say!(self, "{node} accepts {message}.")
             }
             Note::Deduplicated(_) => say!(
                 self,
                 "{node} recognises {message} as a duplicate and does not store it again.",
-                "{node} mengenali {message} sebagai duplikat dan tidak menyimpannya lagi.",
             ),
             Note::PassedOn(_, to) => {
                 let to = names.name(*to);
-                say!(
-                    self,
-                    "{node} is at its load limit and forwards {message} to {to}.",
-                    "{node} mencapai batas beban dan meneruskan {message} ke {to}.",
-                )
+                say!(self, "{node} is at its load limit and forwards {message} to {to}.",)
             }
             Note::Delivered(_, to, 1) => {
                 let to = names.name(*to);
-                say!(
-                    self,
-                    "{node} delivers {message} to {to}.",
-                    "{node} mengirim {message} ke {to}."
-                )
+                say!(self, "{node} delivers {message} to {to}.")
             }
             Note::Delivered(_, to, delivery) => {
                 let to = names.name(*to);
-                say!(
-                    self,
-                    "{node} redelivers {message} to {to} (delivery {delivery}).",
-                    "{node} mengirim ulang {message} ke {to} (pengiriman ke-{delivery}).",
-                )
+                say!(self, "{node} redelivers {message} to {to} (delivery {delivery}).",)
             }
-            Note::TimedOut(_) => say!(
-                self,
-                "{message}'s visibility timeout expires, so it can be redelivered.",
-                "Visibility timeout {message} habis, jadi pesan ini bisa dikirim ulang.",
-            ),
+            Note::TimedOut(_) => {
+                say!(self, "{message}'s visibility timeout expires, so it can be redelivered.",)
+            }
             Note::Requeued(_) => {
-                say!(self, "{node} requeues {message}.", "{node} mengantrekan lagi {message}.")
+                say!(self, "{node} requeues {message}.")
             }
-            Note::DeadLettered(_) => say!(
-                self,
-                "{message} reaches the delivery limit and becomes a dead letter.",
-                "{message} mencapai batas pengiriman dan menjadi dead letter.",
-            ),
-            Note::Done(_) => say!(
-                self,
-                "{node} learns that {message} is done.",
-                "{node} tahu bahwa {message} selesai.",
-            ),
-            Note::TooLate(_) => say!(
-                self,
-                "The ack for {message} arrives too late, so {node} rejects it.",
-                "Ack untuk {message} terlambat, jadi {node} menolaknya.",
-            ),
+            Note::DeadLettered(_) => {
+                say!(self, "{message} reaches the delivery limit and becomes a dead letter.",)
+            }
+            Note::Done(_) => say!(self, "{node} learns that {message} is done.",),
+            Note::TooLate(_) => {
+                say!(self, "The ack for {message} arrives too late, so {node} rejects it.",)
+            }
             Note::RingChanged(_)
             | Note::Settled
             | Note::Missed(_)
@@ -89,40 +66,20 @@ impl Language {
                 let members: Vec<String> =
                     members.iter().map(|node| names.name(node).to_string()).collect();
                 let members = members.join(", ");
-                say!(
-                    self,
-                    "{node} switches to ring {epoch}: {members}.",
-                    "{node} beralih ke ring {epoch}: {members}.",
-                )
+                say!(self, "{node} switches to ring {epoch}: {members}.",)
             }
-            Note::Settled => say!(
-                self,
-                "{node} now has all the messages it owns.",
-                "{node} sudah menerima semua pesan miliknya.",
-            ),
+            Note::Settled => say!(self, "{node} now has all the messages it owns.",),
             Note::Missed(broker) => {
                 let broker = names.name(*broker);
-                say!(
-                    self,
-                    "{broker} has been silent for too long and is removed from the ring.",
-                    "{broker} terlalu lama diam dan dikeluarkan dari ring.",
-                )
+                say!(self, "{broker} has been silent for too long and is removed from the ring.",)
             }
             Note::Joined(broker) => {
                 let broker = names.name(*broker);
-                say!(
-                    self,
-                    "{node} adds {broker} to the ring.",
-                    "{node} memasukkan {broker} ke ring."
-                )
+                say!(self, "{node} adds {broker} to the ring.")
             }
             Note::Removed(broker) => {
                 let broker = names.name(*broker);
-                say!(
-                    self,
-                    "{node} removes {broker} from the ring.",
-                    "{node} mengeluarkan {broker} dari ring.",
-                )
+                say!(self, "{node} removes {broker} from the ring.",)
             }
             _ => String::new(),
         }
@@ -131,43 +88,23 @@ impl Language {
     fn queue_client_note(self, node: NodeName, message: &str, note: &Note) -> String {
         match note {
             Note::Began(_) => {
-                say!(
-                    self,
-                    "{node} starts processing {message}.",
-                    "{node} mulai memproses {message}."
-                )
+                say!(self, "{node} starts processing {message}.")
             }
             Note::Worked(_) => {
-                say!(
-                    self,
-                    "{node} finishes processing {message}.",
-                    "{node} selesai memproses {message}."
-                )
+                say!(self, "{node} finishes processing {message}.")
             }
-            Note::Failed(_) => say!(
-                self,
-                "{node} fails to process {message} and rejects it.",
-                "{node} gagal memproses {message} dan menolaknya.",
-            ),
-            Note::Killed(_) => say!(
-                self,
-                "{node} crashes on {message} and restarts with an empty buffer.",
-                "{node} crash karena {message}, lalu hidup lagi dengan buffer kosong.",
-            ),
-            Note::Put(_) => say!(self, "{node} sends {message}.", "{node} mengirim {message}."),
-            Note::Stored(_) => say!(
-                self,
-                "{node} is told that {message} is stored.",
-                "{node} diberi tahu bahwa {message} tersimpan.",
-            ),
+            Note::Failed(_) => say!(self, "{node} fails to process {message} and rejects it.",),
+            Note::Killed(_) => {
+                say!(self, "{node} crashes on {message} and restarts with an empty buffer.",)
+            }
+            Note::Put(_) => say!(self, "{node} sends {message}."),
+            Note::Stored(_) => say!(self, "{node} is told that {message} is stored.",),
             Note::Booked(_) => {
-                say!(self, "The ledger records {message}.", "Ledger mencatat {message}.")
+                say!(self, "The ledger records {message}.")
             }
-            Note::BookedBefore(_) => say!(
-                self,
-                "The ledger has already recorded {message} and ignores the duplicate.",
-                "Ledger sudah mencatat {message} dan mengabaikan duplikatnya.",
-            ),
+            Note::BookedBefore(_) => {
+                say!(self, "The ledger has already recorded {message} and ignores the duplicate.",)
+            }
             _ => String::new(),
         }
     }
@@ -176,54 +113,30 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_asked(self, node: NodeName, order: &Order) -> String {
         match order {
             Order::Put(Draft { body, group, .. }, times) => match (times, group) {
-                (1, None) => say!(
-                    self,
-                    "{node} is told to send “{body}”.",
-                    "{node} diminta mengirim “{body}”."
-                ),
-                (1, Some(group)) => say!(
-                    self,
-                    "{node} is told to send “{body}”, in group {group}.",
-                    "{node} diminta mengirim “{body}”, dalam grup {group}."
-                ),
-                (_, None) => say!(
-                    self,
-                    "{node} is told to send “{body}” {times} times.",
-                    "{node} diminta mengirim “{body}” {times} kali."
-                ),
-                (_, Some(group)) => say!(
-                    self,
-                    "{node} is told to send “{body}” {times} times, in group {group}.",
-                    "{node} diminta mengirim “{body}” {times} kali, dalam grup {group}."
-                ),
+                (1, None) => say!(self, "{node} is told to send “{body}”."),
+                (1, Some(group)) => {
+                    say!(self, "{node} is told to send “{body}”, in group {group}.")
+                }
+                (_, None) => say!(self, "{node} is told to send “{body}” {times} times."),
+                (_, Some(group)) => {
+                    say!(self, "{node} is told to send “{body}” {times} times, in group {group}.")
+                }
             },
-            Order::Leave => say!(self, "{node} is told to leave.", "{node} diminta keluar."),
-            Order::Join => say!(self, "{node} is told to rejoin.", "{node} diminta kembali."),
+            Order::Leave => say!(self, "{node} is told to leave."),
+            Order::Join => say!(self, "{node} is told to rejoin."),
             Order::Add(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
-                say!(
-                    self,
-                    "{node} is told to add {broker} to the ring.",
-                    "{node} diminta memasukkan {broker} ke ring.",
-                )
+                say!(self, "{node} is told to add {broker} to the ring.",)
             }
             Order::Remove(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
-                say!(
-                    self,
-                    "{node} is told to remove {broker} from the ring.",
-                    "{node} diminta mengeluarkan {broker} dari ring.",
-                )
+                say!(self, "{node} is told to remove {broker} from the ring.",)
             }
         }
     }
 
     /// What the rules are about that are to be found.
-    pub(in crate::labs::brokers) const fn queue_areas(self) -> [&'static str; 3] {
-        [
-            choose!(self, "Copies", "Salinan"),
-            choose!(self, "Delivery", "Pengiriman"),
-            choose!(self, "Order and duplicates", "Urutan dan duplikat"),
-        ]
+    pub(in crate::labs::brokers) fn queue_areas(self) -> [&'static str; 3] {
+        [tr!(self, "Copies"), tr!(self, "Delivery"), tr!(self, "Order and duplicates")]
     }
 }

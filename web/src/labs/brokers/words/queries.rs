@@ -13,68 +13,40 @@ impl Asked<'_> {
         let count = count(answer);
         match word {
             "state" => [
-                say!(
-                    language,
-                    "What state is {of} in?",
-                    "Apa status pesan {of}?",
-                    context = "a queue's message"
-                ),
+                say!(language, "What state is {of} in?", context = "a queue's message"),
                 self.message_state(),
             ],
             "deliveries" => [
-                say!(
-                    language,
-                    "How many times has {of} been delivered?",
-                    "Berapa kali {of} dikirim?"
-                ),
+                say!(language, "How many times has {of} been delivered?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "{of} has been delivered no times",
-                        "{of} dikirim tidak ada kali"
-                    ),
+                    NOTHING => say!(language, "{of} has been delivered no times"),
                     _ => plural!(
                         language,
                         count,
                         "{of} has been delivered {answer} time",
-                        "{of} has been delivered {answer} times",
-                        "{of} dikirim {answer} kali"
+                        "{of} has been delivered {answer} times"
                     ),
                 },
             ],
             "works" => [
-                say!(
-                    language,
-                    "How many times has {of} been processed?",
-                    "Berapa kali {of} diproses?"
-                ),
+                say!(language, "How many times has {of} been processed?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "{of} has been processed no times",
-                        "{of} diproses tidak ada kali"
-                    ),
+                    NOTHING => say!(language, "{of} has been processed no times"),
                     _ => plural!(
                         language,
                         count,
                         "{of} has been processed {answer} time",
-                        "{of} has been processed {answer} times",
-                        "{of} diproses {answer} kali"
+                        "{of} has been processed {answer} times"
                     ),
                 },
             ],
             "pocket" => [
-                say!(
-                    language,
-                    "How many messages does {of} hold?",
-                    "Berapa pesan yang dipegang {of}?"
-                ),
+                say!(language, "How many messages does {of} hold?"),
                 plural!(
                     language,
                     count,
                     "{of} holds {answer} message",
-                    "{of} holds {answer} messages",
-                    "{of} memegang {answer} pesan"
+                    "{of} holds {answer} messages"
                 ),
             ],
             "owner" | "copies" | "holder" | "members" => self.of_queue_nodes(),
@@ -88,55 +60,35 @@ impl Asked<'_> {
         let count = answer.split(' ').count();
         match word {
             "owner" => [
-                say!(language, "Which broker delivers {of}?", "Broker mana yang mengirim {of}?"),
+                say!(language, "Which broker delivers {of}?"),
                 match language.named(answer) {
-                    Some(who) => plural!(
-                        language,
-                        count,
-                        "{who} delivers {of}",
-                        "{who} deliver {of}",
-                        "{who} mengirim {of}"
-                    ),
-                    None => say!(language, "nobody delivers {of}", "tak ada yang mengirim {of}"),
+                    Some(who) => {
+                        plural!(language, count, "{who} delivers {of}", "{who} deliver {of}")
+                    }
+                    None => say!(language, "nobody delivers {of}"),
                 },
             ],
             "copies" => [
-                say!(language, "Which brokers store {of}?", "Broker mana yang menyimpan {of}?"),
+                say!(language, "Which brokers store {of}?"),
                 match language.named(answer) {
-                    Some(who) => plural!(
-                        language,
-                        count,
-                        "{who} stores {of}",
-                        "{who} store {of}",
-                        "{who} menyimpan {of}"
-                    ),
-                    None => say!(language, "nobody stores {of}", "tak ada yang menyimpan {of}"),
+                    Some(who) => plural!(language, count, "{who} stores {of}", "{who} store {of}"),
+                    None => say!(language, "nobody stores {of}"),
                 },
             ],
             "holder" => [
-                say!(language, "Which consumer holds {of}?", "Consumer mana yang memegang {of}?"),
+                say!(language, "Which consumer holds {of}?"),
                 match language.named(answer) {
-                    Some(who) => plural!(
-                        language,
-                        count,
-                        "{who} holds {of}",
-                        "{who} hold {of}",
-                        "{who} memegang {of}"
-                    ),
-                    None => say!(language, "nobody holds {of}", "tak ada yang memegang {of}"),
+                    Some(who) => plural!(language, count, "{who} holds {of}", "{who} hold {of}"),
+                    None => say!(language, "nobody holds {of}"),
                 },
             ],
             _ => [
-                say!(language, "Which brokers are on the ring?", "Broker mana yang ada di ring?"),
+                say!(language, "Which brokers are on the ring?"),
                 match language.named(answer) {
-                    Some(who) => plural!(
-                        language,
-                        count,
-                        "{who} is on the ring",
-                        "{who} are on the ring",
-                        "{who} ada di ring"
-                    ),
-                    None => say!(language, "nobody is on the ring", "tak ada yang ada di ring"),
+                    Some(who) => {
+                        plural!(language, count, "{who} is on the ring", "{who} are on the ring")
+                    }
+                    None => say!(language, "nobody is on the ring"),
                 },
             ],
         }
@@ -145,12 +97,12 @@ impl Asked<'_> {
     fn message_state(&self) -> String {
         let Self { language, about: [of, ..], answer, .. } = *self;
         match answer {
-            "waiting" => say!(language, "{of} is waiting", "{of} menunggu"),
-            "out" => say!(language, "{of} is with a consumer", "{of} ada di consumer"),
-            "done" => say!(language, "{of} is done", "{of} selesai"),
-            "dead" => say!(language, "{of} is a dead letter", "{of} menjadi dead letter"),
-            NOTHING => say!(language, "{of} does not exist yet", "{of} belum ada"),
-            _ => say!(language, "{of} is lost", "{of} hilang"),
+            "waiting" => say!(language, "{of} is waiting"),
+            "out" => say!(language, "{of} is with a consumer"),
+            "done" => say!(language, "{of} is done"),
+            "dead" => say!(language, "{of} is a dead letter"),
+            NOTHING => say!(language, "{of} does not exist yet"),
+            _ => say!(language, "{of} is lost"),
         }
     }
 
@@ -160,85 +112,54 @@ impl Asked<'_> {
         let count = count(answer);
         match word {
             "waiting" => [
-                say!(language, "How many messages are waiting?", "Berapa pesan yang menunggu?"),
+                say!(language, "How many messages are waiting?"),
                 plural!(
                     language,
                     count,
                     "{answer} message is waiting",
-                    "{answer} messages are waiting",
-                    "{answer} pesan menunggu"
+                    "{answer} messages are waiting"
                 ),
             ],
             "worked" => [
-                say!(
-                    language,
-                    "How many times have messages been processed?",
-                    "Berapa kali pesan diproses?"
-                ),
+                say!(language, "How many times have messages been processed?"),
                 plural!(
                     language,
                     count,
                     "{answer} job run has finished",
-                    "{answer} job runs have finished",
-                    "{answer} kali pesan diproses"
+                    "{answer} job runs have finished"
                 ),
             ],
             "done" => [
-                say!(language, "How many messages are done?", "Berapa pesan yang selesai?"),
-                plural!(
-                    language,
-                    count,
-                    "{answer} message is done",
-                    "{answer} messages are done",
-                    "{answer} pesan selesai"
-                ),
+                say!(language, "How many messages are done?"),
+                plural!(language, count, "{answer} message is done", "{answer} messages are done"),
             ],
             "dead" => [
-                say!(
-                    language,
-                    "How many messages are dead letters?",
-                    "Berapa pesan yang menjadi dead letter?"
-                ),
+                say!(language, "How many messages are dead letters?"),
                 plural!(
                     language,
                     count,
                     "{answer} message is a dead letter",
-                    "{answer} messages are dead letters",
-                    "{answer} pesan dead letter"
+                    "{answer} messages are dead letters"
                 ),
             ],
             "moved" => [
-                say!(
-                    language,
-                    "How many messages have changed owner?",
-                    "Berapa pesan yang berganti pemilik?"
-                ),
+                say!(language, "How many messages have changed owner?"),
                 plural!(
                     language,
                     count,
                     "{answer} message has changed owner",
-                    "{answer} messages have changed owner",
-                    "{answer} pesan berganti pemilik"
+                    "{answer} messages have changed owner"
                 ),
             ],
             _ => [
-                say!(
-                    language,
-                    "How many effects are in the ledger?",
-                    "Berapa efek yang ada di ledger?"
-                ),
+                say!(language, "How many effects are in the ledger?"),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "no effects are in the ledger",
-                        "tidak ada efek ada di ledger"
-                    ),
+                    NOTHING => say!(language, "no effects are in the ledger"),
                     _ => plural!(
                         language,
                         count,
                         "{answer} effect is in the ledger",
-                        "{answer} effects are in the ledger",
-                        "{answer} efek ada di ledger"
+                        "{answer} effects are in the ledger"
                     ),
                 },
             ],

@@ -6,62 +6,42 @@ use lockstep_core::labs::brokers::situation::QueueSituation;
 use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, choose, plural, say};
+use crate::words::{Language, plural, say, tr};
 
 impl Language {
     /// The headline of the queue lab.
     pub(in crate::labs::brokers) fn queue_headline(self, view: &QueueView) -> String {
         match &view.situation {
-            QueueSituation::Lost { message } => say!(self, "{message} is lost", "{message} hilang"),
-            QueueSituation::OwnerDown { broker, waiting: 1 } => say!(
-                self,
-                "{broker} is down: one of its messages waits",
-                "{broker} mati: satu pesannya menunggu",
-            ),
-            QueueSituation::OwnerDown { broker, waiting } => say!(
-                self,
-                "{broker} is down: {waiting} of its messages wait",
-                "{broker} mati: {waiting} pesannya menunggu",
-            ),
+            QueueSituation::Lost { message } => say!(self, "{message} is lost"),
+            QueueSituation::OwnerDown { broker, waiting: 1 } => {
+                say!(self, "{broker} is down: one of its messages waits",)
+            }
+            QueueSituation::OwnerDown { broker, waiting } => {
+                say!(self, "{broker} is down: {waiting} of its messages wait",)
+            }
             QueueSituation::Awaiting { brokers, awaited } => {
                 let (brokers, awaited) = (listed(brokers), listed(awaited));
                 // Translators: the nodes in {brokers} wait for those in {awaited}.
-                say!(self, "Waiting for {awaited}: {brokers}", "Menunggu {awaited}: {brokers}")
+                say!(self, "Waiting for {awaited}: {brokers}")
             }
             QueueSituation::Moving { brokers } => {
                 let brokers = listed(brokers);
-                say!(self, "Messages are moving to {brokers}", "Pesan berpindah ke {brokers}")
+                say!(self, "Messages are moving to {brokers}")
             }
             QueueSituation::Twice { message, consumers } => {
                 let consumers = listed(consumers);
-                say!(
-                    self,
-                    "{consumers} both hold {message}",
-                    "{consumers} sama-sama memegang {message}"
-                )
+                say!(self, "{consumers} both hold {message}")
             }
-            QueueSituation::Again { message, delivery, consumer } => say!(
-                self,
-                "{consumer} holds {message}: delivery {delivery}",
-                "{message} di {consumer}: pengiriman ke-{delivery}",
-            ),
+            QueueSituation::Again { message, delivery, consumer } => {
+                say!(self, "{consumer} holds {message}: delivery {delivery}",)
+            }
             QueueSituation::NobodyWorks { waiting } => {
-                say!(
-                    self,
-                    "{waiting} waiting, no consumer available",
-                    "{waiting} menunggu, tak ada consumer aktif"
-                )
+                say!(self, "{waiting} waiting, no consumer available")
             }
             QueueSituation::Working { out, waiting } => {
-                say!(
-                    self,
-                    "{out} delivered, {waiting} waiting",
-                    "{out} dikirim, {waiting} menunggu"
-                )
+                say!(self, "{out} delivered, {waiting} waiting")
             }
-            QueueSituation::Quiet => {
-                choose!(self, "No messages waiting", "Tak ada pesan yang menunggu").to_owned()
-            }
+            QueueSituation::Quiet => tr!(self, "No messages waiting").to_owned(),
         }
     }
 
@@ -69,37 +49,27 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_remark(self, view: &QueueView) -> String {
         let metrics = &view.metrics;
         match &view.situation {
-            QueueSituation::Lost { .. } => choose!(
-                self,
-                "The producer was told it was stored, but no broker has it",
-                "Producer sudah mendapat konfirmasi, tetapi tak ada broker yang menyimpannya",
-            )
-            .to_owned(),
+            QueueSituation::Lost { .. } => {
+                tr!(self, "The producer was told it was stored, but no broker has it",).to_owned()
+            }
             QueueSituation::OwnerDown { broker, .. } if !has_copies(view, *broker) => say!(
                 self,
                 "No other broker has a copy, so delivery resumes only when {broker} restarts",
-                "Broker lain tak punya salinan, jadi pengiriman menunggu {broker} hidup lagi",
             ),
-            QueueSituation::OwnerDown { .. } => choose!(
+            QueueSituation::OwnerDown { .. } => tr!(
                 self,
                 "Delivery resumes when it restarts, or when a broker with copies takes over",
-                "Pesan menunggu sampai ia hidup lagi atau broker dengan salinan mengambil alih",
             )
             .to_owned(),
-            QueueSituation::Awaiting { awaited, .. } if awaited.contains(&NodeName::Keeper) => {
-                choose!(
-                    self,
-                    "A broker that may have lost messages waits for a new ring from the keeper",
-                    "Broker yang mungkin kehilangan pesan menunggu ring baru dari keeper",
-                )
-                .to_owned()
-            }
-            QueueSituation::Awaiting { .. } => choose!(
+            QueueSituation::Awaiting { awaited, .. } if awaited.contains(&NodeName::Keeper) => tr!(
                 self,
-                "It may still have messages that the new ring assigns to other brokers",
-                "Ia mungkin masih menyimpan pesan yang menurut ring baru milik broker lain",
+                "A broker that may have lost messages waits for a new ring from the keeper",
             )
             .to_owned(),
+            QueueSituation::Awaiting { .. } => {
+                tr!(self, "It may still have messages that the new ring assigns to other brokers",)
+                    .to_owned()
+            }
             QueueSituation::Moving { .. } => {
                 let (moved, all) = (metrics.moved, metrics.moved_of);
                 plural!(
@@ -107,28 +77,17 @@ impl Language {
                     all,
                     "On the new ring, {moved} of {all} message changes owner",
                     "On the new ring, {moved} of {all} messages change owner",
-                    "Di ring baru, {moved} dari {all} pesan berganti pemilik",
                 )
             }
-            QueueSituation::Twice { .. } => choose!(
-                self,
-                "The visibility timeout expired before processing finished",
-                "Visibility timeout habis sebelum pesan selesai diproses",
-            )
-            .to_owned(),
-            QueueSituation::Again { .. } => choose!(
-                self,
-                "The previous delivery was not acknowledged",
-                "Pengiriman sebelumnya tidak dikonfirmasi",
-            )
-            .to_owned(),
+            QueueSituation::Twice { .. } => {
+                tr!(self, "The visibility timeout expired before processing finished",).to_owned()
+            }
+            QueueSituation::Again { .. } => {
+                tr!(self, "The previous delivery was not acknowledged",).to_owned()
+            }
             _ => {
                 let (done, works) = (metrics.done, metrics.works);
-                say!(
-                    self,
-                    "Messages done: {done}. Times processed: {works}",
-                    "{done} pesan selesai, diproses {works} kali",
-                )
+                say!(self, "Messages done: {done}. Times processed: {works}",)
             }
         }
     }
@@ -136,18 +95,14 @@ impl Language {
     /// Describes a broker's state in a few letters. `newest` is the version of the newest ring.
     pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView, newest: u32) -> String {
         match broker {
-            BrokerView { member: false, .. } => {
-                choose!(self, "not in ring", "di luar ring").to_owned()
-            }
-            BrokerView { settled: false, .. } => {
-                choose!(self, "taking over", "mengambil alih").to_owned()
-            }
+            BrokerView { member: false, .. } => tr!(self, "not in ring").to_owned(),
+            BrokerView { settled: false, .. } => tr!(self, "taking over").to_owned(),
             BrokerView { epoch, .. } if (1..newest).contains(epoch) => {
-                say!(self, "still on v{epoch}", "masih v{epoch}")
+                say!(self, "still on v{epoch}")
             }
-            BrokerView { syncing: true, .. } => choose!(self, "writing", "menulis").to_owned(),
+            BrokerView { syncing: true, .. } => tr!(self, "writing").to_owned(),
             BrokerView { out: out @ 1.., .. } => {
-                plural!(self, *out, "awaits ack", "awaits acks", "tunggu ack")
+                plural!(self, *out, "awaits ack", "awaits acks")
             }
             _ => String::new(),
         }
@@ -157,37 +112,33 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
-                choose!(self, "not connected", "tak terhubung", context = "a consumer").to_owned()
+                tr!(self, "not connected", context = "a consumer").to_owned()
             }
-            ConsumerView { works: 0, since_us: Some(_), .. } => {
-                choose!(self, "working", "memproses").to_owned()
-            }
-            ConsumerView { works: 0, .. } => {
-                choose!(self, "idle", "menganggur", context = "without work").to_owned()
-            }
-            ConsumerView { works, .. } => say!(self, "{works} processed", "{works} diproses"),
+            ConsumerView { works: 0, since_us: Some(_), .. } => tr!(self, "working").to_owned(),
+            ConsumerView { works: 0, .. } => tr!(self, "idle", context = "without work").to_owned(),
+            ConsumerView { works, .. } => say!(self, "{works} processed"),
         }
     }
 
     /// Says that a consumer's acknowledgement of a message is not confirmed yet.
     pub(in crate::labs::brokers) fn queue_unconfirmed(self, message: &str) -> String {
-        say!(self, "ack {message}: no reply yet", "ack {message} belum dibalas")
+        say!(self, "ack {message}: no reply yet")
     }
 
     /// Adds the number of the delivery to a message's name.
     pub(in crate::labs::brokers) fn queue_try(self, message: &str, tries: u64) -> String {
-        say!(self, "{message}, try {tries}", "{message}, ke-{tries}")
+        say!(self, "{message}, try {tries}")
     }
 
     /// Says how many messages a producer has sent, or which try this is if it is retrying.
     pub(in crate::labs::brokers) fn queue_producer(self, producer: &ProducerView) -> String {
         let ProducerView { waiting, puts, putting, .. } = producer;
         if let Some((_, tries @ 2..)) = putting {
-            return say!(self, "try {tries}", "percobaan ke-{tries}");
+            return say!(self, "try {tries}");
         }
         match waiting {
-            0 => say!(self, "{puts} sent", "{puts} dikirim"),
-            _ => say!(self, "{puts} sent, {waiting} left", "{puts} dikirim, sisa {waiting}"),
+            0 => say!(self, "{puts} sent"),
+            _ => say!(self, "{puts} sent, {waiting} left"),
         }
     }
 
@@ -195,40 +146,36 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_missing(self, missing: &[NodeName]) -> String {
         if missing.is_empty() {
             // The keeper notices a crash late, so it must not claim that all brokers are up.
-            return choose!(self, "tracks brokers", "memantau broker").to_owned();
+            return tr!(self, "tracks brokers").to_owned();
         }
         let missing = listed(missing);
-        say!(self, "{missing} missing", "tanpa {missing}")
+        say!(self, "{missing} missing")
     }
 
     /// What a ledger has.
     pub(in crate::labs::brokers) fn queue_effects(self, effects: u64, messages: u64) -> String {
-        say!(
-            self,
-            "effects: {effects}, messages: {messages}",
-            "{effects} efek dari {messages} pesan"
-        )
+        say!(self, "effects: {effects}, messages: {messages}")
     }
 
     /// Where a message is in its life.
-    pub(in crate::labs::brokers) const fn queue_state(self, state: MessageState) -> &'static str {
+    pub(in crate::labs::brokers) fn queue_state(self, state: MessageState) -> &'static str {
         match state {
-            MessageState::Waiting => choose!(self, "waiting", "menunggu"),
-            MessageState::Out => choose!(self, "with a consumer", "di consumer"),
-            MessageState::Done => choose!(self, "done", "selesai"),
-            MessageState::Dead => choose!(self, "dead letter", "dead letter"),
-            MessageState::Lost => choose!(self, "lost", "hilang"),
+            MessageState::Waiting => tr!(self, "waiting"),
+            MessageState::Out => tr!(self, "with a consumer"),
+            MessageState::Done => tr!(self, "done"),
+            MessageState::Dead => tr!(self, "dead letter"),
+            MessageState::Lost => tr!(self, "lost"),
         }
     }
 
     /// A group of messages between nodes.
-    pub(in crate::labs::brokers) const fn queue_group(self, group: Group) -> &'static str {
+    pub(in crate::labs::brokers) fn queue_group(self, group: Group) -> &'static str {
         match group {
-            Group::Votes => choose!(self, "ring", "ring"),
-            Group::Entries => choose!(self, "copies", "salinan"),
-            Group::Acks => choose!(self, "ack", "ack"),
-            Group::Clients => choose!(self, "put, deliver", "put, kirim"),
-            Group::Beats => choose!(self, "heartbeats", "heartbeat"),
+            Group::Votes => tr!(self, "ring"),
+            Group::Entries => tr!(self, "copies"),
+            Group::Acks => tr!(self, "ack"),
+            Group::Clients => tr!(self, "put, deliver"),
+            Group::Beats => tr!(self, "heartbeats"),
         }
     }
 }

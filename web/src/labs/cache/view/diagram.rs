@@ -247,7 +247,7 @@ fn StateDiagram(props: &Props) -> Html {
     let earlier = props.earlier.then_some("earlier");
     let head = format!("{} · {node}: {}", Line(*line), current.name());
     // Translators: {head} is a line, a node and its state, such as "x · n1: M".
-    let label = say!(page.language, "states of {head}", "status {head}");
+    let label = say!(page.language, "states of {head}");
     let vertices = vertices(*variant, *of_directory);
     let spot = |state: LineState| {
         let (x, y) = place(state);

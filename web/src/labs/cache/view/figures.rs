@@ -52,7 +52,7 @@ pub(crate) fn all(language: Language, cache: &CacheView) -> Vec<Figure> {
     let mut all: Vec<_> = of_facts(accesses(language, cache)).collect();
     let miss = |(cause, count)| {
         let cause = language.stage(cause);
-        (say!(language, "miss: {cause}", "miss: {cause}"), grouped(count))
+        (say!(language, "miss: {cause}"), grouped(count))
     };
     all.extend(causes(cache).map(miss));
     all.extend(latency(language, cache).iter().flat_map(|it| of_times(language, it.0, it.1)));

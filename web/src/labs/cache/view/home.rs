@@ -81,7 +81,7 @@ fn lost(language: Language, home: &HomeView) -> String {
         [] => String::new(),
         all => {
             let lines = all.iter().map(one).collect::<Vec<_>>().join(", ");
-            say!(language, "possibly lost: {lines}", "mungkin hilang: {lines}")
+            say!(language, "possibly lost: {lines}")
         }
     }
 }
@@ -91,7 +91,7 @@ fn serving(language: Language, bus: &BusView) -> String {
     match &bus.serving {
         Some((who, what, line)) => {
             // Translators: {what} is a request, such as GetM.
-            say!(language, "serving {who}: {what} {line}", "melayani {who}: {what} {line}")
+            say!(language, "serving {who}: {what} {line}")
         }
         None => language.stage(StageWord::Idle).to_owned(),
     }
@@ -222,13 +222,9 @@ pub(crate) fn holders(language: Language, line: &LineView) -> String {
     let sharers = line.sharers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     match line.owner {
         Some(owner) if sharers.is_empty() => language.line_owner(owner),
-        Some(owner) => say!(
-            language,
-            "owner {owner}, shared by {sharers}",
-            "pemilik {owner}, pembaca {sharers}"
-        ),
+        Some(owner) => say!(language, "owner {owner}, shared by {sharers}"),
         None if sharers.is_empty() => sharers,
-        None => say!(language, "shared by {sharers}", "pembaca {sharers}"),
+        None => say!(language, "shared by {sharers}"),
     }
 }
 

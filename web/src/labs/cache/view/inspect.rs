@@ -87,8 +87,7 @@ fn of_cache(
             }
         };
         let home = lease.home;
-        let name =
-            say!(language, "lease {home}", "lease {home}", context = "the lease from a home");
+        let name = say!(language, "lease {home}", context = "the lease from a home");
         html! {
             <div key={name.clone()}>
                 <dt>{ name }</dt><dd>{ format!("{left} · #{}", lease.session) }</dd>
@@ -217,11 +216,7 @@ fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &Hom
     let state = condition(home.up, home.paused, LaneState::Serving);
     let loss = |loss: &lockstep_core::labs::cache::view::LossView| {
         let (line, node, time) = (&loss.line, loss.node, language.seconds(loss.time_us));
-        let text = say!(
-            language,
-            "possibly lost {line}: {node} · {time} s",
-            "mungkin hilang {line}: {node} · {time} s"
-        );
+        let text = say!(language, "possibly lost {line}: {node} · {time} s");
         html! { <li key={text.clone()} class="bad">{ text }</li> }
     };
     let own = cache.lines.iter().filter(|line| line.home == Some(home.name));

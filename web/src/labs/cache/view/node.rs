@@ -159,7 +159,7 @@ fn CacheCard(props: &Props) -> Html {
 }
 
 /// Says that a cache is down or paused.
-const fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static str> {
+fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static str> {
     match (cache.up, cache.paused) {
         (false, _) => Some(language.word(Word::Down)),
         (_, true) => Some(language.word(Word::Paused)),
@@ -172,7 +172,7 @@ fn hit_rate(language: Language, cache: &CacheNodeView) -> Option<String> {
     let accesses = cache.hits + cache.misses;
     (accesses >= MIN_ACCESSES_COUNTED).then(|| {
         let percent = cache.hits * 100 / accesses;
-        say!(language, "{percent}% hit", "{percent}% hit")
+        say!(language, "{percent}% hit")
     })
 }
 
@@ -321,7 +321,7 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
 fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
     let bare = language.awaited(copy.status, copy.acks);
     // Translators: {bare} names messages, such as "2 Acks".
-    let awaited = say!(language, "awaits {bare}", "tunggu {bare}");
+    let awaited = say!(language, "awaits {bare}");
     let last = if copy.status.awaits_data() { "Data".to_owned() } else { bare.clone() };
     let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
         Some(stalls) => [format!("{awaited}; {stalls}"), stalls],
@@ -346,12 +346,7 @@ pub(crate) fn said(
     parts.extend(copy.acks.map(|acks| language.acks_left(acks)));
     if !copy.stalled.is_empty() {
         let stalled = copy.stalled.join(", ");
-        parts.push(say!(
-            language,
-            "{stalled} stalled",
-            "{stalled} ditunda",
-            context = "a list of requests"
-        ));
+        parts.push(say!(language, "{stalled} stalled", context = "a list of requests"));
     }
     if copy.age == 0 && taken(cache) >= usize::from(cache.capacity) {
         parts.push(language.stage(StageWord::NextOut).to_owned());

@@ -2,128 +2,90 @@
 
 use lockstep_core::labs::cache::checks::CacheCheck;
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 impl Language {
     /// The name of a check of the cache, and what it says about the run.
-    pub(crate) const fn cache_check(self, check: CacheCheck) -> [&'static str; 2] {
+    pub(crate) fn cache_check(self, check: CacheCheck) -> [&'static str; 2] {
         match check {
             CacheCheck::SingleWriter => [
-                choose!(self, "Single writer or many readers", "Satu penulis atau banyak pembaca"),
-                choose!(
-                    self,
-                    "While one cache may write a line, no other cache may read or write it.",
-                    "Selama satu cache boleh menulis sebuah baris, cache lain tidak boleh membaca \
-                     atau menulisnya.",
-                ),
+                tr!(self, "Single writer or many readers"),
+                tr!(self, "While one cache may write a line, no other cache may read or write it.",),
             ],
             CacheCheck::DataValue => [
-                choose!(self, "Data value", "Nilai data"),
-                choose!(
+                tr!(self, "Data value"),
+                tr!(
                     self,
                     "A read returns the last value written, and every readable copy holds that \
                      value.",
-                    "Pembacaan mengembalikan nilai yang terakhir ditulis, dan setiap salinan yang \
-                     boleh dibaca berisi nilai itu.",
                 ),
             ],
             CacheCheck::DirectoryAgrees => [
-                choose!(self, "The directory agrees", "Direktori sesuai"),
-                choose!(
+                tr!(self, "The directory agrees"),
+                tr!(
                     self,
                     "When a line has no transaction in progress, the directory knows which caches \
                      hold it.",
-                    "Saat tidak ada transaksi untuk sebuah baris, direktori tahu cache mana saja \
-                     yang menyimpannya.",
                 ),
             ],
             CacheCheck::Answered => [
-                choose!(self, "Every request is answered", "Setiap permintaan dijawab"),
-                choose!(
+                tr!(self, "Every request is answered"),
+                tr!(
                     self,
                     "Every processor request is answered in bounded time, once all nodes are up \
                      and connected.",
-                    "Setiap permintaan prosesor dijawab dalam waktu terbatas, begitu semua node \
-                     hidup dan saling terhubung.",
                 ),
             ],
             CacheCheck::NoUnexpected => [
-                choose!(self, "No unexpected message", "Tak ada pesan tak terduga"),
-                choose!(
-                    self,
-                    "Every message that arrives has an entry in the transition tables.",
-                    "Setiap pesan yang tiba punya entri di tabel transisi.",
-                ),
+                tr!(self, "No unexpected message"),
+                tr!(self, "Every message that arrives has an entry in the transition tables.",),
             ],
             CacheCheck::LeaseRespected => [
-                choose!(self, "Leases respected", "Lease dipatuhi", context = "check of caches"),
-                choose!(
+                tr!(self, "Leases respected", context = "check of caches"),
+                tr!(
                     self,
                     "A cache uses its copies only while its lease is valid, and the home does not \
                      reclaim them earlier.",
-                    "Cache memakai salinannya hanya selama lease berlaku, dan home tidak \
-                     menariknya sebelum itu.",
                 ),
             ],
             CacheCheck::LossReported => [
-                choose!(self, "Losses are reported", "Kehilangan dilaporkan"),
-                choose!(
-                    self,
-                    "If a failed node's writes may have been lost, the home reports it.",
-                    "Jika data yang ditulis node yang gagal mungkin hilang, home melaporkannya.",
-                ),
+                tr!(self, "Losses are reported"),
+                tr!(self, "If a failed node's writes may have been lost, the home reports it.",),
             ],
             CacheCheck::LossBounded => [
-                choose!(self, "Losses are bounded", "Kehilangan terbatas"),
-                choose!(
+                tr!(self, "Losses are bounded"),
+                tr!(
                     self,
                     "Every write reaches memory within the write-back limit. Not reached until \
                      there is something to write back.",
-                    "Setiap penulisan sampai ke memori dalam batas waktu write-back. Belum \
-                     tercapai selama belum ada yang perlu di-write-back.",
                 ),
             ],
             CacheCheck::CacheHistory => [
-                choose!(
-                    self,
-                    "Coherent history",
-                    "Riwayat yang koheren",
-                    context = "check of caches"
-                ),
-                choose!(
+                tr!(self, "Coherent history", context = "check of caches"),
+                tr!(
                     self,
                     "For each address, all reads and writes fit one order that agrees with every \
                      processor's own order.",
-                    "Untuk setiap alamat, semua operasi baca dan tulis bisa disusun dalam satu \
-                     urutan yang sesuai dengan urutan di tiap prosesor.",
                 ),
             ],
             CacheCheck::DoneAsAsked => [
-                choose!(self, "Done means done", "Selesai berarti selesai"),
-                choose!(
+                tr!(self, "Done means done"),
+                tr!(
                     self,
                     "A processor is told that an eviction or write-back is done only after the \
                      home has acknowledged it.",
-                    "Prosesor baru diberi tahu bahwa eviction atau write-back selesai setelah home \
-                     mengonfirmasinya.",
                 ),
             ],
             CacheCheck::CapacityKept => [
-                choose!(self, "Capacity respected", "Kapasitas dipatuhi"),
-                choose!(
-                    self,
-                    "No cache holds more lines than its capacity.",
-                    "Tidak ada cache yang menyimpan baris melebihi kapasitasnya.",
-                ),
+                tr!(self, "Capacity respected"),
+                tr!(self, "No cache holds more lines than its capacity.",),
             ],
             CacheCheck::DeadGivenUp => [
-                choose!(self, "Dead caches don't block", "Cache mati tak menghalangi"),
-                choose!(
+                tr!(self, "Dead caches don't block"),
+                tr!(
                     self,
                     "With leases, every processor request is answered in bounded time, even if \
                      other caches stay down.",
-                    "Dengan lease, setiap permintaan prosesor dijawab dalam waktu terbatas, meski \
-                     cache lain tetap mati.",
                 ),
             ],
         }

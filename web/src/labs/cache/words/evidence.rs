@@ -20,7 +20,7 @@ impl Language {
             Evidence::States(copies) => {
                 let copies = self.copies(copies, names);
                 // Translators: {copies} is a list such as "M in n1 and S in n2".
-                say!(self, "{line} is {copies} at once", "{line} sekaligus {copies}")
+                say!(self, "{line} is {copies} at once")
             }
             Evidence::Directory { home, state, owner, sharers, copies } => {
                 let (home, copies) = (name(*home), self.copies(copies, names));
@@ -35,15 +35,11 @@ impl Language {
                     known.push('–');
                 }
                 // Translators: {known} is like "M, owner n1", and {copies} like "S in n2".
-                say!(
-                    self,
-                    "{home} lists {line} as {known}, but it is {copies}",
-                    "{home} mencatat {line} sebagai {known}, padahal {copies}",
-                )
+                say!(self, "{home} lists {line} as {known}, but it is {copies}",)
             }
             Evidence::Waits { node, since_us } => {
                 let (node, since) = (name(*node), self.seconds(*since_us));
-                say!(self, "{node} has waited since {since} s", "{node} menunggu sejak {since} s")
+                say!(self, "{node} has waited since {since} s")
             }
         }
     }
@@ -52,21 +48,11 @@ impl Language {
     fn value(self, seen: Seen, node: NodeName, found: &str, written: Word) -> String {
         match seen {
             // Translators: {found} is an address with its value, such as "x = 1".
-            Seen::Read => say!(
-                self,
-                "{node} read {found}, the last write was {written}",
-                "{node} membaca {found}, padahal terakhir ditulis {written}"
-            ),
-            Seen::Copy => say!(
-                self,
-                "{node}'s copy says {found}, the last write was {written}",
-                "salinan {node} memuat {found}, padahal terakhir ditulis {written}"
-            ),
-            Seen::Memory => say!(
-                self,
-                "memory at {node} says {found}, the last write was {written}",
-                "memori {node} memuat {found}, padahal terakhir ditulis {written}"
-            ),
+            Seen::Read => say!(self, "{node} read {found}, the last write was {written}"),
+            Seen::Copy => say!(self, "{node}'s copy says {found}, the last write was {written}"),
+            Seen::Memory => {
+                say!(self, "memory at {node} says {found}, the last write was {written}")
+            }
         }
     }
 
@@ -74,7 +60,7 @@ impl Language {
     fn copies(self, copies: &[(NodeId, CacheState)], names: Names) -> String {
         let place = |(node, state): &(NodeId, CacheState)| {
             let (state, node) = (state.name(), names.name(*node));
-            say!(self, "{state} in {node}", "{state} di {node}")
+            say!(self, "{state} in {node}")
         };
         let places: Vec<String> = copies.iter().map(place).collect();
         self.listed(&places)

@@ -16,16 +16,12 @@ impl Language {
             | Note::Stalled { .. }
             | Note::Unexpected { .. } => self.transition_note(names, node, note),
             Note::Began { .. } | Note::Finished { .. } => self.processor_note(node, note),
-            Note::Replaced { line } => say!(
-                self,
-                "{node} is full and evicts {line}, its least recently used line.",
-                "{node} penuh dan meng-evict {line}, baris yang paling lama tak dipakai.",
-            ),
-            Note::WriteBackDue { line } => say!(
-                self,
-                "{node} writes {line} back: its write-back timer has expired.",
-                "{node} melakukan write-back {line}: timer write-back-nya habis.",
-            ),
+            Note::Replaced { line } => {
+                say!(self, "{node} is full and evicts {line}, its least recently used line.",)
+            }
+            Note::WriteBackDue { line } => {
+                say!(self, "{node} writes {line} back: its write-back timer has expired.",)
+            }
             Note::LeaseOver { .. }
             | Note::GivenUp { .. }
             | Note::PossiblyLost { .. }
@@ -38,66 +34,43 @@ impl Language {
         match note {
             Note::Moved { line, from, event, to } if from == to => {
                 let (from, event) = (from.name(), event.name());
-                say!(
-                    self,
-                    "{node}: {line} stays in {from} on {event}.",
-                    "{node}: {line} tetap di {from} setelah {event}.",
-                )
+                say!(self, "{node}: {line} stays in {from} on {event}.",)
             }
             Note::Moved { line, from, event, to } => {
                 let (from, event, to) = (from.name(), event.name(), to.name());
-                say!(
-                    self,
-                    "{node}: {line} goes {from} → {to} on {event}.",
-                    "{node}: {line} berubah {from} → {to} karena {event}.",
-                )
+                say!(self, "{node}: {line} goes {from} → {to} on {event}.",)
             }
             Note::DirectoryMoved { line, from, event, to, transaction } => {
                 let (from, event, to) = (from.name(), event.name(), to.name());
                 let requester = transaction.as_ref().map(|it| names.name(it.requester));
                 match (from == to, requester) {
-                    (true, None) => say!(
-                        self,
-                        "{node}'s directory: {line} stays in {from} on {event}.",
-                        "Direktori {node}: {line} tetap di {from} setelah {event}."
-                    ),
+                    (true, None) => {
+                        say!(self, "{node}'s directory: {line} stays in {from} on {event}.")
+                    }
                     (true, Some(requester)) => say!(
                         self,
-                        "{node}'s directory: {line} stays in {from} on {event}, for {requester}.",
-                        "Direktori {node}: {line} tetap di {from} setelah {event}, untuk \
-                         {requester}."
+                        "{node}'s directory: {line} stays in {from} on {event}, for {requester}."
                     ),
-                    (false, None) => say!(
-                        self,
-                        "{node}'s directory: {line} goes {from} → {to} on {event}.",
-                        "Direktori {node}: {line} berubah {from} → {to} karena {event}."
-                    ),
+                    (false, None) => {
+                        say!(self, "{node}'s directory: {line} goes {from} → {to} on {event}.")
+                    }
                     (false, Some(requester)) => say!(
                         self,
                         "{node}'s directory: {line} goes {from} → {to} on {event}, for \
-                         {requester}.",
-                        "Direktori {node}: {line} berubah {from} → {to} karena {event}, untuk \
                          {requester}."
                     ),
                 }
             }
             Note::Stalled { line, cell: Some(cell) } => {
                 let cell = crate::labs::cache::words::cell_name(*cell);
-                say!(
-                    self,
-                    "{node} cannot handle {line} yet: {cell} stalls.",
-                    "{node} belum bisa menangani {line}: {cell} ditunda (stall).",
-                )
+                say!(self, "{node} cannot handle {line} yet: {cell} stalls.",)
             }
-            Note::Stalled { line, cell: None } => say!(
-                self,
-                "{node} cannot handle {line} yet: the message stalls.",
-                "{node} belum bisa menangani {line}: pesannya ditunda (stall).",
-            ),
+            Note::Stalled { line, cell: None } => {
+                say!(self, "{node} cannot handle {line} yet: the message stalls.",)
+            }
             Note::Unexpected { line } => say!(
                 self,
                 "{node} drops a message about {line}: its transition table has no entry for it.",
-                "{node} membuang pesan tentang {line}: tidak ada entrinya di tabel transisi.",
             ),
             _ => String::new(),
         }
@@ -105,30 +78,19 @@ impl Language {
 
     fn processor_note(self, node: NodeName, note: &Note) -> String {
         match note {
-            Note::Began { operation: operation @ Operation::Evict(_), hit: true } => say!(
-                self,
-                "{node} begins {operation}: it has no copy, so there is nothing to do.",
-                "{node} memulai {operation}: tidak ada salinan, jadi tidak ada yang perlu \
-                 dilakukan.",
-            ),
+            Note::Began { operation: operation @ Operation::Evict(_), hit: true } => {
+                say!(self, "{node} begins {operation}: it has no copy, so there is nothing to do.",)
+            }
             Note::Began { operation: operation @ Operation::Flush(_), hit: true } => say!(
                 self,
                 "{node} begins {operation}: the line is not modified, so there is nothing to do.",
-                "{node} memulai {operation}: barisnya tidak diubah, jadi tidak ada yang perlu \
-                 dilakukan.",
             ),
-            Note::Began { operation, hit: true } => say!(
-                self,
-                "{node} begins {operation}: a hit, served from its own copy.",
-                "{node} memulai {operation}: hit, dilayani dari salinannya sendiri.",
-            ),
+            Note::Began { operation, hit: true } => {
+                say!(self, "{node} begins {operation}: a hit, served from its own copy.",)
+            }
             Note::Began { operation, hit: false } => match operation.address() {
-                Some(_) => say!(
-                    self,
-                    "{node} begins {operation}: a miss.",
-                    "{node} memulai {operation}: miss.",
-                ),
-                None => say!(self, "{node} begins {operation}.", "{node} memulai {operation}."),
+                Some(_) => say!(self, "{node} begins {operation}: a miss.",),
+                None => say!(self, "{node} begins {operation}."),
             },
             Note::Finished { operation, outcome } => self.finished(node, *operation, *outcome),
             _ => String::new(),
@@ -138,34 +100,22 @@ impl Language {
     fn finished(self, node: NodeName, operation: Operation, outcome: Outcome) -> String {
         match outcome {
             Outcome::Read(value) => {
-                say!(
-                    self,
-                    "{node}: {operation} returns {value}.",
-                    "{node}: {operation} mengembalikan {value}.",
-                )
+                say!(self, "{node}: {operation} returns {value}.",)
             }
             Outcome::Done => {
-                say!(self, "{node}: {operation} is done.", "{node}: {operation} selesai.")
+                say!(self, "{node}: {operation} is done.")
             }
             Outcome::Swapped => {
-                say!(self, "{node}: {operation} succeeds.", "{node}: {operation} berhasil.")
+                say!(self, "{node}: {operation} succeeds.")
             }
-            Outcome::Differed(value) => say!(
-                self,
-                "{node}: {operation} finds {value} and changes nothing.",
-                "{node}: {operation} menemukan {value} dan tidak mengubah apa pun.",
-            ),
-            Outcome::Unknown => say!(
-                self,
-                "{node} failed during {operation}: the outcome is unknown.",
-                "{node} gagal di tengah {operation}: hasilnya tidak diketahui.",
-            ),
+            Outcome::Differed(value) => {
+                say!(self, "{node}: {operation} finds {value} and changes nothing.",)
+            }
+            Outcome::Unknown => {
+                say!(self, "{node} failed during {operation}: the outcome is unknown.",)
+            }
             Outcome::Pending => {
-                say!(
-                    self,
-                    "{node}: {operation} is in progress.",
-                    "{node}: {operation} sedang berjalan.",
-                )
+                say!(self, "{node}: {operation} is in progress.",)
             }
         }
     }
@@ -175,11 +125,7 @@ impl Language {
             Note::LeaseOver { home, lines } => self.session_ended(node, names.name(*home), *lines),
             Note::GivenUp { node: given_up } => {
                 let given_up = names.name(*given_up);
-                say!(
-                    self,
-                    "{node} gives up on {given_up} and reclaims its lines.",
-                    "{node} berhenti menunggu {given_up} dan menarik semua barisnya.",
-                )
+                say!(self, "{node} gives up on {given_up} and reclaims its lines.",)
             }
             Note::PossiblyLost { line, node: owner } => {
                 let owner = names.name(*owner);
@@ -187,8 +133,6 @@ impl Language {
                     self,
                     "{node} reports {line} as possibly lost: its owner, {owner}, may have modified \
                      it.",
-                    "{node} melaporkan {line} mungkin hilang: pemiliknya, {owner}, mungkin sudah \
-                     mengubahnya.",
                 )
             }
             Note::HomeMoved { line, from, to } => {
@@ -196,16 +140,11 @@ impl Language {
                 say!(
                     self,
                     "{node} moves {line} from {from} to {to}: the leases of {from} have expired.",
-                    "{node} memindahkan {line} dari {from} ke {to}: lease {from} sudah habis.",
                 )
             }
             Note::SessionBegan { with, session } => {
                 let with = names.name(*with);
-                say!(
-                    self,
-                    "{node} and {with} start session {session}.",
-                    "{node} dan {with} memulai sesi {session}.",
-                )
+                say!(self, "{node} and {with} start session {session}.",)
             }
             _ => String::new(),
         }
@@ -218,20 +157,13 @@ impl Language {
                 self,
                 "{node}'s session with {home} has ended: it drops nothing, as it holds no lines \
                  from that home.",
-                "Sesi {node} dengan {home} berakhir: ia membuang 0 baris, karena tidak menyimpan \
-                 baris dari home itu.",
             ),
-            1 => say!(
-                self,
-                "{node}'s session with {home} has ended: it drops its line.",
-                "Sesi {node} dengan {home} berakhir: ia membuang satu barisnya."
-            ),
+            1 => say!(self, "{node}'s session with {home} has ended: it drops its line."),
             _ => plural!(
                 self,
                 lines,
                 "{node}'s session with {home} has ended: it drops its {lines} line.",
-                "{node}'s session with {home} has ended: it drops its {lines} lines.",
-                "Sesi {node} dengan {home} berakhir: ia membuang {lines} barisnya."
+                "{node}'s session with {home} has ended: it drops its {lines} lines."
             ),
         }
     }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, plural, say};
+use crate::words::{plural, say, tr};
 
 impl Asked<'_> {
     /// A question about caches, and what is answered to it.
@@ -13,83 +13,52 @@ impl Asked<'_> {
         let count = answer.rsplit(' ').next().and_then(|it| it.parse().ok()).unwrap_or(0_u64);
         match word {
             "state" => [
-                say!(
-                    language,
-                    "What is the state of {line} in {of}?",
-                    "Apa status {line} di {of}?",
-                ),
-                say!(language, "{line} is {answer} in {of}", "{line} berstatus {answer} di {of}"),
+                say!(language, "What is the state of {line} in {of}?",),
+                say!(language, "{line} is {answer} in {of}"),
             ],
             "copy" => [
-                say!(
-                    language,
-                    "What value of {line} does {of} have?",
-                    "Berapa nilai {line} di {of}?",
-                ),
+                say!(language, "What value of {line} does {of} have?",),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "{of} has no copy of {line}",
-                        "{of} tidak punya salinan {line}"
-                    ),
+                    NOTHING => say!(language, "{of} has no copy of {line}"),
                     _ => {
-                        say!(language, "{of} has {line} = {answer}", "{of} punya {line} = {answer}")
+                        say!(language, "{of} has {line} = {answer}")
                     }
                 },
             ],
             "memory" => [
-                say!(
-                    language,
-                    "What is the value of {of} in memory?",
-                    "Berapa nilai {of} di memori?",
-                ),
-                say!(language, "memory has {of} = {answer}", "memori berisi {of} = {answer}"),
+                say!(language, "What is the value of {of} in memory?",),
+                say!(language, "memory has {of} = {answer}"),
             ],
             "hit_rate" => [
-                choose!(language, "What is the hit rate?", "Berapa rasio hit-nya?").to_owned(),
+                tr!(language, "What is the hit rate?").to_owned(),
                 match answer {
-                    NOTHING => say!(language, "there is no hit rate yet", "belum ada rasio hit"),
-                    _ => say!(language, "the hit rate is {answer}%", "rasio hit {answer}%"),
+                    NOTHING => say!(language, "there is no hit rate yet"),
+                    _ => say!(language, "the hit rate is {answer}%"),
                 },
             ],
             "accesses" => [
-                say!(
-                    language,
-                    "How many reads and writes have begun?",
-                    "Berapa akses baca dan tulis yang sudah dimulai?",
-                ),
+                say!(language, "How many reads and writes have begun?",),
                 match answer {
                     NOTHING => {
-                        say!(language, "no accesses have begun", "tidak ada akses sudah dimulai")
+                        say!(language, "no accesses have begun")
                     }
                     _ => plural!(
                         language,
                         count,
                         "{answer} access has begun",
-                        "{answer} accesses have begun",
-                        "{answer} akses sudah dimulai"
+                        "{answer} accesses have begun"
                     ),
                 },
             ],
             _ => [
-                choose!(
-                    language,
-                    "How many messages are in flight?",
-                    "Berapa pesan yang sedang dikirim?",
-                )
-                .to_owned(),
+                tr!(language, "How many messages are in flight?",).to_owned(),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "no messages are in flight",
-                        "tidak ada pesan sedang dikirim"
-                    ),
+                    NOTHING => say!(language, "no messages are in flight"),
                     _ => plural!(
                         language,
                         count,
                         "{answer} message is in flight",
-                        "{answer} messages are in flight",
-                        "{answer} pesan sedang dikirim"
+                        "{answer} messages are in flight"
                     ),
                 },
             ],

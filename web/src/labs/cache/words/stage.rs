@@ -7,7 +7,7 @@ use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::labs::cache::view::CacheView;
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, Word, choose, plural, say};
+use crate::words::{Language, Word, plural, say, tr};
 
 /// A fixed text of the cache lab's stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -139,216 +139,194 @@ pub enum StageWord {
 impl Language {
     /// A fixed text of the cache lab's stage.
     #[must_use]
-    pub const fn stage(self, word: StageWord) -> &'static str {
+    pub fn stage(self, word: StageWord) -> &'static str {
         use StageWord as W;
         match word {
-            W::Directory => choose!(self, "directory", "direktori"),
-            W::Memory => choose!(self, "memory", "memori"),
-            W::Waits => choose!(self, "waiting", "menunggu"),
-            W::Modified => choose!(self, "modified", "modified", context = "MESI state"),
-            W::Exclusive => choose!(self, "exclusive", "exclusive", context = "MESI state"),
-            W::Shared => choose!(self, "shared", "shared", context = "MESI state"),
-            W::Invalid => choose!(self, "invalid", "invalid", context = "MESI state"),
-            W::Transient => choose!(self, "transient", "transisi"),
-            W::Stale => choose!(self, "stale", "usang"),
-            W::Underway => choose!(self, "in progress", "sedang berjalan"),
-            W::Finished => choose!(self, "finished", "selesai"),
-            W::Nothing => choose!(self, "nothing", "tidak ada"),
-            W::Idle => choose!(self, "idle", "diam", context = "a processor or bus"),
-            W::Hit => choose!(self, "hit", "hit", context = "cache access"),
-            W::Miss => choose!(self, "miss", "miss", context = "cache access"),
-            W::Differed => choose!(self, "not swapped", "tak ditukar"),
-            W::Swapped => choose!(self, "swapped", "ditukar"),
-            W::Renewal => choose!(self, "renewal", "perpanjangan"),
-            W::AwaitsData => choose!(self, "awaits data", "tunggu data"),
-            W::Stalled => choose!(self, "stalled", "ditunda"),
-            W::NextOut => choose!(self, "next to evict", "di-evict berikutnya"),
-            W::LeaseOver => choose!(self, "lease expired", "lease habis"),
-            W::Serves => choose!(self, "serving", "melayani"),
-            W::Unanswered => choose!(self, "not yet answered", "belum menjawab"),
-            W::OfCaches => choose!(self, "Cache", "Cache"),
-            W::OfDirectories => choose!(self, "Directory", "Direktori"),
-            W::State => choose!(self, "state", "status"),
+            W::Directory => tr!(self, "directory"),
+            W::Memory => tr!(self, "memory"),
+            W::Waits => tr!(self, "waiting"),
+            W::Modified => tr!(self, "modified", context = "MESI state"),
+            W::Exclusive => tr!(self, "exclusive", context = "MESI state"),
+            W::Shared => tr!(self, "shared", context = "MESI state"),
+            W::Invalid => tr!(self, "invalid", context = "MESI state"),
+            W::Transient => tr!(self, "transient"),
+            W::Stale => tr!(self, "stale"),
+            W::Underway => tr!(self, "in progress"),
+            W::Finished => tr!(self, "finished"),
+            W::Nothing => tr!(self, "nothing"),
+            W::Idle => tr!(self, "idle", context = "a processor or bus"),
+            W::Hit => tr!(self, "hit", context = "cache access"),
+            W::Miss => tr!(self, "miss", context = "cache access"),
+            W::Differed => tr!(self, "not swapped"),
+            W::Swapped => tr!(self, "swapped"),
+            W::Renewal => tr!(self, "renewal"),
+            W::AwaitsData => tr!(self, "awaits data"),
+            W::Stalled => tr!(self, "stalled"),
+            W::NextOut => tr!(self, "next to evict"),
+            W::LeaseOver => tr!(self, "lease expired"),
+            W::Serves => tr!(self, "serving"),
+            W::Unanswered => tr!(self, "not yet answered"),
+            W::OfCaches => tr!(self, "Cache"),
+            W::OfDirectories => tr!(self, "Directory"),
+            W::State => tr!(self, "state"),
             W::Seen => {
-                choose!(self, "seen", "sudah terlihat", context = "a transition that has occurred")
+                tr!(self, "seen", context = "a transition that has occurred")
             }
-            W::Unseen => choose!(self, "not yet seen", "belum terlihat"),
-            W::Stall => choose!(self, "stall", "stall"),
-            W::Never => choose!(self, "never happens", "tak pernah terjadi"),
-            W::Large => choose!(self, "Enlarge", "Perbesar"),
-            W::Primer => choose!(self, "from the textbook", "dari buku teks"),
-            W::Own => choose!(self, "our addition", "tambahan kami"),
-            W::EarlierExample => choose!(self, "Earlier example", "Contoh sebelumnya"),
-            W::LaterExample => choose!(self, "Later example", "Contoh berikutnya"),
-            W::NoAction => choose!(self, "nothing is sent", "tak ada yang dikirim"),
-            W::AskIt => choose!(self, "Run an operation", "Jalankan operasi"),
-            W::Copies => choose!(self, "Copies", "Salinan"),
-            W::Lease => choose!(self, "lease", "lease"),
-            W::Accesses => choose!(self, "Accesses", "Akses"),
-            W::HitRate => choose!(self, "hit rate", "rasio hit"),
-            W::Misses => choose!(self, "Misses by cause", "Penyebab miss"),
-            W::Cold => choose!(self, "cold", "pertama kali", context = "cause of a cache miss"),
+            W::Unseen => tr!(self, "not yet seen"),
+            W::Stall => tr!(self, "stall"),
+            W::Never => tr!(self, "never happens"),
+            W::Large => tr!(self, "Enlarge"),
+            W::Primer => tr!(self, "from the textbook"),
+            W::Own => tr!(self, "our addition"),
+            W::EarlierExample => tr!(self, "Earlier example"),
+            W::LaterExample => tr!(self, "Later example"),
+            W::NoAction => tr!(self, "nothing is sent"),
+            W::AskIt => tr!(self, "Run an operation"),
+            W::Copies => tr!(self, "Copies"),
+            W::Lease => tr!(self, "lease"),
+            W::Accesses => tr!(self, "Accesses"),
+            W::HitRate => tr!(self, "hit rate"),
+            W::Misses => tr!(self, "Misses by cause"),
+            W::Cold => tr!(self, "cold", context = "cause of a cache miss"),
             W::Capacity => {
-                choose!(self, "capacity", "kapasitas", context = "cause of a cache miss")
+                tr!(self, "capacity", context = "cause of a cache miss")
             }
-            W::Dropped => choose!(self, "dropped", "dilepas", context = "cause of a cache miss"),
+            W::Dropped => tr!(self, "dropped", context = "cause of a cache miss"),
             W::Coherence => {
-                choose!(self, "coherence", "koherensi", context = "cause of a cache miss")
+                tr!(self, "coherence", context = "cause of a cache miss")
             }
-            W::FalseSharing => choose!(self, "false sharing", "false sharing"),
-            W::SilentUpgrades => choose!(self, "silent upgrades", "silent upgrade"),
-            W::Invalidations => choose!(self, "invalidations", "invalidasi"),
-            W::Messages => choose!(self, "messages, incl. leases", "pesan, termasuk lease"),
-            W::WriteBacks => choose!(self, "write-backs", "write-back"),
-            W::Latency => choose!(self, "Latency", "Latensi"),
-            W::AllAccesses => choose!(self, "all accesses", "semua akses"),
-            W::Missed => choose!(self, "misses", "miss"),
-            W::Last => choose!(self, "last", "terakhir", context = "the last operation"),
-            W::Queued => choose!(self, "queued", "antre"),
-            W::Variant => choose!(self, "protocol", "protokol"),
-            W::Hint => choose!(
+            W::FalseSharing => tr!(self, "false sharing"),
+            W::SilentUpgrades => tr!(self, "silent upgrades"),
+            W::Invalidations => tr!(self, "invalidations"),
+            W::Messages => tr!(self, "messages, incl. leases"),
+            W::WriteBacks => tr!(self, "write-backs"),
+            W::Latency => tr!(self, "Latency"),
+            W::AllAccesses => tr!(self, "all accesses"),
+            W::Missed => tr!(self, "misses"),
+            W::Last => tr!(self, "last", context = "the last operation"),
+            W::Queued => tr!(self, "queued"),
+            W::Variant => tr!(self, "protocol"),
+            W::Hint => tr!(
                 self,
                 "Select a cache, a home or a message to inspect it. Select a line to follow it.",
-                "Pilih cache, home, atau pesan untuk melihat isinya. Pilih baris untuk \
-                 mengikutinya.",
             ),
-            W::TableTab => choose!(self, "Table", "Tabel"),
-            W::FiguresTab => choose!(self, "Figures", "Angka"),
+            W::TableTab => tr!(self, "Table"),
+            W::FiguresTab => tr!(self, "Figures"),
         }
     }
 
     /// A group of kinds of messages.
     #[must_use]
-    pub const fn coherence_group(self, group: Group) -> &'static str {
+    pub fn coherence_group(self, group: Group) -> &'static str {
         match group {
-            Group::Clients => choose!(self, "requests", "permintaan"),
-            Group::Votes => choose!(self, "forwards, Inv", "forward, Inv"),
-            Group::Entries => choose!(self, "data", "data"),
-            Group::Acks => choose!(self, "acks", "ack", context = "kind of cache message"),
-            Group::Beats => choose!(self, "leases", "lease"),
+            Group::Clients => tr!(self, "requests"),
+            Group::Votes => tr!(self, "forwards, Inv"),
+            Group::Entries => tr!(self, "data"),
+            Group::Acks => tr!(self, "acks", context = "kind of cache message"),
+            Group::Beats => tr!(self, "leases"),
         }
     }
 
     /// How many acknowledgements a copy still waits for.
     #[must_use]
     pub fn acks_left(self, acks: u8) -> String {
-        plural!(self, acks, "{acks} ack left", "{acks} acks left", "sisa {acks} ack")
+        plural!(self, acks, "{acks} ack left", "{acks} acks left")
     }
 
     /// Says how many accesses of a cache hit and how many missed.
     #[must_use]
     pub fn hits_and_misses(self, hits: u64, misses: u64) -> String {
-        let hits = plural!(self, hits, "{hits} hit", "{hits} hits", "{hits} hit");
-        let misses = plural!(self, misses, "{misses} miss", "{misses} misses", "{misses} miss");
+        let hits = plural!(self, hits, "{hits} hit", "{hits} hits");
+        let misses = plural!(self, misses, "{misses} miss", "{misses} misses");
         // Translators: joins "3 hits" and "2 misses".
-        say!(self, "{hits}, {misses}", "{hits}, {misses}")
+        say!(self, "{hits}, {misses}")
     }
 
     /// Says how many lines a cache holds, and how many it has room for.
     #[must_use]
     pub fn slots_used(self, used: usize, capacity: u8) -> String {
-        plural!(
-            self,
-            capacity,
-            "{used} of {capacity} slot",
-            "{used} of {capacity} slots",
-            "{used} dari {capacity} slot"
-        )
+        plural!(self, capacity, "{used} of {capacity} slot", "{used} of {capacity} slots")
     }
 
     /// Names the owner of a line.
     #[must_use]
     pub fn line_owner(self, owner: NodeName) -> String {
-        say!(self, "owner {owner}", "pemilik {owner}", context = "of a cache line")
+        say!(self, "owner {owner}", context = "of a cache line")
     }
 
     /// Labels the memory of a line that holds the price of an item in the shop.
     #[must_use]
     pub fn price_of(self, item: &str) -> String {
-        say!(self, "{item} price", "harga {item}")
+        say!(self, "{item} price")
     }
 
     /// Labels a directory that runs on the same machine as a cache.
     #[must_use]
     pub fn directory_on(self, machine: NodeName) -> String {
-        say!(self, "directory on {machine}", "direktori di {machine}")
+        say!(self, "directory on {machine}")
     }
 
     /// That an operation is not done yet, and how many wait behind it.
     #[must_use]
     pub fn under_way(self, queued: u64) -> String {
         match queued {
-            0 => say!(self, "waiting …", "menunggu …"),
-            _ => say!(self, "{queued} more queued", "{queued} lagi antre"),
+            0 => say!(self, "waiting …"),
+            _ => say!(self, "{queued} more queued"),
         }
     }
 
     /// How much of a table has been seen: in this run, and in all.
     #[must_use]
     pub fn cells_seen(self, here: usize, seen: usize, all: usize) -> String {
-        say!(
-            self,
-            "You have seen {seen} of {all} transitions, {here} of them in this run.",
-            "Anda sudah melihat {seen} dari {all} transisi, {here} di antaranya di simulasi ini.",
-        )
+        say!(self, "You have seen {seen} of {all} transitions, {here} of them in this run.",)
     }
 
     /// That a card leaves so many lines out, with where they are and without.
     #[must_use]
     pub fn left_out(self, count: usize) -> (String, String) {
-        let short = say!(self, "+{count} more", "+{count} lagi");
+        let short = say!(self, "+{count} more");
         let tab = self.word(Word::Inspect);
         // Translators: {tab} is the name of a tab of the side panel.
-        (say!(self, "+{count} more, under {tab}", "+{count} lagi, di {tab}"), short)
+        (say!(self, "+{count} more, under {tab}"), short)
     }
 
     /// How a cell looks that another run has shown.
     #[must_use]
-    pub const fn seen_elsewhere(self) -> &'static str {
-        choose!(self, "seen in another run", "terlihat di simulasi lain")
+    pub fn seen_elsewhere(self) -> &'static str {
+        tr!(self, "seen in another run")
     }
 
     /// How a cell looks that was seen where it does not count.
     #[must_use]
-    pub const fn seen_astray(self) -> &'static str {
-        choose!(
-            self,
-            "seen with a planted bug or another protocol: does not count",
-            "terlihat dengan bug yang ditanam atau protokol lain: tak dihitung",
-        )
+    pub fn seen_astray(self) -> &'static str {
+        tr!(self, "seen with a planted bug or another protocol: does not count",)
     }
 
     /// What other runs have shown is to be forgotten.
     #[must_use]
-    pub const fn forget_cells(self) -> &'static str {
-        choose!(self, "Forget other runs", "Lupakan simulasi lain")
+    pub fn forget_cells(self) -> &'static str {
+        tr!(self, "Forget other runs")
     }
 
     /// No story shows a cell.
     #[must_use]
-    pub const fn no_story(self) -> &'static str {
-        choose!(
-            self,
-            "No story reaches this transition. Other runs may.",
-            "Tidak ada cerita yang mencapai transisi ini. Simulasi lain mungkin bisa.",
-        )
+    pub fn no_story(self) -> &'static str {
+        tr!(self, "No story reaches this transition. Other runs may.",)
     }
 
     /// The way to a moment of another story.
     #[must_use]
     pub fn shown_in(self, story: &str, time: &str) -> String {
-        say!(self, "In “{story}”, at {time} s", "Di “{story}”, pada {time} s")
+        say!(self, "In “{story}”, at {time} s")
     }
 
     /// What the table is good for.
     #[must_use]
-    pub const fn press_a_cell(self) -> &'static str {
-        choose!(
+    pub fn press_a_cell(self) -> &'static str {
+        tr!(
             self,
             "Select a cell to see its actions and where it occurs in this run. Dashed: not yet \
              seen. ‖: stall.",
-            "Pilih sel untuk melihat aksinya dan kapan terjadi di simulasi ini. Putus-putus: belum \
-             terlihat. ‖: stall (ditunda).",
         )
     }
 
@@ -357,11 +335,7 @@ impl Language {
     pub fn variant_name(self, view: &CacheView) -> String {
         let variant = &view.variant;
         let protocol = if variant.exclusive { "MESI" } else { "MSI" };
-        let over = if variant.bus {
-            choose!(self, "bus", "bus")
-        } else {
-            choose!(self, "directory", "direktori")
-        };
+        let over = if variant.bus { tr!(self, "bus") } else { tr!(self, "directory") };
         format!("{protocol} · {over}")
     }
 }

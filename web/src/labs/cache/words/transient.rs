@@ -22,19 +22,19 @@ impl Language {
     /// Says what a transient state waits for. `acks` is the number still missing, if it is known.
     pub(crate) fn awaited(self, state: CacheState, acks: Option<u8>) -> String {
         match (state.awaits_data(), state.awaits_acks(), acks) {
-            (true, true, _) => say!(self, "Acks, Data", "Ack, Data"),
+            (true, true, _) => say!(self, "Acks, Data"),
             (true, false, _) => "Data".to_owned(),
             (false, true, Some(acks)) => {
-                plural!(self, acks, "{acks} Ack", "{acks} Acks", "{acks} Ack")
+                plural!(self, acks, "{acks} Ack", "{acks} Acks")
             }
-            (false, true, None) => say!(self, "Acks", "Ack"),
+            (false, true, None) => say!(self, "Acks"),
             (false, false, _) => "Put-Ack".to_owned(),
         }
     }
 
     /// Says that a copy stalls a request.
     pub(crate) fn stalls(self, request: &str) -> String {
-        say!(self, "stalls {request}", "tunda {request}")
+        say!(self, "stalls {request}")
     }
 
     /// Explains the name of a transient state.
@@ -42,19 +42,19 @@ impl Language {
         let (name, (from, to)) = (state.name(), ends(state, exclusive));
 
         let way = match state {
-            CacheState::II_A => say!(self, "copy already gone", "salinan sudah dilepas"),
-            CacheState::IS_D_I => say!(self, "already invalidated", "sudah diinvalidasi"),
+            CacheState::II_A => say!(self, "copy already gone"),
+            CacheState::IS_D_I => say!(self, "already invalidated"),
             _ if to == "S/E" => {
-                say!(self, "going from {from} to S or E", "dari {from} ke S atau E")
+                say!(self, "going from {from} to S or E")
             }
-            _ => say!(self, "going from {from} to {to}", "dari {from} ke {to}"),
+            _ => say!(self, "going from {from} to {to}"),
         };
         let awaited = match state.awaits_data() && state.awaits_acks() {
-            true => say!(self, "Acks and Data", "Ack dan Data"),
+            true => say!(self, "Acks and Data"),
             false => self.awaited(state, None),
         };
         // Translators: {way} is like "going from I to M", and {awaited} names messages.
-        say!(self, "{name}: {way}, awaits {awaited}", "{name}: {way}, menunggu {awaited}")
+        say!(self, "{name}: {way}, awaits {awaited}")
     }
 }
 
@@ -71,7 +71,7 @@ mod tests {
 
     #[test]
     fn the_key_spells_out_a_name() {
-        let key = |state| Language::English.transient_key(state, true);
+        let key = |state| Language::ENGLISH.transient_key(state, true);
         assert_eq!(key(CacheState::SM_AD), "SM_AD: going from S to M, awaits Acks and Data");
         assert_eq!(key(CacheState::IS_D), "IS_D: going from I to S or E, awaits Data");
         assert_eq!(key(CacheState::MI_A), "MI_A: going from M to I, awaits Put-Ack");

@@ -112,7 +112,7 @@ pub(super) fn chart(
     let ticks: String = plot.beats().map(|x| format!("M{} 65v7", tenths(x))).collect();
     let limit = tenths(CURVES.bottom() - CURVES.height / TOP);
     let node = thought.about;
-    let title = say!(page.language, "Suspicion level {node}", "Tingkat kecurigaan {node}");
+    let title = say!(page.language, "Suspicion level {node}");
     html! {
         <figure key={thought.about.to_string()} class="silence">
             <figcaption>{ thought.about.to_string() }</figcaption>

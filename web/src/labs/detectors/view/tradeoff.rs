@@ -105,8 +105,7 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, dots: &[Dot]) -> Html {
             language,
             mistakes,
             "{by}, {value}: {found}, {mistakes} false positive per hour",
-            "{by}, {value}: {found}, {mistakes} false positives per hour",
-            "{by}, {value}: {found}, {mistakes} alarm palsu per jam"
+            "{by}, {value}: {found}, {mistakes} false positives per hour"
         )
     };
     let mark = |dot: &Dot| {

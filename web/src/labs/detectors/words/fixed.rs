@@ -1,6 +1,6 @@
 //! Fixed texts of the lab of failure detectors.
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A fixed text of this lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,104 +90,87 @@ pub enum DetectorWord {
 impl Language {
     /// A fixed text of this lab.
     #[must_use]
-    pub const fn detectors(self, word: DetectorWord) -> &'static str {
+    pub fn detectors(self, word: DetectorWord) -> &'static str {
         match word {
             DetectorWord::Now => {
-                choose!(self, "now", "kini", context = "the end of a chart's axis")
+                tr!(self, "now", context = "the end of a chart's axis")
             }
-            DetectorWord::Opinions => choose!(self, "Opinions", "Pendapat"),
-            DetectorWord::Promises => choose!(self, "Terms", "Istilah", context = "glossary"),
-            DetectorWord::Figures => choose!(self, "Figures", "Angka", context = "metrics"),
-            DetectorWord::All => choose!(self, "all", "semua"),
-            DetectorWord::LookedAt => choose!(self, "Detector", "Detektor"),
-            DetectorWord::Who => choose!(self, "thinks of", "menilai"),
-            DetectorWord::Trusted => choose!(self, "alive", "hidup"),
-            DetectorWord::Doubted => choose!(self, "suspect, or detectors disagree", "diragukan"),
-            DetectorWord::GivenUp => choose!(self, "failed", "gagal"),
-            DetectorWord::HowMany => choose!(
-                self,
-                "A fraction shows how many of the active detectors distrust the node.",
-                "Pecahan menunjukkan berapa detektor aktif yang tidak memercayai node itu.",
-            ),
-            DetectorWord::Work => choose!(self, "worker", "worker"),
-            DetectorWord::GoesOn => choose!(self, "running", "berjalan"),
-            DetectorWord::StandsStill => choose!(self, "worker stuck", "worker macet"),
-            DetectorWord::JobsDone => choose!(self, "jobs done", "tugas selesai"),
-            DetectorWord::JobsWaiting => choose!(self, "jobs waiting", "tugas menunggu"),
+            DetectorWord::Opinions => tr!(self, "Opinions"),
+            DetectorWord::Promises => tr!(self, "Terms", context = "glossary"),
+            DetectorWord::Figures => tr!(self, "Figures", context = "metrics"),
+            DetectorWord::All => tr!(self, "all"),
+            DetectorWord::LookedAt => tr!(self, "Detector"),
+            DetectorWord::Who => tr!(self, "thinks of"),
+            DetectorWord::Trusted => tr!(self, "alive"),
+            DetectorWord::Doubted => tr!(self, "suspect, or detectors disagree"),
+            DetectorWord::GivenUp => tr!(self, "failed"),
+            DetectorWord::HowMany => {
+                tr!(self, "A fraction shows how many of the active detectors distrust the node.",)
+            }
+            DetectorWord::Work => tr!(self, "worker"),
+            DetectorWord::GoesOn => tr!(self, "running"),
+            DetectorWord::StandsStill => tr!(self, "worker stuck"),
+            DetectorWord::JobsDone => tr!(self, "jobs done"),
+            DetectorWord::JobsWaiting => tr!(self, "jobs waiting"),
             DetectorWord::Score => {
-                choose!(self, "health penalty (0–7)", "penalti health (0–7)")
+                tr!(self, "health penalty (0–7)")
             }
-            DetectorWord::Incarnation => choose!(self, "incarnation", "inkarnasi"),
-            DetectorWord::Stop => choose!(self, "Stall worker", "Hentikan worker"),
-            DetectorWord::GoOn => choose!(self, "Resume worker", "Lanjutkan worker"),
-            DetectorWord::Suspicion => choose!(self, "Suspicion level", "Tingkat kecurigaan"),
+            DetectorWord::Incarnation => tr!(self, "incarnation"),
+            DetectorWord::Stop => tr!(self, "Stall worker"),
+            DetectorWord::GoOn => tr!(self, "Resume worker"),
+            DetectorWord::Suspicion => tr!(self, "Suspicion level"),
             // Translators: follows a sample of the line that marks the threshold.
-            DetectorWord::ChartLegend => choose!(
+            DetectorWord::ChartLegend => tr!(
                 self,
                 "failure threshold. The ticks mark heartbeats received in the last 30 heartbeat \
                  intervals.",
-                "ambang gagal. Garis kecil menandai heartbeat yang diterima dalam 30 interval \
-                 terakhir.",
             ),
-            DetectorWord::Detector => choose!(self, "Detector", "Detektor"),
-            DetectorWord::Mistakes => choose!(self, "false positives", "alarm palsu"),
-            DetectorWord::FoundIn => choose!(self, "median detection", "median deteksi"),
-            DetectorWord::Slowest => choose!(self, "slowest", "terlama"),
-            DetectorWord::Settings => choose!(self, "Nodes and detectors", "Node dan detektor"),
+            DetectorWord::Detector => tr!(self, "Detector"),
+            DetectorWord::Mistakes => tr!(self, "false positives"),
+            DetectorWord::FoundIn => tr!(self, "median detection"),
+            DetectorWord::Slowest => tr!(self, "slowest"),
+            DetectorWord::Settings => tr!(self, "Nodes and detectors"),
             DetectorWord::TradeOff => {
-                choose!(self, "How do other settings compare?", "Bagaimana jika diatur lain?",)
+                tr!(self, "How do other settings compare?",)
             }
-            DetectorWord::TradeOffAbout => choose!(
+            DetectorWord::TradeOffAbout => tr!(
                 self,
                 "Each dot is one setting, tested on this network with this run's faults repeated \
                  many times. It shows how fast the setting detects a crash and how many false \
                  positives it produces.",
-                "Tiap titik adalah satu pengaturan, diuji di jaringan ini dengan gangguan simulasi \
-                 ini yang diulang berkali-kali. Letaknya menunjukkan seberapa cepat crash \
-                 terdeteksi dan berapa banyak alarm palsunya.",
             ),
-            DetectorWord::TryAll => choose!(self, "Try them", "Coba semua"),
+            DetectorWord::TryAll => tr!(self, "Try them"),
             DetectorWord::StopTrying => {
-                choose!(self, "Stop", "Hentikan", context = "stop trying settings")
+                tr!(self, "Stop", context = "stop trying settings")
             }
             DetectorWord::NotTried => {
-                choose!(self, "That did not work. Try again.", "Tidak berhasil. Coba lagi.",)
+                tr!(self, "That did not work. Try again.",)
             }
             DetectorWord::HoursMistakes => {
-                choose!(self, "false positives per hour", "alarm palsu per jam")
+                tr!(self, "false positives per hour")
             }
             DetectorWord::UntilFound => {
-                choose!(self, "time to detect a crash", "waktu deteksi crash")
+                tr!(self, "time to detect a crash")
             }
-            DetectorWord::Nodes => choose!(self, "nodes", "node"),
-            DetectorWord::NodesEffect => choose!(
-                self,
-                "Each node monitors all the others.",
-                "Setiap node memantau semua node lain.",
-            ),
-            DetectorWord::DelayEffect => choose!(
+            DetectorWord::Nodes => tr!(self, "nodes"),
+            DetectorWord::NodesEffect => tr!(self, "Each node monitors all the others.",),
+            DetectorWord::DelayEffect => tr!(
                 self,
                 "The longest message delay. A detector that waits less than this mistakes live \
                  nodes for dead ones.",
-                "Waktu tempuh pesan paling lama. Detektor yang menunggu lebih singkat akan mengira \
-                 node hidup sudah mati.",
             ),
             DetectorWord::Bugs => {
-                choose!(self, "Planted detector bugs", "Bug yang ditanam di detektor")
+                tr!(self, "Planted detector bugs")
             }
-            DetectorWord::Hint => choose!(
+            DetectorWord::Hint => tr!(
                 self,
                 "Select a node and crash it, pause it or cut it off. To the other nodes, all three \
                  look the same.",
-                "Pilih node, lalu matikan, jeda, atau putuskan jalurnya. Bagi node lain, ketiganya \
-                 tampak sama.",
             ),
-            DetectorWord::Quiz => choose!(
+            DetectorWord::Quiz => tr!(
                 self,
                 "Every node here has the same planted bug in its detectors. Crash, pause and cut \
                  off nodes until a check fails, then name the bug.",
-                "Bug yang sama ditanam di detektor semua node. Matikan, jeda, dan putuskan node \
-                 sampai ada uji yang dilanggar, lalu tebak bug-nya.",
             ),
         }
     }

@@ -6,7 +6,7 @@ use lockstep_core::labs::detectors::protocol::message::Order;
 use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// What a node says of itself and of others.
@@ -20,66 +20,43 @@ impl Language {
         let by = note.detector().map(|by| self.detector_name(by)).unwrap_or_default();
         let why = |evidence| self.detector_evidence(names, node, evidence);
         match *note {
-            Note::Failed(.., Evidence::Connection) => say!(
-                self,
-                "{node} declares {about} failed: the connection is broken.",
-                "{node} menganggap {about} gagal: sambungannya putus.",
-            ),
+            Note::Failed(.., Evidence::Connection) => {
+                say!(self, "{node} declares {about} failed: the connection is broken.",)
+            }
             Note::Failed(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(
-                    self,
-                    "{node} declares {about} failed: {why} ({by}).",
-                    "{node} menganggap {about} gagal: {why} ({by}).",
-                )
+                say!(self, "{node} declares {about} failed: {why} ({by}).",)
             }
-            Note::Recovered(.., Evidence::Connection) => say!(
-                self,
-                "{node} trusts {about} again: the connection is restored.",
-                "{node} kembali menganggap {about} hidup: sambungannya pulih.",
-            ),
+            Note::Recovered(.., Evidence::Connection) => {
+                say!(self, "{node} trusts {about} again: the connection is restored.",)
+            }
             Note::Recovered(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(
-                    self,
-                    "{node} trusts {about} again: {why} ({by}).",
-                    "{node} kembali menganggap {about} hidup: {why} ({by}).",
-                )
+                say!(self, "{node} trusts {about} again: {why} ({by}).",)
             }
             Note::Suspected(.., accuser) => {
                 let why = why(Evidence::Told(accuser));
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(
-                    self,
-                    "{node} suspects {about}: {why} ({by}).",
-                    "{node} mencurigai {about}: {why} ({by}).",
-                )
+                say!(self, "{node} suspects {about}: {why} ({by}).",)
             }
             Note::Cleared(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(
-                    self,
-                    "{node} no longer suspects {about}: {why} ({by}).",
-                    "{node} tak lagi mencurigai {about}: {why} ({by}).",
-                )
+                say!(self, "{node} no longer suspects {about}: {why} ({by}).",)
             }
             Note::Forgotten(..) => say!(
                 self,
                 "{node} removes {about} from its member list: it failed long enough ago ({by}).",
-                "{node} menghapus {about} dari daftar anggota: sudah cukup lama gagal ({by}).",
             ),
             Note::HelpersAsked(..) => say!(
                 self,
                 "{node} gets no ack from {about} and asks helpers for an indirect ping ({by}).",
-                "{node} tidak mendapat ack dari {about} dan meminta ping tak langsung lewat helper \
-                 ({by}).",
             ),
             _ => self.detector_own_note(node, by, note),
         }
@@ -88,15 +65,12 @@ impl Language {
     /// The same, of what is about the node itself.
     fn detector_own_note(self, node: NodeName, by: &str, note: &Note) -> String {
         match *note {
-            Note::Objected(_, incarnation) => say!(
-                self,
-                "{node} refutes a suspicion with incarnation {incarnation} ({by}).",
-                "{node} membantah kecurigaan dengan inkarnasi {incarnation} ({by}).",
-            ),
+            Note::Objected(_, incarnation) => {
+                say!(self, "{node} refutes a suspicion with incarnation {incarnation} ({by}).",)
+            }
             Note::ScoreChanged(0) => say!(
                 self,
                 "{node}'s local health penalty is back to 0: it probes at the normal rate ({by}).",
-                "Penalti local health {node} kembali 0: periode probe-nya normal lagi ({by}).",
             ),
             Note::ScoreChanged(score) => {
                 let times = score + 1;
@@ -104,15 +78,13 @@ impl Language {
                     self,
                     "{node}'s local health penalty is {score} of {MAX_SCORE}: its probe period is \
                      {times} times as long ({by}).",
-                    "Penalti local health {node} menjadi {score} dari {MAX_SCORE}: periode \
-                     probe-nya {times} kali lipat ({by}).",
                 )
             }
             Note::WorkStopped => {
-                say!(self, "{node}'s worker is stuck.", "Worker {node} macet.")
+                say!(self, "{node}'s worker is stuck.")
             }
             Note::WorkResumed => {
-                say!(self, "{node}'s worker resumes.", "Worker {node} berjalan lagi.")
+                say!(self, "{node}'s worker resumes.")
             }
             _ => String::new(),
         }
@@ -123,58 +95,41 @@ impl Language {
         match evidence {
             Evidence::Silence { silent_us, allowed_us } => {
                 let (silent, allowed) = (self.duration(silent_us), self.duration(allowed_us));
-                say!(
-                    self,
-                    "no heartbeat for {silent}, and the limit is {allowed}",
-                    "tidak ada heartbeat selama {silent}, sedangkan batasnya {allowed}",
-                )
+                say!(self, "no heartbeat for {silent}, and the limit is {allowed}",)
             }
             Evidence::Heartbeat { number, silent_us } => {
                 let silent = self.duration(silent_us);
-                say!(
-                    self,
-                    "heartbeat {number} arrived after {silent} of silence",
-                    "heartbeat {number} tiba setelah diam {silent}",
-                )
+                say!(self, "heartbeat {number} arrived after {silent} of silence",)
             }
             Evidence::Traffic(silent_us) => {
                 let silent = self.duration(silent_us);
-                say!(
-                    self,
-                    "a message arrived after {silent} of silence",
-                    "ada pesan tiba setelah diam {silent}",
-                )
+                say!(self, "a message arrived after {silent} of silence",)
             }
             Evidence::NoObjection(waited_us) => {
                 let waited = self.duration(waited_us);
-                say!(self, "no refutation within {waited}", "tidak ada bantahan selama {waited}")
+                say!(self, "no refutation within {waited}")
             }
             // Nobody else told it: it goes by its own ping.
             Evidence::Told(teller) if names.name(teller) == node => {
-                say!(self, "its probe got no ack", "probe-nya tidak mendapat ack")
+                say!(self, "its probe got no ack")
             }
             Evidence::Told(teller) => {
                 let teller = names.name(teller);
-                say!(self, "reported by {teller}", "menurut laporan {teller}")
+                say!(self, "reported by {teller}")
             }
-            Evidence::OwnWord(incarnation) => say!(
-                self,
-                "it reports itself alive with incarnation {incarnation}",
-                "ia menyatakan dirinya hidup dengan inkarnasi {incarnation}",
-            ),
+            Evidence::OwnWord(incarnation) => {
+                say!(self, "it reports itself alive with incarnation {incarnation}",)
+            }
             // What is said of connections needs no further reason.
             Evidence::Connection => String::new(),
         }
     }
 
     /// The short name of a detector.
-    pub(in crate::labs::detectors) const fn detector_name(
-        self,
-        detector: Detector,
-    ) -> &'static str {
+    pub(in crate::labs::detectors) fn detector_name(self, detector: Detector) -> &'static str {
         match detector {
-            Detector::Connection => choose!(self, "connection", "sambungan"),
-            Detector::Timeout => choose!(self, "timeout", "timeout", context = "a detector's name"),
+            Detector::Connection => tr!(self, "connection"),
+            Detector::Timeout => tr!(self, "timeout", context = "a detector's name"),
             Detector::Phi => "φ",
             Detector::PhiAkka => "φ Akka",
             Detector::PhiCassandra => "φ Cassandra",
@@ -184,15 +139,12 @@ impl Language {
     }
 
     /// What a node thinks of another one.
-    pub(in crate::labs::detectors) const fn detector_opinion(
-        self,
-        opinion: Opinion,
-    ) -> &'static str {
+    pub(in crate::labs::detectors) fn detector_opinion(self, opinion: Opinion) -> &'static str {
         match opinion {
-            Opinion::Alive => choose!(self, "alive", "hidup"),
-            Opinion::Suspect => choose!(self, "suspect", "dicurigai"),
-            Opinion::Failed => choose!(self, "failed", "gagal"),
-            Opinion::Forgotten => choose!(self, "forgotten", "dilupakan"),
+            Opinion::Alive => tr!(self, "alive"),
+            Opinion::Suspect => tr!(self, "suspect"),
+            Opinion::Failed => tr!(self, "failed"),
+            Opinion::Forgotten => tr!(self, "forgotten"),
         }
     }
 
@@ -200,18 +152,14 @@ impl Language {
     pub(in crate::labs::detectors) fn detector_order(self, node: NodeName, order: Order) -> String {
         match order {
             Order::Work(false) => {
-                say!(self, "{node} is told to stop working.", "{node} disuruh berhenti bekerja.")
+                say!(self, "{node} is told to stop working.")
             }
             Order::Work(true) => {
-                say!(self, "{node} is told to resume work.", "{node} disuruh bekerja lagi.")
+                say!(self, "{node} is told to resume work.")
             }
             Order::Ask(other) => {
                 let other = NodeName::Server(other.0 + 1);
-                say!(
-                    self,
-                    "{node} is told to send {other} a job.",
-                    "{node} disuruh mengirim tugas ke {other}.",
-                )
+                say!(self, "{node} is told to send {other} a job.",)
             }
         }
     }

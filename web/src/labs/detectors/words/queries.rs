@@ -15,55 +15,26 @@ impl Asked<'_> {
                 let by = self.detector(by);
                 let answer = language.told_answer(answer);
                 [
-                    say!(
-                        language,
-                        "What does {of} think of {other} ({by})?",
-                        "Apa status {other} menurut {of} ({by})?",
-                    ),
+                    say!(language, "What does {of} think of {other} ({by})?",),
                     // Translators: {answer} is "alive", "suspect" or "failed"; {by} is a detector.
-                    say!(
-                        language,
-                        "{of} considers {other} {answer} ({by})",
-                        "menurut {of}, {other} {answer} ({by})",
-                    ),
+                    say!(language, "{of} considers {other} {answer} ({by})",),
                 ]
             }
             "silence" => [
-                say!(
-                    language,
-                    "How long has {of} heard nothing from {other}?",
-                    "Sudah berapa lama {of} tidak mendengar kabar dari {other}?",
-                ),
-                say!(
-                    language,
-                    "{of} has heard nothing from {other} for {answer}",
-                    "{of} tidak mendengar kabar dari {other} selama {answer}",
-                ),
+                say!(language, "How long has {of} heard nothing from {other}?",),
+                say!(language, "{of} has heard nothing from {other} for {answer}",),
             ],
             "score" => [
-                say!(
-                    language,
-                    "What is {of}'s local health penalty (0–7)?",
-                    "Berapa penalti local health {of} (0–7)?",
-                ),
-                say!(
-                    language,
-                    "{of}'s local health penalty is {answer} of 7",
-                    "penalti local health {of} adalah {answer} dari 7",
-                ),
+                say!(language, "What is {of}'s local health penalty (0–7)?",),
+                say!(language, "{of}'s local health penalty is {answer} of 7",),
             ],
             "done" => [
-                say!(
-                    language,
-                    "How many jobs has {of} done?",
-                    "Berapa tugas yang diselesaikan {of}?",
-                ),
+                say!(language, "How many jobs has {of} done?",),
                 plural!(
                     language,
                     count(answer),
                     "{of} has done {answer} job",
-                    "{of} has done {answer} jobs",
-                    "{of} menyelesaikan {answer} tugas"
+                    "{of} has done {answer} jobs"
                 ),
             ],
             "mistakes" | "found" => self.of_detector(),
@@ -77,57 +48,28 @@ impl Asked<'_> {
         let by = self.detector(by);
         match word {
             "trusted" => [
-                say!(
-                    language,
-                    "Do all nodes trust {of} ({by})?",
-                    "Apakah semua node memercayai {of} ({by})?",
-                ),
+                say!(language, "Do all nodes trust {of} ({by})?",),
                 if answer == "yes" {
-                    say!(
-                        language,
-                        "all nodes trust {of} ({by})",
-                        "semua node memercayai {of} ({by})"
-                    )
+                    say!(language, "all nodes trust {of} ({by})")
                 } else {
-                    say!(
-                        language,
-                        "not all nodes trust {of} ({by})",
-                        "tidak semua node memercayai {of} ({by})"
-                    )
+                    say!(language, "not all nodes trust {of} ({by})")
                 },
             ],
             "accusers" => [
-                say!(
-                    language,
-                    "Which nodes distrust {of} ({by})?",
-                    "Node mana yang tidak memercayai {of} ({by})?",
-                ),
+                say!(language, "Which nodes distrust {of} ({by})?",),
                 match language.named(answer) {
                     Some(who) => plural!(
                         language,
                         answer.split(' ').count(),
                         "{who} distrusts {of} ({by})",
-                        "{who} distrust {of} ({by})",
-                        "{who} tidak memercayai {of} ({by})"
+                        "{who} distrust {of} ({by})"
                     ),
-                    None => say!(
-                        language,
-                        "nobody distrusts {of} ({by})",
-                        "tak ada yang tidak memercayai {of} ({by})"
-                    ),
+                    None => say!(language, "nobody distrusts {of} ({by})"),
                 },
             ],
             _ => [
-                say!(
-                    language,
-                    "What is {of}'s incarnation number ({by})?",
-                    "Berapa nomor inkarnasi {of} ({by})?",
-                ),
-                say!(
-                    language,
-                    "{of}'s incarnation number is {answer} ({by})",
-                    "nomor inkarnasi {of} adalah {answer} ({by})",
-                ),
+                say!(language, "What is {of}'s incarnation number ({by})?",),
+                say!(language, "{of}'s incarnation number is {answer} ({by})",),
             ],
         }
     }
@@ -139,32 +81,22 @@ impl Asked<'_> {
         let count = count(answer);
         if self.word == "mistakes" {
             return [
-                say!(
-                    language,
-                    "How many false positives has {by} produced?",
-                    "Berapa alarm palsu dari {by}?",
-                ),
+                say!(language, "How many false positives has {by} produced?",),
                 plural!(
                     language,
                     count,
                     "{by} has produced {answer} false positive",
-                    "{by} has produced {answer} false positives",
-                    "{answer} alarm palsu dari {by}"
+                    "{by} has produced {answer} false positives"
                 ),
             ];
         }
         [
-            say!(
-                language,
-                "How many crashes has {by} detected?",
-                "Berapa node mati yang dideteksi {by}?",
-            ),
+            say!(language, "How many crashes has {by} detected?",),
             plural!(
                 language,
                 count,
                 "{by} has detected {answer} crash",
-                "{by} has detected {answer} crashes",
-                "{by} mendeteksi {answer} node mati"
+                "{by} has detected {answer} crashes"
             ),
         ]
     }

@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::detectors::situation::DetectorSituation;
 
 use crate::ui::kinds::Group;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// The headline of this lab, and the remark below it.
@@ -17,51 +17,34 @@ impl Language {
             DetectorSituation::Mistaken { node, by, detectors } => {
                 let (by, detectors) = (listed(by), self.detector_names(detectors));
                 (
-                    say!(
-                        self,
-                        "{node} is up, but distrusted by {by}",
-                        "{node} hidup, tetapi diragukan {by}",
-                    ),
-                    say!(self, "According to {detectors}", "Menurut {detectors}"),
+                    say!(self, "{node} is up, but distrusted by {by}",),
+                    say!(self, "According to {detectors}"),
                 )
             }
             DetectorSituation::Unnoticed { node, detectors } => {
                 let remark = if detectors.is_empty() {
-                    plain(choose!(self, "Not detected yet", "Belum terdeteksi"))
+                    plain(tr!(self, "Not detected yet"))
                 } else {
                     let detectors = self.detector_names(detectors);
-                    say!(self, "Detected by: {detectors}", "Terdeteksi oleh: {detectors}")
+                    say!(self, "Detected by: {detectors}")
                 };
-                (say!(self, "{node} is down", "{node} mati"), remark)
+                (say!(self, "{node} is down"), remark)
             }
             DetectorSituation::Frozen { node } => (
-                say!(self, "{node} is paused", "{node} dijeda"),
-                plain(choose!(
-                    self,
-                    "To the other nodes it looks like a crash",
-                    "Bagi node lain, ini tampak seperti crash",
-                )),
+                say!(self, "{node} is paused"),
+                plain(tr!(self, "To the other nodes it looks like a crash",)),
             ),
             DetectorSituation::Stuck { node } => (
-                say!(self, "{node}'s worker is stuck", "Worker {node} macet"),
-                plain(choose!(
-                    self,
-                    "It still answers pings, so no detector notices",
-                    "Ia tetap menjawab ping, jadi tidak terdeteksi",
-                )),
+                say!(self, "{node}'s worker is stuck"),
+                plain(tr!(self, "It still answers pings, so no detector notices",)),
             ),
             DetectorSituation::Found { node } => (
-                say!(self, "{node} is down, detected by all", "{node} mati, dan semua tahu"),
-                plain(choose!(
-                    self,
-                    "All active detectors agree",
-                    "Semua detektor yang aktif sepakat",
-                )),
+                say!(self, "{node} is down, detected by all"),
+                plain(tr!(self, "All active detectors agree",)),
             ),
-            DetectorSituation::Quiet => (
-                plain(choose!(self, "All nodes are alive", "Semua node hidup")),
-                plain(choose!(self, "No node is suspected", "Tidak ada yang dicurigai")),
-            ),
+            DetectorSituation::Quiet => {
+                (plain(tr!(self, "All nodes are alive")), plain(tr!(self, "No node is suspected")))
+            }
         }
     }
 
@@ -72,12 +55,12 @@ impl Language {
     }
 
     /// A group of messages between nodes.
-    pub(in crate::labs::detectors) const fn detector_group(self, group: Group) -> &'static str {
+    pub(in crate::labs::detectors) fn detector_group(self, group: Group) -> &'static str {
         match group {
-            Group::Votes => choose!(self, "indirect pings", "ping tak langsung"),
-            Group::Entries => choose!(self, "full syncs", "sinkronisasi penuh"),
-            Group::Clients => choose!(self, "work", "kerja", context = "noun"),
-            Group::Acks | Group::Beats => choose!(self, "heartbeats, pings", "heartbeat, ping"),
+            Group::Votes => tr!(self, "indirect pings"),
+            Group::Entries => tr!(self, "full syncs"),
+            Group::Clients => tr!(self, "work", context = "noun"),
+            Group::Acks | Group::Beats => tr!(self, "heartbeats, pings"),
         }
     }
 }

@@ -14,35 +14,29 @@ impl Language {
         if let [only] = by {
             let by = self.detector_name(*only);
             // Translators: follows a node's name, above its opinions. {by} is a detector.
-            return say!(self, "thinks ({by}):", "menilai ({by}):");
+            return say!(self, "thinks ({by}):");
         }
-        say!(self, "thinks ({count} detectors):", "menilai ({count} detektor):")
+        say!(self, "thinks ({count} detectors):")
     }
 
     /// Says how many messages a node has not read yet.
     pub(in crate::labs::detectors) fn unread(self, is_paused: bool, count: usize) -> String {
         match is_paused {
-            true => say!(self, "paused, {count} unread", "dijeda, {count} antre"),
-            false => say!(self, "{count} still unread", "{count} belum dibaca"),
+            true => say!(self, "paused, {count} unread"),
+            false => say!(self, "{count} still unread"),
         }
     }
 
     /// Says how many jobs wait for a stuck worker.
     pub(in crate::labs::detectors) fn stuck(self, jobs: u64) -> String {
-        plural!(
-            self,
-            jobs,
-            "stuck, {jobs} job waits",
-            "stuck, {jobs} jobs wait",
-            "macet, {jobs} tugas antre"
-        )
+        plural!(self, jobs, "stuck, {jobs} job waits", "stuck, {jobs} jobs wait")
     }
 
     /// Adds the time left on a suspicion timer to an opinion, in tenths of a second.
     pub(in crate::labs::detectors) fn time_left(self, opinion: &str, left_us: u64) -> String {
         let time = self.tenths(((left_us + 50_000) / 100_000).max(1));
         // Translators: {opinion} is a word such as "suspect".
-        say!(self, "{opinion}, {time} s left", "{opinion}, sisa {time} s")
+        say!(self, "{opinion}, {time} s left")
     }
 
     /// Gives a node's current incarnation and the one on its disk, as far as it has them.
@@ -52,16 +46,12 @@ impl Language {
         stored: Option<u32>,
     ) -> Option<String> {
         Some(match (current, stored) {
-            (Some(current), Some(stored)) => say!(
-                self,
-                "incarnation #{current}, disk #{stored}",
-                "inkarnasi #{current}, disk #{stored}",
-            ),
+            (Some(current), Some(stored)) => say!(self, "incarnation #{current}, disk #{stored}",),
             (Some(current), None) => {
-                say!(self, "own incarnation: #{current}", "inkarnasi sendiri: #{current}")
+                say!(self, "own incarnation: #{current}")
             }
             (None, Some(stored)) => {
-                say!(self, "incarnation on disk: #{stored}", "inkarnasi di disk: #{stored}")
+                say!(self, "incarnation on disk: #{stored}")
             }
             (None, None) => return None,
         })
@@ -69,50 +59,44 @@ impl Language {
 
     /// Says how many reports of a suspicion a node has counted, and whose they are.
     pub(in crate::labs::detectors) fn reports(self, count: u8, accusers: &str) -> String {
-        plural!(
-            self,
-            count,
-            "{count} report, by {accusers}",
-            "{count} reports, by {accusers}",
-            "{count} laporan, dari {accusers}"
-        )
+        plural!(self, count, "{count} report, by {accusers}", "{count} reports, by {accusers}")
     }
 
     /// Says how long ago the node in the chart has crashed.
     pub(in crate::labs::detectors) fn crashed_ago(self, ago_us: u64) -> String {
         let time = self.tenths((ago_us + 50_000) / 100_000);
-        say!(self, "crashed {time} s ago", "crash {time} s lalu")
+        say!(self, "crashed {time} s ago")
     }
 
     /// Gives the number of the last heartbeat that counted.
     pub(in crate::labs::detectors) fn last_beat(self, number: u32) -> String {
-        say!(self, "last heartbeat: #{number}", "heartbeat akhir: #{number}")
+        say!(self, "last heartbeat: #{number}")
     }
 
     /// Gives the mean and the deviation of the heartbeat intervals that a φ detector has learned.
     pub(in crate::labs::detectors) fn learned(self, habit: Habit) -> String {
         let [mean, deviation] = [habit.mean_us, habit.deviation_us].map(|us| (us + 500) / 1_000);
-        say!(self, "interval {mean} ± {deviation} ms", "interval {mean} ± {deviation} ms")
+        say!(self, "interval {mean} ± {deviation} ms")
     }
 
     /// After a node's name, while Lifeguard has made it slower to accuse others.
     pub(in crate::labs::detectors) fn doubts(self, score: u8) -> String {
-        say!(self, "health penalty: {score} of {MAX_SCORE}", "penalti: {score} dari {MAX_SCORE}")
+        say!(self, "health penalty: {score} of {MAX_SCORE}")
     }
 
     /// Says how many of the detectors named at the top of the card hold an opinion.
     pub(in crate::labs::detectors) fn some_of(self, some: usize, all: usize) -> String {
-        say!(self, "{some} of {all}", "{some} dari {all}", context = "a number of detectors")
+        say!(self, "{some} of {all}", context = "a number of detectors")
     }
 
     /// On a message that says something bad of some nodes.
     pub(in crate::labs::detectors) fn accuses(self, nodes: &str) -> String {
-        say!(self, "accuses {nodes}", "tuduh {nodes}")
+        say!(self, "accuses {nodes}")
     }
 
     /// The title of the chart.
     pub(in crate::labs::detectors) fn hears(self, who: NodeName, whom: NodeName) -> String {
-        say!(self, "How much {who} suspects {whom}", "Seberapa curiga {who} pada {whom}")
+        say!(self, "How much {who} suspects {whom}")
     }
 
     /// Above the line in the chart: the threshold of φ, the timeout, or both.
@@ -124,12 +108,12 @@ impl Language {
         let silence = timeout_us.map(|timeout_us| self.brief(timeout_us));
         match (phi, silence) {
             (Some(phi), Some(time)) => {
-                say!(self, "failed: φ = {phi}, or {time} s", "gagal: φ = {phi}, atau {time} s")
+                say!(self, "failed: φ = {phi}, or {time} s")
             }
-            (None, Some(time)) => say!(self, "failed: silent for {time} s", "gagal: diam {time} s"),
+            (None, Some(time)) => say!(self, "failed: silent for {time} s"),
             (phi, None) => {
                 let phi = phi.unwrap_or_default();
-                say!(self, "failed at φ = {phi}", "gagal pada φ = {phi}")
+                say!(self, "failed at φ = {phi}")
             }
         }
     }
@@ -137,23 +121,17 @@ impl Language {
     /// Below the dots in the chart.
     pub(in crate::labs::detectors) fn beats_in(self, span_us: u64) -> String {
         let span = self.tenths(span_us / 100_000);
-        say!(self, "heartbeats, last {span} s", "heartbeat, {span} s terakhir")
+        say!(self, "heartbeats, last {span} s")
     }
 
     /// What a timeout goes by.
     pub(in crate::labs::detectors) fn silent_for(self, silent_us: u64) -> String {
         let time = self.tenths(silent_us / 100_000);
-        say!(self, "silent for {time} s", "diam {time} s")
+        say!(self, "silent for {time} s")
     }
 
     /// How often a detector has taken a living node for failed.
     pub(in crate::labs::detectors) fn false_alarms(self, count: u64) -> String {
-        plural!(
-            self,
-            count,
-            "{count} false positive",
-            "{count} false positives",
-            "{count} alarm palsu"
-        )
+        plural!(self, count, "{count} false positive", "{count} false positives")
     }
 }

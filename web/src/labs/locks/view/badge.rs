@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::geometry::Point;
 use crate::stage::drawn::{fitted, width};
 use crate::words::number::{fraction, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 const HEIGHT: f64 = 15.0;
 
@@ -28,10 +28,10 @@ pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Ba
     let plain = |text| Badge { class: "badge-note", text, filled: 0.0 };
     lease(language, locks, nth).or_else(|| {
         let rank = rank(locks, nth).map(|rank| match rank {
-            1 => say!(language, "started 1st", "mulai ke-1"),
-            2 => say!(language, "started 2nd", "mulai ke-2"),
-            3 => say!(language, "started 3rd", "mulai ke-3"),
-            _ => say!(language, "started {rank}th", "mulai ke-{rank}"),
+            1 => say!(language, "started 1st"),
+            2 => say!(language, "started 2nd"),
+            3 => say!(language, "started 3rd"),
+            _ => say!(language, "started {rank}th"),
         });
         rank.or_else(|| attempt(language, client)).map(plain)
     })
@@ -40,22 +40,16 @@ pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Ba
 /// Returns the badge of a client that is aborted, or is about to be.
 pub(crate) fn victim(language: Language, client: &LockerView) -> Badge {
     let text = match client.attempt {
-        ..=1 => say!(language, "victim", "korban"),
-        attempt => say!(language, "victim, try {attempt}", "korban, upaya {attempt}"),
+        ..=1 => say!(language, "victim"),
+        attempt => say!(language, "victim, try {attempt}"),
     };
     Badge { class: "victim-word", text, filled: 0.0 }
 }
 
 fn attempt(language: Language, client: &LockerView) -> Option<String> {
     let attempt = client.attempt;
-    (attempt > 1).then(|| {
-        say!(
-            language,
-            "try {attempt}",
-            "upaya {attempt}",
-            context = "badge: the number of an attempt"
-        )
-    })
+    (attempt > 1)
+        .then(|| say!(language, "try {attempt}", context = "badge: the number of an attempt"))
 }
 
 /// Shows a lease if the run sets its length, or if the client is not renewing it.
@@ -69,15 +63,15 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
             }
             let left = language.duration(left_us);
             // Translators: {left} is a duration.
-            let text = say!(language, "lease: {left} left", "sisa lease {left}");
+            let text = say!(language, "lease: {left} left");
             return Some(Badge {
                 class: "badge-note",
                 text,
                 filled: fraction(0, lease_us, left_us),
             });
         }
-        LeaseView::Expired => (choose!(language, "lease expired", "lease habis"), 0.0),
-        LeaseView::Untimed => (choose!(language, "lease: no timer", "lease tanpa timer"), 0.0),
+        LeaseView::Expired => (tr!(language, "lease expired"), 0.0),
+        LeaseView::Untimed => (tr!(language, "lease: no timer"), 0.0),
     };
     Some(Badge { class: "badge-note alarming", text: text.to_owned(), filled })
 }

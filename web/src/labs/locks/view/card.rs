@@ -138,7 +138,7 @@ fn beliefs(
 ) -> Html {
     // With their tokens where there is room for them all. Their modes are in the table.
     let full = |BeliefView { resource, token, .. }: &BeliefView| {
-        say!(page.language, "{resource} token {token}", "{resource} token {token}")
+        say!(page.language, "{resource} token {token}")
     };
     let length: usize = client.holds.iter().map(|held| columns(&full(held)) + 1).sum();
     let text =
@@ -183,7 +183,7 @@ const fn class(client: &LockerView) -> &'static str {
 }
 
 /// Returns a word for the client's current activity.
-pub(crate) const fn doing(language: Language, client: &LockerView) -> &'static str {
+pub(crate) fn doing(language: Language, client: &LockerView) -> &'static str {
     match (client.up, client.paused) {
         (false, _) => language.word(Word::Down),
         (_, true) => language.word(Word::Paused),
@@ -211,22 +211,22 @@ pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> Stri
     }
     if client.up && client.doing == Doing::Idle && ended > 0 {
         let done = match ended {
-            1 => say!(language, "✓ done", "✓ selesai"),
-            _ => say!(language, "✓ {ended} done", "✓ {ended} selesai"),
+            1 => say!(language, "✓ done"),
+            _ => say!(language, "✓ {ended} done"),
         };
         // Translators: {done} is "✓ done" or "✓ 3 done".
-        let full = say!(language, "{done}, aborted {aborted}×", "{done}, batal {aborted}×");
+        let full = say!(language, "{done}, aborted {aborted}×");
         return if aborted > 0 && columns(&full) <= room { full } else { done };
     }
     let write = client.writes.as_ref().map(|(name, value)| format!("▸ write {name} = {value}"));
     let next =
         // Translators: "lock" is a keyword of scripts, and {lock} is its arguments.
-        next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}", "▸ lalu lock {lock}"));
+        next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}"));
     let step = usize::try_from(client.step).ok().and_then(|place| client.script.get(place));
     // A `write` step begins by reading the old value.
     let is_before_write = client.doing == Doing::Reading && step.is_some_and(|it| it == "write");
     // Translators: "read" and "write" are keywords of scripts.
-    let read = is_before_write.then(|| say!(language, "▸ read, then write", "▸ read, lalu write"));
+    let read = is_before_write.then(|| say!(language, "▸ read, then write"));
     write.or(next).or(read).filter(|text| columns(text) <= room).unwrap_or_else(|| {
         let Some(step) = step.map(|step| format!("▸ {step}")) else { return String::new() };
         // A time limit is the part that can be shortened.

@@ -79,18 +79,14 @@ fn of_client(
     let mut facts = Vec::new();
     if client.transaction > 0 {
         let LockerView { transaction, attempt, .. } = client;
-        let text = say!(
-            page.language,
-            "{transaction} · attempt {attempt}",
-            "{transaction} · percobaan {attempt}"
-        );
+        let text = say!(page.language, "{transaction} · attempt {attempt}");
         facts.push(fact(page, LockWord::Transaction, text));
     }
     facts.push(fact(page, LockWord::Session, sessions.join(" · ")));
     if let Some(waits) = &client.waits {
-        let ahead = waits.ahead.map(|ahead| {
-            say!(page.language, "{ahead} ahead", "{ahead} di depan", context = "clients in a queue")
-        });
+        let ahead = waits
+            .ahead
+            .map(|ahead| say!(page.language, "{ahead} ahead", context = "clients in a queue"));
         let since = page.language.duration(now_us.saturating_sub(waits.since_us));
         let lock = format!("{} {}", waits.resource, mode_name(page.language, waits.mode));
         let text = [lock].into_iter().chain(ahead).chain([since]).collect::<Vec<_>>().join(" · ");
@@ -303,7 +299,7 @@ fn of_collector(
             format!("{}{}{}", edge.from, if edge.soft { "⇢" } else { "→" }, edge.to)
         };
         let edges = edges.iter().map(arrow).collect::<Vec<_>>().join(" ");
-        let name = say!(page.language, "graph of {server}", "graf dari {server}");
+        let name = say!(page.language, "graph of {server}");
         html! {
             <div key={nth}>
                 <dt>{ name }</dt>

@@ -32,7 +32,7 @@ pub(crate) use crate::labs::locks::view::legend::legend;
 use crate::labs::{Action, Shown};
 use crate::run::Selection;
 use crate::ui::Page;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 use lockstep_core::sim::process::NodeId;
 
 /// What lies below servers and messages: the table, and who waits for whom.
@@ -74,8 +74,8 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) ->
 /// Returns the name of a mode.
 pub(crate) fn mode_name(language: Language, mode: &str) -> &'static str {
     match mode {
-        "x" => choose!(language, "exclusive", "exclusive", context = "lock mode"),
-        _ => choose!(language, "shared", "shared", context = "lock mode"),
+        "x" => tr!(language, "exclusive", context = "lock mode"),
+        _ => tr!(language, "shared", context = "lock mode"),
     }
 }
 
@@ -83,5 +83,5 @@ pub(crate) fn mode_name(language: Language, mode: &str) -> &'static str {
 pub(crate) fn held_lock(language: Language, name: impl Display, mode: &str, token: u64) -> String {
     let mode = mode_name(language, mode);
     // Translators: {name} is a client or a resource, and {mode} is "shared" or "exclusive".
-    say!(language, "{name} {mode}, token {token}", "{name} {mode}, token {token}")
+    say!(language, "{name} {mode}, token {token}")
 }

@@ -16,7 +16,7 @@ use crate::stage::drawn::{fitted, letters, shortened, word};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, choose, columns, say};
+use crate::words::{Language, Word, columns, say, tr};
 
 /// The height of a pill, and of a line of pills.
 const PILL: f64 = 21.0;
@@ -45,7 +45,7 @@ pub(crate) fn table(
         let text = page.language.lock(word);
         let said = match word {
             // Translators: "#token" explains the number in "c1 #4".
-            LockWord::HeldBy => say!(page.language, "Held by, #token", "Dipegang, #token"),
+            LockWord::HeldBy => say!(page.language, "Held by, #token"),
             _ => text.to_owned(),
         };
         let y = tenths(area.top + 29.0);
@@ -75,11 +75,7 @@ pub(crate) fn table(
 fn caption(page: &Page<Action>, table: &TableView, alone: bool) -> String {
     let TableView { server, applied, agree, servers, .. } = table;
     if let Some((other, resource)) = &table.diverged {
-        say!(
-            page.language,
-            "{server}'s table · but {resource} is free in {other}'s table",
-            "Tabel {server} · tetapi di tabel {other}, {resource} bebas",
-        )
+        say!(page.language, "{server}'s table · but {resource} is free in {other}'s table",)
     } else if alone {
         page.language.table_of(*server, *applied, *agree, servers.len())
     } else {
@@ -97,9 +93,9 @@ pub(crate) fn doubt(
     let Some(client) = locks.clients.iter().find(|client| client.name == holder) else { return "" };
     match (&client.waits, client.doing) {
         _ if !client.up => language.word(Word::Down),
-        (Some(wait), _) if wait.resource == resource => choose!(language, "not told", "belum tahu"),
-        (None, Doing::LettingGo | Doing::Asking) => choose!(language, "releasing", "melepas"),
-        _ => choose!(language, "unaware", "tak tahu"),
+        (Some(wait), _) if wait.resource == resource => tr!(language, "not told"),
+        (None, Doing::LettingGo | Doing::Asking) => tr!(language, "releasing"),
+        _ => tr!(language, "unaware"),
     }
 }
 
@@ -224,12 +220,7 @@ impl Row<'_> {
                 format!("{client} {}", if *upgrade { title } else { name }),
                 // Only who would keep others out says so.
                 if *mode == "x" {
-                    say!(
-                        self.page.language,
-                        "{client} excl.",
-                        "{client} excl.",
-                        context = "short for exclusive"
-                    )
+                    say!(self.page.language, "{client} excl.", context = "short for exclusive")
                 } else {
                     client.to_string()
                 },

@@ -16,7 +16,7 @@ use crate::stage::drawn::{fitted, letters, shortened};
 use crate::stage::message::translate;
 use crate::ui::Page;
 use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, choose, columns, say};
+use crate::words::{Language, Word, columns, say, tr};
 
 /// The vault, selected or not, part of an intervention or not.
 pub(crate) fn card(
@@ -66,7 +66,7 @@ fn VaultCard(props: &Props) -> Html {
     let loses = (lost > 0 || refusal.is_some()).then_some("alarming");
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"), loses);
     let class = classes!("client", "vault", state.map(|(class, _)| class), unfenced, flags);
-    let name = choose!(page.language, "Store", "Penyimpanan", context = "noun: the fenced store");
+    let name = tr!(page.language, "Store", context = "noun: the fenced store");
     let width = (area.width - 16.0) / real(vault.shelves.len().max(1) as u64);
     let shelf = |(nth, one): (u32, &ShelfView)| {
         let left = area.left + 12.0 + width * f64::from(nth);
@@ -104,11 +104,11 @@ pub(crate) fn refused(language: Language, refusal: RefusalView) -> String {
     let RefusalView { client, token, verdict } = refusal;
     let why = match verdict {
         Verdict::Stale { seen } if token < seen => {
-            say!(language, "token {token} < {seen}", "token {token} < {seen}")
+            say!(language, "token {token} < {seen}")
         }
         _ => language.mishap(Why::Judged(verdict)).to_owned(),
     };
-    say!(language, "✕ refused {client}: {why}", "✕ {client} ditolak: {why}")
+    say!(language, "✕ refused {client}: {why}")
 }
 
 /// Draws one resource: its value, and its lost updates or else the highest token seen.
@@ -120,23 +120,18 @@ fn shelf(
 ) -> Html {
     let (language, room, ShelfView { seen, lost, .. }) = (page.language, width - 8.0, one);
     let (full, short) = match (lost, seen) {
-        (0, 0) => {
-            (choose!(language, "no token seen", "belum ada token").to_owned(), "–".to_owned())
-        }
-        (0, _) => (
-            say!(language, "highest token seen: {seen}", "token tertinggi: {seen}"),
-            say!(language, "token {seen}", "token {seen}"),
-        ),
+        (0, 0) => (tr!(language, "no token seen").to_owned(), "–".to_owned()),
+        (0, _) => (say!(language, "highest token seen: {seen}"), say!(language, "token {seen}")),
         _ => (
             language.updates_lost(*lost),
-            say!(language, "{lost} lost", "{lost} hilang", context = "number of lost updates"),
+            say!(language, "{lost} lost", context = "number of lost updates"),
         ),
     };
     let remark = if columns(&full) > letters(room * 1.15) { short } else { full };
     let name = shortened(&one.resource, letters(room).saturating_sub(1));
     let is_long = name.chars().count() + 5 > letters(room);
     let value = match (is_sales, one.value) {
-        (true, count) => say!(language, "{name}: {count} sold", "{name}: {count} terjual"),
+        (true, count) => say!(language, "{name}: {count} sold"),
         (false, value) if is_long => format!("{name}={value}"),
         (false, value) => format!("{name} = {value}"),
     };
@@ -198,7 +193,7 @@ fn CollectorCard(props: &CollectorProps) -> Html {
     };
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
     let word = page.language.lock(LockWord::Collector);
-    let status = say!(page.language, "edges: {edges}", "sisi: {edges}", context = "of a graph");
+    let status = say!(page.language, "edges: {edges}", context = "of a graph");
     html! {
         <g
             class={classes!("client", "collector", state, flags)}

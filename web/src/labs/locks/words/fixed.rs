@@ -1,6 +1,6 @@
 //! Fixed texts of the lock lab.
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 /// A fixed text of the lock lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,65 +108,65 @@ pub enum LockWord {
 impl Language {
     /// A fixed text of the lock lab.
     #[must_use]
-    pub const fn lock(self, word: LockWord) -> &'static str {
+    pub fn lock(self, word: LockWord) -> &'static str {
         match word {
-            LockWord::Resource => choose!(self, "Resource", "Resource"),
-            LockWord::HeldBy => choose!(self, "Held by", "Dipegang"),
-            LockWord::WaitingInOrder => choose!(self, "Waiting, in order", "Antrean"),
-            LockWord::Graph => choose!(self, "Wait-for graph", "Graf tunggu"),
-            LockWord::Vault => choose!(self, "Fenced store", "Penyimpanan ber-fencing"),
-            LockWord::FencingOn => choose!(self, "fencing on", "fencing aktif"),
-            LockWord::FencingOff => choose!(self, "fencing off", "fencing mati"),
-            LockWord::Upgrade => choose!(self, "upgrade", "upgrade"),
-            LockWord::Servers => choose!(self, "Servers", "Server"),
-            LockWord::Free => choose!(self, "free", "bebas", context = "a lock that nobody holds"),
-            LockWord::Writes => choose!(self, "writes", "penulisan", context = "number of writes"),
-            LockWord::Lost => choose!(self, "lost", "hilang", context = "number of lost updates"),
-            LockWord::Seen => choose!(self, "seen", "terlihat", context = "highest token"),
-            LockWord::Told => choose!(self, "announced", "diumumkan", context = "highest token"),
-            LockWord::Collector => choose!(self, "collector", "kolektor"),
-            LockWord::Holds => choose!(self, "holds", "memegang", context = "legend of locks"),
-            LockWord::Waits => choose!(self, "waits", "menunggu", context = "legend of locks"),
-            LockWord::HardEdge => choose!(self, "waits for a holder", "menunggu pemegang"),
-            LockWord::SoftEdge => choose!(self, "queued behind", "antre di belakang"),
-            LockWord::Cycle => choose!(self, "deadlock", "deadlock"),
-            LockWord::Script => choose!(self, "Script", "Skrip"),
-            LockWord::Believes => choose!(self, "Thinks it holds", "Merasa memegang"),
-            LockWord::Void => choose!(self, "stale", "usang"),
-            LockWord::Awaits => choose!(self, "waits for", "menunggu"),
-            LockWord::Session => choose!(self, "session", "sesi"),
-            LockWord::Transaction => choose!(self, "transaction", "transaksi"),
-            LockWord::Mishap => choose!(self, "last failure", "gagal terakhir"),
-            LockWord::Queued => choose!(self, "queued scripts", "skrip berikutnya"),
-            LockWord::Done => choose!(self, "done", "selesai"),
-            LockWord::GivenUp => choose!(self, "given up", "menyerah"),
+            LockWord::Resource => tr!(self, "Resource"),
+            LockWord::HeldBy => tr!(self, "Held by"),
+            LockWord::WaitingInOrder => tr!(self, "Waiting, in order"),
+            LockWord::Graph => tr!(self, "Wait-for graph"),
+            LockWord::Vault => tr!(self, "Fenced store"),
+            LockWord::FencingOn => tr!(self, "fencing on"),
+            LockWord::FencingOff => tr!(self, "fencing off"),
+            LockWord::Upgrade => tr!(self, "upgrade"),
+            LockWord::Servers => tr!(self, "Servers"),
+            LockWord::Free => tr!(self, "free", context = "a lock that nobody holds"),
+            LockWord::Writes => tr!(self, "writes", context = "number of writes"),
+            LockWord::Lost => tr!(self, "lost", context = "number of lost updates"),
+            LockWord::Seen => tr!(self, "seen", context = "highest token"),
+            LockWord::Told => tr!(self, "announced", context = "highest token"),
+            LockWord::Collector => tr!(self, "collector"),
+            LockWord::Holds => tr!(self, "holds", context = "legend of locks"),
+            LockWord::Waits => tr!(self, "waits", context = "legend of locks"),
+            LockWord::HardEdge => tr!(self, "waits for a holder"),
+            LockWord::SoftEdge => tr!(self, "queued behind"),
+            LockWord::Cycle => tr!(self, "deadlock"),
+            LockWord::Script => tr!(self, "Script"),
+            LockWord::Believes => tr!(self, "Thinks it holds"),
+            LockWord::Void => tr!(self, "stale"),
+            LockWord::Awaits => tr!(self, "waits for"),
+            LockWord::Session => tr!(self, "session"),
+            LockWord::Transaction => tr!(self, "transaction"),
+            LockWord::Mishap => tr!(self, "last failure"),
+            LockWord::Queued => tr!(self, "queued scripts"),
+            LockWord::Done => tr!(self, "done"),
+            LockWord::GivenUp => tr!(self, "given up"),
             LockWord::Aborted => {
-                choose!(self, "aborted", "dibatalkan", context = "a lock client's transaction")
+                tr!(self, "aborted", context = "a lock client's transaction")
             }
-            LockWord::LostLocks => choose!(self, "locks lost", "lock hilang"),
-            LockWord::Figures => choose!(self, "Time to grant", "Waktu sampai dapat"),
-            LockWord::Transactions => choose!(self, "Transactions", "Transaksi"),
-            LockWord::FreeLock => choose!(self, "free lock", "lock bebas"),
-            LockWord::ContendedLock => choose!(self, "after waiting", "setelah menunggu"),
-            LockWord::Detection => choose!(self, "deadlock broken", "deadlock diputus"),
+            LockWord::LostLocks => tr!(self, "locks lost"),
+            LockWord::Figures => tr!(self, "Time to grant"),
+            LockWord::Transactions => tr!(self, "Transactions"),
+            LockWord::FreeLock => tr!(self, "free lock"),
+            LockWord::ContendedLock => tr!(self, "after waiting"),
+            LockWord::Detection => tr!(self, "deadlock broken"),
             LockWord::Grants => {
-                choose!(self, "grants", "pemberian", context = "number of locks granted")
+                tr!(self, "grants", context = "number of locks granted")
             }
-            LockWord::WaitingNow => choose!(self, "waiting now", "kini menunggu"),
-            LockWord::LongestQueue => choose!(self, "longest queue now", "antrean terpanjang"),
-            LockWord::Expired => choose!(self, "sessions expired", "sesi kedaluwarsa"),
-            LockWord::Overtakes => choose!(self, "reordered, no victim", "disalip, tanpa korban"),
-            LockWord::Aborts => choose!(self, "Aborts by cause", "Pembatalan menurut sebab"),
-            LockWord::Table => choose!(self, "Lock table", "Tabel lock"),
+            LockWord::WaitingNow => tr!(self, "waiting now"),
+            LockWord::LongestQueue => tr!(self, "longest queue now"),
+            LockWord::Expired => tr!(self, "sessions expired"),
+            LockWord::Overtakes => tr!(self, "reordered, no victim"),
+            LockWord::Aborts => tr!(self, "Aborts by cause"),
+            LockWord::Table => tr!(self, "Lock table"),
             LockWord::Accepted => {
-                choose!(self, "accepted", "diterima", context = "operations at the fenced store")
+                tr!(self, "accepted", context = "operations at the fenced store")
             }
             LockWord::Refused => {
-                choose!(self, "refused", "ditolak", context = "operations at the fenced store")
+                tr!(self, "refused", context = "operations at the fenced store")
             }
-            LockWord::Value => choose!(self, "value", "nilai"),
-            LockWord::NoLocks => choose!(self, "no locks", "tanpa lock"),
-            LockWord::Nothing => choose!(self, "nothing", "tidak ada"),
+            LockWord::Value => tr!(self, "value"),
+            LockWord::NoLocks => tr!(self, "no locks"),
+            LockWord::Nothing => tr!(self, "nothing"),
         }
     }
 }

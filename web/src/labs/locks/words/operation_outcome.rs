@@ -3,50 +3,34 @@
 use lockstep_core::labs::locks::operation_outcome::{Became, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// What is told below: which locks a client got, and who was in its way.
     #[must_use]
-    pub const fn its_locks(self) -> &'static str {
-        choose!(self, "Its locks in this transaction", "Lock-nya dalam transaksi ini")
+    pub fn its_locks(self) -> &'static str {
+        tr!(self, "Its locks in this transaction")
     }
 
     /// What became of a wish.
     #[must_use]
     pub fn lock_became(self, became: &Became) -> String {
         match became {
-            Became::Granted { resource, token } => say!(
-                self,
-                "It gets {resource} (token #{token}).",
-                "Ia mendapat {resource} (token #{token}).",
-            ),
-            Became::Queued { resource, holders } if holders.is_empty() => say!(
-                self,
-                "It waits for {resource}, behind others.",
-                "Ia menunggu {resource}, di belakang yang lain.",
-            ),
+            Became::Granted { resource, token } => {
+                say!(self, "It gets {resource} (token #{token}).",)
+            }
+            Became::Queued { resource, holders } if holders.is_empty() => {
+                say!(self, "It waits for {resource}, behind others.",)
+            }
             Became::Queued { resource, holders } => {
                 let holders = self.list(holders);
-                say!(
-                    self,
-                    "It waits for {resource}: held by {holders}.",
-                    "Ia menunggu {resource}: dipegang {holders}.",
-                )
+                say!(self, "It waits for {resource}: held by {holders}.",)
             }
             Became::Refused { resource, refusal } => {
                 let why = self.lock_refusal(*refusal);
-                say!(
-                    self,
-                    "Its request for {resource} is refused: {why}.",
-                    "Permintaannya untuk {resource} ditolak: {why}.",
-                )
+                say!(self, "Its request for {resource} is refused: {why}.",)
             }
-            Became::TimedOut { resource } => say!(
-                self,
-                "Its wait for {resource} times out.",
-                "Ia menunggu {resource} sampai timeout.",
-            ),
+            Became::TimedOut { resource } => say!(self, "Its wait for {resource} times out.",),
             Became::Aborted { cause, waits } => self.lock_aborted(*cause, waits),
         }
     }
@@ -55,45 +39,29 @@ impl Language {
         match (cause, waits) {
             (Cause::Deadlock, [_, ..]) => {
                 let wait = |Wait { client, resource, holder }: &Wait| {
-                    say!(
-                        self,
-                        "{client} waited for {resource}, which {holder} held",
-                        "{client} menunggu {resource} milik {holder}",
-                    )
+                    say!(self, "{client} waited for {resource}, which {holder} held",)
                 };
                 let circle: Vec<String> = waits.iter().map(wait).collect();
                 let circle = circle.join(", ");
                 // Translators: {circle} lists clauses such as "c1 waited for x, which c2 held".
-                say!(
-                    self,
-                    "Aborted to break a deadlock: {circle}.",
-                    "Dibatalkan untuk memutus deadlock: {circle}.",
-                )
+                say!(self, "Aborted to break a deadlock: {circle}.",)
             }
             (Cause::Died, [Wait { resource, holder, .. }, ..]) => say!(
                 self,
                 "Aborted: {holder} holds {resource} and is older, so wait-die forbids waiting.",
-                "Dibatalkan: {holder} memegang {resource} dan lebih tua, jadi wait-die melarang \
-                 menunggu.",
             ),
-            (Cause::Wounded, [Wait { client, resource, .. }, ..]) => say!(
-                self,
-                "Aborted: {client} is older and needs {resource}.",
-                "Dibatalkan: {client} lebih tua dan membutuhkan {resource}.",
-            ),
-            (Cause::NoWait, [Wait { resource, holder, .. }, ..]) => say!(
-                self,
-                "Aborted: {holder} holds {resource}, and the policy forbids waiting.",
-                "Dibatalkan: {holder} memegang {resource}, dan kebijakan melarang menunggu.",
-            ),
-            (Cause::WaitedTooLong, [Wait { resource, holder, .. }, ..]) => say!(
-                self,
-                "Aborted: it waited too long for {resource}, which {holder} held.",
-                "Dibatalkan: terlalu lama menunggu {resource} yang dipegang {holder}.",
-            ),
+            (Cause::Wounded, [Wait { client, resource, .. }, ..]) => {
+                say!(self, "Aborted: {client} is older and needs {resource}.",)
+            }
+            (Cause::NoWait, [Wait { resource, holder, .. }, ..]) => {
+                say!(self, "Aborted: {holder} holds {resource}, and the policy forbids waiting.",)
+            }
+            (Cause::WaitedTooLong, [Wait { resource, holder, .. }, ..]) => {
+                say!(self, "Aborted: it waited too long for {resource}, which {holder} held.",)
+            }
             (cause, []) => {
                 let cause = self.abort_cause(cause);
-                say!(self, "Aborted: {cause}.", "Dibatalkan: {cause}.")
+                say!(self, "Aborted: {cause}.")
             }
         }
     }

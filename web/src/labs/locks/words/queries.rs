@@ -3,7 +3,7 @@
 use lockstep_core::lab::query::NOTHING;
 
 use crate::words::queries::Asked;
-use crate::words::{choose, plural, say};
+use crate::words::{plural, say, tr};
 
 impl Asked<'_> {
     /// A question about locks, and what is answered to it.
@@ -14,133 +14,74 @@ impl Asked<'_> {
         let (who, named) = (language.named(answer), answer.split(' ').count());
         match word {
             "holder" => [
-                say!(language, "Who holds {of}?", "Siapa yang memegang {of}?"),
+                say!(language, "Who holds {of}?"),
                 match who {
-                    None => say!(language, "nobody holds {of}", "tak ada yang memegang {of}"),
-                    Some(who) => plural!(
-                        language,
-                        named,
-                        "{who} holds {of}",
-                        "{who} hold {of}",
-                        "{who} memegang {of}"
-                    ),
+                    None => say!(language, "nobody holds {of}"),
+                    Some(who) => plural!(language, named, "{who} holds {of}", "{who} hold {of}"),
                 },
             ],
             "queue" => [
-                say!(language, "Who waits for {of}?", "Siapa yang menunggu {of}?"),
+                say!(language, "Who waits for {of}?"),
                 match who {
-                    None => say!(language, "nobody waits for {of}", "tak ada yang menunggu {of}"),
-                    Some(who) => plural!(
-                        language,
-                        named,
-                        "{who} waits for {of}",
-                        "{who} wait for {of}",
-                        "{who} menunggu {of}"
-                    ),
+                    None => say!(language, "nobody waits for {of}"),
+                    Some(who) => {
+                        plural!(language, named, "{who} waits for {of}", "{who} wait for {of}")
+                    }
                 },
             ],
             "token" => [
-                say!(
-                    language,
-                    "Which token does the holder of {of} have?",
-                    "Berapa token milik pemegang {of}?",
-                ),
+                say!(language, "Which token does the holder of {of} have?",),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "nobody has a token for {of}",
-                        "tak ada yang punya token untuk {of}",
-                    ),
-                    _ => say!(
-                        language,
-                        "the holder of {of} has token {answer}",
-                        "pemegang {of} punya token {answer}",
-                    ),
+                    NOTHING => say!(language, "nobody has a token for {of}",),
+                    _ => say!(language, "the holder of {of} has token {answer}",),
                 },
             ],
             "victim" => [
-                choose!(language, "Who is aborted?", "Siapa yang dibatalkan?").to_owned(),
+                tr!(language, "Who is aborted?").to_owned(),
                 match who {
-                    None => say!(language, "nobody is aborted", "tak ada yang dibatalkan"),
-                    Some(who) => plural!(
-                        language,
-                        named,
-                        "{who} is aborted",
-                        "{who} are aborted",
-                        "{who} dibatalkan"
-                    ),
+                    None => say!(language, "nobody is aborted"),
+                    Some(who) => plural!(language, named, "{who} is aborted", "{who} are aborted"),
                 },
             ],
             "refused" => [
-                choose!(
-                    language,
-                    "Has the store refused a write?",
-                    "Apakah penyimpanan pernah menolak penulisan?",
-                )
-                .to_owned(),
+                tr!(language, "Has the store refused a write?",).to_owned(),
                 language.either(
                     answer,
-                    say!(
-                        language,
-                        "the store has refused a write",
-                        "penyimpanan menolak penulisan",
-                    ),
-                    say!(
-                        language,
-                        "the store has not refused a write",
-                        "penyimpanan tidak menolak penulisan",
-                    ),
+                    say!(language, "the store has refused a write",),
+                    say!(language, "the store has not refused a write",),
                 ),
             ],
             "waits" => [
-                say!(language, "What is {of} waiting for?", "Apa yang ditunggu {of}?"),
+                say!(language, "What is {of} waiting for?"),
                 match answer {
                     NOTHING => {
-                        say!(language, "{of} is not waiting for a lock", "{of} tidak menunggu lock")
+                        say!(language, "{of} is not waiting for a lock")
                     }
-                    _ => say!(language, "{of} waits for {answer}", "{of} menunggu {answer}"),
+                    _ => say!(language, "{of} waits for {answer}"),
                 },
             ],
             "lost" => [
-                say!(
-                    language,
-                    "How many updates of {of} are lost?",
-                    "Berapa pembaruan {of} yang hilang?",
-                ),
+                say!(language, "How many updates of {of} are lost?",),
                 match answer {
-                    NOTHING => say!(
-                        language,
-                        "no updates of {of} are lost",
-                        "tidak ada pembaruan {of} hilang"
-                    ),
+                    NOTHING => say!(language, "no updates of {of} are lost"),
                     _ => plural!(
                         language,
                         count,
                         "{answer} update of {of} is lost",
-                        "{answer} updates of {of} are lost",
-                        "{answer} pembaruan {of} hilang"
+                        "{answer} updates of {of} are lost"
                     ),
                 },
             ],
             "cycle" => [
-                say!(
-                    language,
-                    "How many clients were in the longest deadlock?",
-                    "Berapa klien yang terlibat dalam deadlock terpanjang?",
-                ),
+                say!(language, "How many clients were in the longest deadlock?",),
                 match answer {
-                    "0" => say!(language, "there has been no deadlock", "belum ada deadlock"),
-                    NOTHING => say!(
-                        language,
-                        "the longest deadlock involved no clients",
-                        "deadlock terpanjang melibatkan tidak ada klien"
-                    ),
+                    "0" => say!(language, "there has been no deadlock"),
+                    NOTHING => say!(language, "the longest deadlock involved no clients"),
                     _ => plural!(
                         language,
                         count,
                         "the longest deadlock involved {answer} client",
-                        "the longest deadlock involved {answer} clients",
-                        "deadlock terpanjang melibatkan {answer} klien"
+                        "the longest deadlock involved {answer} clients"
                     ),
                 },
             ],

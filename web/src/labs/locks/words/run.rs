@@ -4,29 +4,28 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::labs::locks::config::MAX_RESOURCES;
 
 use crate::labs::locks::form::{NameFault, Snippet};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
     /// The title of what only lock labs have.
     #[must_use]
-    pub const fn lock_lab(self) -> &'static str {
-        choose!(self, "Resources and scripts", "Resource dan skrip")
+    pub fn lock_lab(self) -> &'static str {
+        tr!(self, "Resources and scripts")
     }
 
     /// The title of how locks are managed.
     #[must_use]
-    pub const fn lock_manager(self) -> &'static str {
-        choose!(self, "The lock manager", "Manajer lock")
+    pub fn lock_manager(self) -> &'static str {
+        tr!(self, "The lock manager")
     }
 
     /// What can be locked: its name, and what to write.
     #[must_use]
     pub fn resources(self) -> [String; 2] {
-        let name = choose!(self, "resources", "resource").to_owned();
+        let name = tr!(self, "resources").to_owned();
         let effect = say!(
             self,
             "Up to {MAX_RESOURCES} names of lowercase letters and digits, separated by spaces.",
-            "Sampai {MAX_RESOURCES} nama dari huruf kecil dan angka, dipisah spasi.",
         );
         [name, effect]
     }
@@ -36,85 +35,68 @@ impl Language {
     pub fn name_fault(self, fault: &NameFault) -> String {
         match fault {
             NameFault::Count => {
-                say!(self, "Must be 1–{MAX_RESOURCES} names.", "Harus 1–{MAX_RESOURCES} nama.")
+                say!(self, "Must be 1–{MAX_RESOURCES} names.")
             }
             NameFault::NotAName(name) => say!(
                 self,
                 "“{name}” is not a valid name. Use up to 32 of a–z, 0–9, - and _, and no script \
                  keyword.",
-                "“{name}” bukan nama yang sah. Pakai paling banyak 32 karakter a–z, 0–9, - dan _, \
-                 selain kata perintah skrip.",
             ),
             NameFault::Twice(name) => {
-                say!(self, "“{name}” appears twice.", "“{name}” muncul dua kali.")
+                say!(self, "“{name}” appears twice.")
             }
         }
     }
 
     /// Over how many clusters the table is split: its name, and what it does.
     #[must_use]
-    pub const fn groups(self) -> [&'static str; 2] {
+    pub fn groups(self) -> [&'static str; 2] {
         [
-            choose!(self, "groups", "kelompok"),
-            choose!(
+            tr!(self, "groups"),
+            tr!(
                 self,
                 "With two, each cluster manages half of the resources. A collector merges their \
                  wait-for graphs and may see a phantom deadlock.",
-                "Dengan dua kelompok, tiap klaster mengelola separuh resource. Kolektor \
-                 menggabungkan graf tunggunya dan bisa melihat deadlock semu.",
             ),
         ]
     }
 
     /// How often graphs are gathered: its name, and what it does.
     #[must_use]
-    pub const fn collect_every(self) -> [&'static str; 2] {
+    pub fn collect_every(self) -> [&'static str; 2] {
         [
-            choose!(self, "collect graphs every", "graf dikumpulkan tiap"),
-            choose!(
-                self,
-                "A longer interval costs less, but cycles are detected on older data.",
-                "Interval yang lebih panjang lebih hemat, tetapi siklus dicari pada data yang \
-                 lebih usang.",
-            ),
+            tr!(self, "collect graphs every"),
+            tr!(self, "A longer interval costs less, but cycles are detected on older data.",),
         ]
     }
 
     /// How long an aborted client rests: its name, and what it does.
     #[must_use]
-    pub const fn back_off(self) -> [&'static str; 2] {
+    pub fn back_off(self) -> [&'static str; 2] {
         [
-            choose!(self, "backoff after abort", "backoff setelah batal"),
-            choose!(
+            tr!(self, "backoff after abort"),
+            tr!(
                 self,
                 "An aborted client waits a random time before it retries. The upper bound starts \
                  here and doubles with each attempt.",
-                "Klien yang dibatalkan menunggu selama waktu acak sebelum mengulang. Batas atasnya \
-                 mulai dari nilai ini dan berlipat dua tiap percobaan.",
             ),
         ]
     }
 
     /// What a number does in a lock lab, where that is not what it does in Raft's.
     #[must_use]
-    pub const fn lock_effect(self, field: Field) -> Option<&'static str> {
+    pub fn lock_effect(self, field: Field) -> Option<&'static str> {
         Some(match field {
-            Field::Clients => choose!(
-                self,
-                "Clients lock resources, then read and write them in the store.",
-                "Klien mengambil lock pada resource, lalu membaca dan menulisnya di penyimpanan.",
-            ),
-            Field::RequestTimeout => choose!(
-                self,
-                "After this time a client retries, with another server if needed.",
-                "Setelah waktu ini klien mencoba lagi, bila perlu ke server lain.",
-            ),
-            Field::Load => choose!(
+            Field::Clients => {
+                tr!(self, "Clients lock resources, then read and write them in the store.",)
+            }
+            Field::RequestTimeout => {
+                tr!(self, "After this time a client retries, with another server if needed.",)
+            }
+            Field::Load => tr!(
                 self,
                 "Mean time before an idle client starts a random transaction. Leave empty to run \
                  only scripts.",
-                "Waktu rata-rata sebelum klien yang diam memulai transaksi acak. Kosongkan untuk \
-                 menjalankan skrip saja.",
             ),
             _ => return None,
         })
@@ -124,74 +106,68 @@ impl Language {
     #[must_use]
     pub fn script_of(self, client: &str) -> String {
         // Translators: labels the field that holds the script of this client.
-        say!(self, "{client} runs", "skrip {client}")
+        say!(self, "{client} runs")
     }
 
     /// What to write as a script.
     #[must_use]
-    pub const fn script_hint(self) -> &'static str {
-        choose!(
+    pub fn script_hint(self) -> &'static str {
+        tr!(
             self,
             "lock · try · upgrade · downgrade · release · write · read · work · repeat. Separate \
              steps with ; or a new line.",
-            "lock · try · upgrade · downgrade · release · write · read · work · repeat. Pisahkan \
-             langkah dengan ; atau baris baru.",
         )
     }
 
     /// A script that is written names what there is not.
     #[must_use]
     pub fn no_such_resource(self, resource: &str) -> String {
-        say!(
-            self,
-            "There is no resource “{resource}”, so the request will be refused.",
-            "Tidak ada resource “{resource}”, jadi permintaannya akan ditolak.",
-        )
+        say!(self, "There is no resource “{resource}”, so the request will be refused.",)
     }
 
     /// The script of a client, as the name of where it is written.
     #[must_use]
-    pub const fn script(self) -> &'static str {
-        choose!(self, "Script", "Skrip")
+    pub fn script(self) -> &'static str {
+        tr!(self, "Script")
     }
 
     /// Begins a script at once.
     #[must_use]
-    pub const fn run_script(self) -> &'static str {
-        choose!(self, "Run", "Jalankan", context = "button: start a script")
+    pub fn run_script(self) -> &'static str {
+        tr!(self, "Run", context = "button: start a script")
     }
 
     /// Begins a script when what is under way is done.
     #[must_use]
-    pub const fn run_after(self) -> &'static str {
-        choose!(self, "Run after", "Jalankan sesudahnya", context = "button: start a script")
+    pub fn run_after(self) -> &'static str {
+        tr!(self, "Run after", context = "button: start a script")
     }
 
     /// Gives up what is under way.
     #[must_use]
-    pub const fn stop_script(self) -> &'static str {
-        choose!(self, "Stop", "Hentikan", context = "button: stop a script")
+    pub fn stop_script(self) -> &'static str {
+        tr!(self, "Stop", context = "button: stop a script")
     }
 
     /// Where a script to begin with is chosen.
     #[must_use]
-    pub const fn snippets(self) -> &'static str {
-        choose!(self, "Examples", "Contoh")
+    pub fn snippets(self) -> &'static str {
+        tr!(self, "Examples")
     }
 
     /// A script to begin with.
     #[must_use]
-    pub const fn snippet(self, snippet: Snippet) -> &'static str {
+    pub fn snippet(self, snippet: Snippet) -> &'static str {
         match snippet {
-            Snippet::Write => choose!(self, "lock and write", "lock lalu tulis"),
-            Snippet::TwoLocks => choose!(self, "two locks", "dua lock"),
-            Snippet::OppositeOrder => choose!(self, "opposite order", "urutan terbalik"),
-            Snippet::Read => choose!(self, "shared read", "baca bersama"),
-            Snippet::Upgrade => choose!(self, "upgrade", "upgrade"),
-            Snippet::Downgrade => choose!(self, "downgrade", "downgrade"),
-            Snippet::Try => choose!(self, "try, do not wait", "coba tanpa menunggu"),
-            Snippet::Within => choose!(self, "wait with a timeout", "tunggu dengan timeout"),
-            Snippet::Repeat => choose!(self, "repeat in a loop", "berulang-ulang"),
+            Snippet::Write => tr!(self, "lock and write"),
+            Snippet::TwoLocks => tr!(self, "two locks"),
+            Snippet::OppositeOrder => tr!(self, "opposite order"),
+            Snippet::Read => tr!(self, "shared read"),
+            Snippet::Upgrade => tr!(self, "upgrade"),
+            Snippet::Downgrade => tr!(self, "downgrade"),
+            Snippet::Try => tr!(self, "try, do not wait"),
+            Snippet::Within => tr!(self, "wait with a timeout"),
+            Snippet::Repeat => tr!(self, "repeat in a loop"),
         }
     }
 }

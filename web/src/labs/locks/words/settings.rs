@@ -3,70 +3,56 @@
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
 use lockstep_core::labs::locks::protocol::setting::Setting;
 
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 impl Language {
-    pub(crate) const fn lock_setting(self, setting: Setting) -> &'static str {
+    pub(crate) fn lock_setting(self, setting: Setting) -> &'static str {
         match setting {
-            Setting::Policy => choose!(self, "Deadlock", "Deadlock"),
-            Setting::Victim => choose!(self, "Victim", "Korban"),
-            Setting::DetectEvery => choose!(self, "Detect cycles", "Deteksi siklus"),
-            Setting::Overtaking => choose!(self, "Queue reordering", "Menyalip antrean"),
-            Setting::Fencing => choose!(self, "Fencing", "Fencing"),
-            Setting::Lease => choose!(self, "Session lease", "Lease sesi"),
-            Setting::LongestWait => choose!(self, "Longest wait", "Batas tunggu"),
+            Setting::Policy => tr!(self, "Deadlock"),
+            Setting::Victim => tr!(self, "Victim"),
+            Setting::DetectEvery => tr!(self, "Detect cycles"),
+            Setting::Overtaking => tr!(self, "Queue reordering"),
+            Setting::Fencing => tr!(self, "Fencing"),
+            Setting::Lease => tr!(self, "Session lease"),
+            Setting::LongestWait => tr!(self, "Longest wait"),
         }
     }
 
-    pub(crate) const fn lock_setting_effect(self, setting: Setting) -> &'static str {
+    pub(crate) fn lock_setting_effect(self, setting: Setting) -> &'static str {
         match setting {
-            Setting::Policy => choose!(
+            Setting::Policy => tr!(
                 self,
                 "Detection lets clients wait and breaks any cycle. Prevention aborts early, often \
                  needlessly, so no cycle ever forms.",
-                "Deteksi membiarkan klien menunggu lalu memutus siklus. Pencegahan membatalkan \
-                 lebih awal, sering tanpa perlu, sehingga siklus tak pernah terbentuk.",
             ),
-            Setting::Victim => choose!(
+            Setting::Victim => tr!(
                 self,
                 "The transaction to abort in a cycle. It loses its locks and retries. Applies only \
                  to detection.",
-                "Transaksi yang dibatalkan dalam siklus. Lock-nya dilepas, lalu ia mengulang. \
-                 Hanya berlaku untuk deteksi.",
             ),
-            Setting::DetectEvery => choose!(
+            Setting::DetectEvery => tr!(
                 self,
                 "A longer interval costs less, but deadlocks last longer. 0: whenever a client has \
                  to wait.",
-                "Interval yang lebih panjang lebih hemat, tetapi deadlock bertahan lebih lama. 0: \
-                 setiap kali klien harus menunggu.",
             ),
-            Setting::Overtaking => choose!(
+            Setting::Overtaking => tr!(
                 self,
                 "Breaks a cycle caused by queue order without a victim: a shared request moves \
                  ahead of an exclusive one.",
-                "Memutus siklus akibat urutan antrean tanpa korban: permintaan shared mendahului \
-                 permintaan exclusive.",
             ),
-            Setting::Fencing => choose!(
+            Setting::Fencing => tr!(
                 self,
                 "The store refuses a token older than one it has seen. With fencing off, a client \
                  paused past its lease can overwrite newer data.",
-                "Penyimpanan menolak token yang lebih lama dari yang pernah dilihatnya. Tanpa \
-                 fencing, klien yang dijeda sampai lease-nya habis bisa menimpa data baru.",
             ),
-            Setting::Lease => choose!(
+            Setting::Lease => tr!(
                 self,
                 "A session not renewed within this time expires and loses its locks. A short lease \
                  frees locks sooner, but mistakes slow clients for dead ones.",
-                "Sesi yang tidak diperpanjang dalam waktu ini berakhir dan lock-nya dilepas. Lease \
-                 pendek membebaskan lock lebih cepat, tetapi klien lambat dikira mati.",
             ),
-            Setting::LongestWait => choose!(
-                self,
-                "Under “timeout only”, a client that waits this long is aborted.",
-                "Pada “timeout saja”, klien yang menunggu sampai batas ini dibatalkan.",
-            ),
+            Setting::LongestWait => {
+                tr!(self, "Under “timeout only”, a client that waits this long is aborted.",)
+            }
         }
     }
 
@@ -79,54 +65,48 @@ impl Language {
             (Setting::Victim, _) => {
                 Victim::ALL.get(place).map_or("", |victim| self.victim(*victim)).to_owned()
             }
-            (Setting::DetectEvery, 0) => {
-                choose!(self, "on every wait", "tiap kali menunggu").to_owned()
-            }
-            (Setting::DetectEvery, _) => say!(self, "every {value} ms", "tiap {value} ms"),
+            (Setting::DetectEvery, 0) => tr!(self, "on every wait").to_owned(),
+            (Setting::DetectEvery, _) => say!(self, "every {value} ms"),
             (Setting::Lease | Setting::LongestWait, _) => format!("{value} ms"),
             (Setting::Overtaking | Setting::Fencing, 0) => {
-                choose!(self, "off", "mati", context = "value of a setting").to_owned()
+                tr!(self, "off", context = "value of a setting").to_owned()
             }
             (Setting::Overtaking | Setting::Fencing, _) => {
-                choose!(self, "on", "hidup", context = "value of a setting").to_owned()
+                tr!(self, "on", context = "value of a setting").to_owned()
             }
         }
     }
 
     /// What is done about deadlock.
-    const fn policy(self, policy: Policy) -> &'static str {
+    fn policy(self, policy: Policy) -> &'static str {
         match policy {
-            Policy::Detect => choose!(self, "detection", "deteksi"),
+            Policy::Detect => tr!(self, "detection"),
             Policy::WaitDie => "wait-die",
             Policy::WoundWait => "wound-wait",
-            Policy::NoWait => choose!(self, "no-wait", "no-wait"),
-            Policy::TimeOut => choose!(self, "timeout only", "timeout saja"),
+            Policy::NoWait => tr!(self, "no-wait"),
+            Policy::TimeOut => tr!(self, "timeout only"),
         }
     }
 
     /// Who gives way.
-    const fn victim(self, victim: Victim) -> &'static str {
+    fn victim(self, victim: Victim) -> &'static str {
         match victim {
-            Victim::Youngest => choose!(self, "the youngest", "yang termuda"),
-            Victim::Oldest => choose!(self, "the oldest", "yang tertua"),
-            Victim::FewestLocks => choose!(self, "fewest locks", "lock paling sedikit"),
-            Victim::LeastWork => choose!(self, "least work", "kerja paling sedikit"),
+            Victim::Youngest => tr!(self, "the youngest"),
+            Victim::Oldest => tr!(self, "the oldest"),
+            Victim::FewestLocks => tr!(self, "fewest locks"),
+            Victim::LeastWork => tr!(self, "least work"),
         }
     }
 
     /// Which check's assumption is void while a setting of the lock manager is so, if one is.
-    pub(crate) const fn lock_voids(self, setting: Setting, value: u64) -> &'static str {
+    pub(crate) fn lock_voids(self, setting: Setting, value: u64) -> &'static str {
         match (setting, value) {
-            (Setting::Fencing, 0) => choose!(
-                self,
-                "∅ With fencing off, “Mutual exclusion” is not applicable.",
-                "∅ Tanpa fencing, uji “Mutual exclusion” tidak berlaku.",
-            ),
-            (Setting::Policy, 1..) => choose!(
-                self,
-                "∅ Without detection, “Deadlocks are broken” is not applicable.",
-                "∅ Tanpa deteksi, uji “Deadlock diputus” tidak berlaku.",
-            ),
+            (Setting::Fencing, 0) => {
+                tr!(self, "∅ With fencing off, “Mutual exclusion” is not applicable.",)
+            }
+            (Setting::Policy, 1..) => {
+                tr!(self, "∅ Without detection, “Deadlocks are broken” is not applicable.",)
+            }
             _ => "",
         }
     }

@@ -14,7 +14,7 @@ use crate::labs::system::geometry::{self, LINE};
 use crate::labs::system::view::table::{rectangle, text};
 use crate::labs::system::{orders, own};
 use crate::words::number::{fraction, tenths};
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The height of a bar, and the least width of one that is not empty.
 const BAR: f64 = 8.0;
@@ -49,12 +49,8 @@ pub(crate) fn footer(shown: &Shown<'_>) -> Html {
     html! { <g class="system order-footer">{ content }<g>{ for stock }</g></g> }
 }
 
-const fn hint(language: Language) -> &'static str {
-    choose!(
-        language,
-        "Place an order to see where its time goes.",
-        "Buat pesanan untuk melihat rincian waktunya."
-    )
+fn hint(language: Language) -> &'static str {
+    tr!(language, "Place an order to see where its time goes.")
 }
 
 /// Draws an order's name, its state and the cause of its wait. On a phone the cause has a line of
@@ -65,8 +61,8 @@ fn status(shown: &Shown<'_>, order: &OrderView, area: Area) -> Html {
     let cause = language.order_cause(&scene.view, order);
     let is_wide = scene.layout.form == Form::Wide;
     let (beside, beneath) = match cause {
-        Some(cause) if is_wide => (say!(language, "{state}: {cause}", "{state}: {cause}"), None),
-        Some(cause) => (say!(language, "{state}:", "{state}:"), Some(cause)),
+        Some(cause) if is_wide => (say!(language, "{state}: {cause}"), None),
+        Some(cause) => (say!(language, "{state}:"), Some(cause)),
         None => (state, None),
     };
     html! {

@@ -48,7 +48,7 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
     let cause = language.order_cause(&shown.run.scene.view, order);
     let (_, state) = language.order_state(order);
     let state = match cause {
-        Some(cause) => say!(language, "{state}: {cause}", "{state}: {cause}"),
+        Some(cause) => say!(language, "{state}: {cause}"),
         None => state,
     };
     let fact = |(word, value): (SystemWord, Option<String>)| {

@@ -20,7 +20,7 @@ impl Card<'_> {
     pub(super) fn raft(&self, server: &ServerView) -> Vec<Line> {
         let Self { language, view, .. } = *self;
         let (term, commit) = (server.current_term, server.commit_index);
-        let term = Text("", say!(language, "term {term}", "term {term}"));
+        let term = Text("", say!(language, "term {term}"));
         let tone = match server.role {
             RoleView::Leader => "good",
             RoleView::Follower => "calm",
@@ -29,15 +29,15 @@ impl Card<'_> {
         let mut lines = match view.situation.leader {
             _ if server.up => vec![Text(tone, role_word(language, view, server).to_string()), term],
             Some(leader) => {
-                vec![term, Text("good", say!(language, "{leader} leads", "{leader} memimpin"))]
+                vec![term, Text("good", say!(language, "{leader} leads"))]
             }
-            None => vec![term, Text("busy", say!(language, "no leader", "tanpa leader"))],
+            None => vec![term, Text("busy", say!(language, "no leader"))],
         };
         let last = server.log.iter().skip(server.log.len().saturating_sub(ENTRIES));
         let log: Vec<_> = last
             .map(|entry| (if entry.committed { "good" } else { "" }, entry.index.to_string()))
             .collect();
-        lines.push(Text("", say!(language, "commit {commit}", "commit {commit}")));
+        lines.push(Text("", say!(language, "commit {commit}")));
         lines.extend(tiles(3, &log));
         lines
     }
@@ -50,37 +50,26 @@ impl Card<'_> {
             let others =
                 listed(view.servers.iter().filter(|other| other.up).map(|other| other.name));
             let place = match others.is_empty() {
-                true => say!(language, "on disk", "di disk"),
-                false => say!(
-                    language,
-                    "on {others}",
-                    "di {others}",
-                    context = "locks kept on these machines"
-                ),
+                true => say!(language, "on disk"),
+                false => say!(language, "on {others}", context = "locks kept on these machines"),
             };
-            return Some(vec![
-                Text("", say!(language, "locks kept", "lock aman")),
-                Text("good", place),
-            ]);
+            return Some(vec![Text("", say!(language, "locks kept")), Text("good", place)]);
         }
-        let entry = Text("", say!(language, "entry {applied}", "entri {applied}"));
+        let entry = Text("", say!(language, "entry {applied}"));
         if applied < table.applied {
             return Some(vec![
-                Text(
-                    "",
-                    say!(language, "behind", "tertinggal", context = "a machine's lock table"),
-                ),
+                Text("", say!(language, "behind", context = "a machine's lock table")),
                 entry,
             ]);
         }
         if applied > table.applied {
             return Some(vec![
-                Text("", say!(language, "ahead", "lebih maju", context = "a machine's lock table")),
+                Text("", say!(language, "ahead", context = "a machine's lock table")),
                 entry,
             ]);
         }
         if table.server != name && !is_open {
-            return Some(vec![Text("", say!(language, "same locks", "lock sama")), entry]);
+            return Some(vec![Text("", say!(language, "same locks")), entry]);
         }
         let mut lines = Vec::new();
         for resource in &system.locks.resources {
@@ -91,24 +80,16 @@ impl Card<'_> {
             } else if is_open {
                 lines.push(Text(
                     "",
-                    say!(
-                        language,
-                        "{item}: free",
-                        "{item}: bebas",
-                        context = "a machine's lock table"
-                    ),
+                    say!(language, "{item}: free", context = "a machine's lock table"),
                 ));
             }
             let waiters = listed(resource.queue.iter().map(|one| one.client));
             if !waiters.is_empty() {
-                lines.push(Text("busy", say!(language, "waiting: {waiters}", "antre: {waiters}")));
+                lines.push(Text("busy", say!(language, "waiting: {waiters}")));
             }
         }
         if lines.is_empty() {
-            lines.push(Text(
-                "",
-                say!(language, "all free", "bebas", context = "a machine's lock table"),
-            ));
+            lines.push(Text("", say!(language, "all free", context = "a machine's lock table")));
         }
         lines.push(entry);
         Some(lines)
@@ -144,9 +125,7 @@ impl Card<'_> {
         if !is_open {
             return Some(tiles(3, &letters).take(1).chain(tiles(3, &names).take(1)).collect());
         }
-        lines.extend(
-            self.homed().map(|item| Text("", say!(language, "home of {item}", "home {item}"))),
-        );
+        lines.extend(self.homed().map(|item| Text("", say!(language, "home of {item}"))));
         Some(lines)
     }
 
@@ -166,18 +145,12 @@ impl Card<'_> {
                 || losses().any(|loss| loss.node == name && loss.line == line.name)
         });
         let lost = lost.map(|line| self.item(&line.name));
-        let mut lines: Vec<_> = lost
-            .map(|item| Text("bad", say!(language, "{item}: lost?", "{item}: hilang?")))
-            .collect();
+        let mut lines: Vec<_> =
+            lost.map(|item| Text("bad", say!(language, "{item}: lost?"))).collect();
         if lines.is_empty() {
-            lines.push(Text(
-                "",
-                say!(language, "no copies", "kosong", context = "a machine's cache"),
-            ));
+            lines.push(Text("", say!(language, "no copies", context = "a machine's cache")));
         }
-        lines.extend(
-            self.homed().map(|item| Text("busy", say!(language, "{item} home ×", "home {item} ×"))),
-        );
+        lines.extend(self.homed().map(|item| Text("busy", say!(language, "{item} home ×"))));
         lines
     }
 
@@ -196,34 +169,24 @@ impl Card<'_> {
         let kept = || open().filter(|one| one.owner != name && one.copies.contains(&name));
         let is_on_ring = queue.ring.shares.iter().any(|(member, _)| *member == name);
         let first = match own().count() {
-            _ if !is_on_ring => say!(language, "off the ring", "di luar ring"),
-            0 => say!(language, "empty", "kosong", context = "a machine's queue"),
+            _ if !is_on_ring => say!(language, "off the ring"),
+            0 => say!(language, "empty", context = "a machine's queue"),
             count => {
-                plural!(language, count, "{count} message", "{count} messages", "{count} pesan")
+                plural!(language, count, "{count} message", "{count} messages")
             }
         };
         let workers = listed(own().flat_map(|one| one.holders.iter().copied()));
         let ring = listed(queue.ring.shares.iter().map(|(member, _)| *member));
         let second = match kept().count() {
-            _ if !is_on_ring => Text(
-                "good",
-                say!(language, "now {ring}", "kini {ring}", context = "the machines on the ring"),
-            ),
-            _ if !broker.up => Text("busy", say!(language, "still on ring", "masih di ring")),
-            _ if !workers.is_empty() => Text(
-                "",
-                say!(
-                    language,
-                    "with {workers}",
-                    "di {workers}",
-                    context = "messages held by workers"
-                ),
-            ),
+            _ if !is_on_ring => {
+                Text("good", say!(language, "now {ring}", context = "the machines on the ring"))
+            }
+            _ if !broker.up => Text("busy", say!(language, "still on ring")),
+            _ if !workers.is_empty() => {
+                Text("", say!(language, "with {workers}", context = "messages held by workers"))
+            }
             0 => Text("", String::new()),
-            count => Text(
-                "",
-                plural!(language, count, "{count} copy", "{count} copies", "{count} salinan"),
-            ),
+            count => Text("", plural!(language, count, "{count} copy", "{count} copies")),
         };
         let toned = own().map(|one| (if one.holders.is_empty() { "calm" } else { "busy" }, one));
         let all: Vec<_> = toned
@@ -238,7 +201,7 @@ impl Card<'_> {
         let language = self.language;
         let node = self.system.detectors.nodes.get(self.node.index())?;
         if !node.up {
-            return Some(vec![Text("", say!(language, "silent", "diam"))]);
+            return Some(vec![Text("", say!(language, "silent"))]);
         }
         if is_open {
             return Some(opinions(&node.thinks));
@@ -248,26 +211,18 @@ impl Card<'_> {
         };
         let doubted = || node.thinks.iter().filter(|thought| against(thought) > 0);
         let Some(least) = doubted().min_by_key(|thought| against(thought)) else {
-            return Some(vec![Text("", say!(language, "all alive", "semua hidup"))]);
+            return Some(vec![Text("", say!(language, "all alive"))]);
         };
         let (who, bad, all) =
             (listed(doubted().map(|thought| thought.about)), against(least), least.opinions.len());
         let verdict = if 2 * bad > all {
-            Text("bad", say!(language, "{who} failed", "{who} gagal"))
+            Text("bad", say!(language, "{who} failed"))
         } else {
-            Text("busy", say!(language, "{who} failed?", "{who} gagal?"))
+            Text("busy", say!(language, "{who} failed?"))
         };
         Some(vec![
             verdict,
-            Text(
-                "",
-                say!(
-                    language,
-                    "{bad} of {all} agree",
-                    "{bad}/{all} sepakat",
-                    context = "failure detectors"
-                ),
-            ),
+            Text("", say!(language, "{bad} of {all} agree", context = "failure detectors")),
         ])
     }
 }

@@ -12,30 +12,29 @@ impl Language {
         let id = note.order();
         match note {
             Note::Began(_) => {
-                say!(self, "{node} starts order {id}.", "{node} memulai pesanan {id}.")
+                say!(self, "{node} starts order {id}.")
             }
             Note::Priced(_, price) => {
-                say!(self, "Order {id} costs {price}.", "Harga pesanan {id} adalah {price}.")
+                say!(self, "Order {id} costs {price}.")
             }
             Note::Ended(_, End::Sent) => {
-                say!(self, "{node} completes order {id}.", "{node} menyelesaikan pesanan {id}.")
+                say!(self, "{node} completes order {id}.")
             }
             Note::Ended(_, End::SoldOut) => {
-                say!(self, "Order {id} ends: sold out.", "Pesanan {id} berakhir: barang habis.")
+                say!(self, "Order {id} ends: sold out.")
             }
             Note::Ended(_, End::GivenUp) => {
-                say!(self, "{node} abandons order {id}.", "{node} membatalkan pesanan {id}.")
+                say!(self, "{node} abandons order {id}.")
             }
             Note::Ended(_, End::Forgotten) => {
-                say!(self, "{node} has forgotten order {id}.", "{node} melupakan pesanan {id}.")
+                say!(self, "{node} has forgotten order {id}.")
             }
             Note::Shipped(_) => {
-                say!(self, "The post office ships order {id}.", "Pos mengirim pesanan {id}.")
+                say!(self, "The post office ships order {id}.")
             }
             Note::ShippedBefore(_) => say!(
                 self,
-                "The post office has already shipped order {id} and ignores the duplicate.",
-                "Pos sudah mengirim pesanan {id} dan mengabaikan duplikatnya."
+                "The post office has already shipped order {id} and ignores the duplicate."
             ),
         }
     }

@@ -32,16 +32,16 @@ impl Card<'_> {
         let links = view.cuts.iter().filter(|(from, to)| name == *from || name == *to);
         let peers = listed(links.map(|(from, to)| if *from == name { *to } else { *from }));
         if !peers.is_empty() && !peers.contains(' ') {
-            return ("aside bad", say!(language, "cut: {peers}", "putus: {peers}"));
+            return ("aside bad", say!(language, "cut: {peers}"));
         }
         let cache = system.cache.caches.get(node.index()).filter(|_| open == Some(Lab::Cache));
         match cache.map(|it| (it.hits, it.hits + it.misses)) {
             Some((hits, accesses @ MIN_ACCESSES_COUNTED..)) => {
                 let percent = 100 * hits / accesses;
-                ("aside good", say!(language, "{percent}% hits", "hit {percent}%"))
+                ("aside good", say!(language, "{percent}% hits"))
             }
             Some(_) if let Some(price) = self.last_price() => {
-                ("aside", say!(language, "price {price}", "harga {price}"))
+                ("aside", say!(language, "price {price}"))
             }
             _ => ("aside", language.trade(name).to_owned()),
         }

@@ -3,26 +3,20 @@
 use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::labs::system::stories::SystemStory;
 
-use crate::words::{Language, choose};
+use crate::words::{Language, tr};
 
 impl Language {
     /// A story: its title, what it asks, and what to look at.
-    pub(crate) const fn system_story(self, story: SystemStory) -> [&'static str; 3] {
+    pub(crate) fn system_story(self, story: SystemStory) -> [&'static str; 3] {
         match story {
             SystemStory::Tour(part) => self.tour_story(part),
             SystemStory::MachineCrash => [
-                choose!(self, "One crash hits every layer", "Satu crash, semua lapisan"),
-                choose!(
-                    self,
-                    "What is lost when a machine crashes?",
-                    "Apa yang hilang saat mesin crash?"
-                ),
-                choose!(
+                tr!(self, "One crash hits every layer"),
+                tr!(self, "What is lost when a machine crashes?"),
+                tr!(
                     self,
                     "After the crash, read n3's card from top to bottom: each layer reacts at its \
                      own pace. Then try crashing a different machine.",
-                    "Setelah crash, baca kartu n3 dari atas ke bawah: tiap lapisan bereaksi pada \
-                     waktu yang berbeda. Lalu coba matikan mesin lain.",
                 ),
             ],
             SystemStory::Broken(bug) => {
@@ -30,14 +24,10 @@ impl Language {
                 // The names of these two bugs would answer their stories' questions.
                 let title = match bug {
                     Bug::LimitIgnored => {
-                        choose!(self, "A shop skips the stock check", "Toko tidak memeriksa stok")
+                        tr!(self, "A shop skips the stock check")
                     }
                     Bug::LastPieceRefused => {
-                        choose!(
-                            self,
-                            "A shop miscounts its sales",
-                            "Toko salah menghitung penjualan"
-                        )
+                        tr!(self, "A shop miscounts its sales")
                     }
                     _ => rule,
                 };

@@ -9,33 +9,33 @@ use lockstep_core::labs::system::view::{ItemView, OrderView};
 use crate::labs::system::own;
 use crate::labs::system::waiting::{Cause, cause};
 use crate::labs::system::words::cell::listed;
-use crate::words::{Language, choose, say};
+use crate::words::{Language, say, tr};
 
 /// The number of accesses from which a hit rate is meaningful.
 const MANY_ACCESSES: u64 = 20;
 
 impl Language {
     /// Names a stage of an order.
-    pub(crate) const fn order_stage(self, stage: Stage) -> &'static str {
+    pub(crate) fn order_stage(self, stage: Stage) -> &'static str {
         match stage {
-            Stage::Lock => choose!(self, "lock", "lock", context = "stage of an order"),
-            Stage::Price => choose!(self, "price", "harga", context = "stage of an order"),
-            Stage::Sale => choose!(self, "sale", "penjualan", context = "stage of an order"),
-            Stage::Queue => choose!(self, "queue", "antrean", context = "stage of an order"),
+            Stage::Lock => tr!(self, "lock", context = "stage of an order"),
+            Stage::Price => tr!(self, "price", context = "stage of an order"),
+            Stage::Sale => tr!(self, "sale", context = "stage of an order"),
+            Stage::Queue => tr!(self, "queue", context = "stage of an order"),
             Stage::Worker => {
-                choose!(self, "worker", "pekerja", context = "packs orders in the shop")
+                tr!(self, "worker", context = "packs orders in the shop")
             }
         }
     }
 
     /// Says briefly what an order in `stage` waits for.
-    pub(crate) const fn awaiting(self, stage: Stage) -> &'static str {
+    pub(crate) fn awaiting(self, stage: Stage) -> &'static str {
         match stage {
-            Stage::Lock => choose!(self, "waits for lock", "tunggu lock"),
-            Stage::Price => choose!(self, "waits for price", "tunggu harga"),
-            Stage::Sale => choose!(self, "waits for sale", "tunggu store"),
-            Stage::Queue => choose!(self, "waits for queue", "tunggu antrean"),
-            Stage::Worker => choose!(self, "waits for worker", "tunggu pekerja"),
+            Stage::Lock => tr!(self, "waits for lock"),
+            Stage::Price => tr!(self, "waits for price"),
+            Stage::Sale => tr!(self, "waits for sale"),
+            Stage::Queue => tr!(self, "waits for queue"),
+            Stage::Worker => tr!(self, "waits for worker"),
         }
     }
 
@@ -45,51 +45,37 @@ impl Language {
             let prefix = format!("{}/", order.name);
             let numbers = own(view).shop.numbered_sales.iter().filter(|it| it.starts_with(&prefix));
             let numbers = numbers.cloned().collect::<Vec<_>>().join(", ");
-            return (!numbers.is_empty()).then(|| {
-                say!(
-                    self,
-                    "as {numbers}",
-                    "sebagai {numbers}",
-                    context = "sold under these order numbers"
-                )
-            });
+            return (!numbers.is_empty())
+                .then(|| say!(self, "as {numbers}", context = "sold under these order numbers"));
         }
         let cause = cause(view, order)?;
         let how = self.node_condition(cause.condition());
         Some(match cause {
             // Translators: {how} is "down", "paused" or "cut off".
-            Cause::Node(node, _) => say!(self, "{node} is {how}", "{node} {how}"),
-            Cause::StoreLink => say!(self, "the link to the store is cut", "jalur ke store putus"),
-            Cause::HeldBy(client) => say!(self, "{client} holds it", "dipegang {client}"),
-            Cause::NoLeader => say!(self, "there is no leader", "tidak ada leader"),
+            Cause::Node(node, _) => say!(self, "{node} is {how}"),
+            Cause::StoreLink => say!(self, "the link to the store is cut"),
+            Cause::HeldBy(client) => say!(self, "{client} holds it"),
+            Cause::NoLeader => say!(self, "there is no leader"),
             // Translators: {how} is "down", "paused" or "cut off".
-            Cause::OldLeader(node, _) => say!(
-                self,
-                "the shop is asking {node}, which is {how}",
-                "toko menghubungi {node}, yang {how}"
-            ),
+            Cause::OldLeader(node, _) => say!(self, "the shop is asking {node}, which is {how}"),
             Cause::Home(node, _) => {
                 // Translators: {how} is "down", "paused" or "cut off".
-                say!(self, "its home, {node}, is {how}", "home-nya, {node}, {how}")
+                say!(self, "its home, {node}, is {how}")
             }
             // Translators: {how} is "down", "paused" or "cut off".
-            Cause::Broker(node, _) => say!(
-                self,
-                "{node} is {how}, but still on the ring",
-                "{node} {how}, tetapi masih di ring"
-            ),
-            Cause::ShopWorks => say!(self, "the shop is working", "toko sedang bekerja"),
+            Cause::Broker(node, _) => say!(self, "{node} is {how}, but still on the ring"),
+            Cause::ShopWorks => say!(self, "the shop is working"),
             Cause::NoMessage => {
-                say!(self, "no broker has its message", "pesannya tidak ada di broker mana pun")
+                say!(self, "no broker has its message")
             }
             Cause::DeadLetter => {
-                say!(self, "its message is a dead letter", "pesannya menjadi dead letter")
+                say!(self, "its message is a dead letter")
             }
             Cause::NoWorker => {
-                say!(self, "no worker has its message", "pesannya tidak dipegang pekerja")
+                say!(self, "no worker has its message")
             }
             Cause::Packing(worker) => {
-                say!(self, "{worker} has its message", "pesannya ada di {worker}")
+                say!(self, "{worker} has its message")
             }
         })
     }
@@ -98,12 +84,8 @@ impl Language {
     pub(crate) fn order_title(self, order: &OrderView) -> String {
         let (name, item) = (&order.name, order.item.as_deref().unwrap_or(""));
         match order.price {
-            Some(price) => say!(
-                self,
-                "Order {name}: {item}, price {price}",
-                "Pesanan {name}: {item}, harga {price}"
-            ),
-            None => say!(self, "Order {name}: {item}", "Pesanan {name}: {item}"),
+            Some(price) => say!(self, "Order {name}: {item}, price {price}"),
+            None => say!(self, "Order {name}: {item}"),
         }
     }
 
@@ -112,7 +94,7 @@ impl Language {
         let left =
             |it: &ItemView| format!("{} {}", it.name, i64::from(it.pieces) - i64::from(it.sold));
         let stock = system.shop.stock.iter().take(3).map(left).collect::<Vec<_>>().join(", ");
-        say!(self, "in stock: {stock}", "stok: {stock}")
+        say!(self, "in stock: {stock}")
     }
 
     /// Names the layer that a story shows, and relates its picture to the shop.
@@ -125,36 +107,28 @@ impl Language {
                 let Metrics { hits, accesses, .. } = system.cache.metrics;
                 if accesses >= MANY_ACCESSES {
                     let percent = (100 * hits + accesses / 2) / accesses;
-                    return say!(
-                        self,
-                        "Cache · prices: {lines} · {percent}% hits",
-                        "Cache · harga: {lines} · hit {percent}%"
-                    );
+                    return say!(self, "Cache · prices: {lines} · {percent}% hits");
                 }
-                say!(
-                    self,
-                    "prices: {lines} · h1–h{homes}: homes",
-                    "harga: {lines} · h1–h{homes}: home"
-                )
+                say!(self, "prices: {lines} · h1–h{homes}: homes")
             }
             Lab::Brokers => {
                 let shipped = system.shop.shipped;
-                say!(self, "parcels shipped: {shipped}", "paket dikirim: {shipped}")
+                say!(self, "parcels shipped: {shipped}")
             }
             Lab::Detectors => {
                 let ring = listed(system.queue.ring.shares.iter().map(|(member, _)| *member));
-                say!(self, "the queue's ring: {ring}", "ring antrean: {ring}")
+                say!(self, "the queue's ring: {ring}")
             }
             Lab::Locks => {
                 let stock = self.stock(system);
                 match system.locks.vault.refused {
                     0 => stock,
                     refused => {
-                        say!(self, "{stock} · {refused} refused", "{stock} · {refused} ditolak")
+                        say!(self, "{stock} · {refused} refused")
                     }
                 }
             }
-            _ => say!(self, "the leader grants the locks", "leader memberikan lock"),
+            _ => say!(self, "the leader grants the locks"),
         };
         format!("{} · {key}", self.lab(layer))
     }

@@ -6,7 +6,7 @@ use lockstep_core::labs::system::view::{OrderView, ShopView};
 use crate::labs::system::layers::{ROWS, order_in};
 use crate::labs::system::words::cell::Line::Text;
 use crate::labs::system::words::cell::{Card, Line, Toned, listed, tiles};
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 impl Language {
     /// What a node is there for.
@@ -14,25 +14,23 @@ impl Language {
         // A word that only repeats the node's name is left out.
         let gloss = |name: &str, word: &'static str| if word == name { "" } else { word };
         match name {
-            NodeName::Server(_) => choose!(self, "machine", "mesin"),
-            NodeName::Client(_) => choose!(self, "shop", "toko"),
+            NodeName::Server(_) => tr!(self, "machine"),
+            NodeName::Client(_) => tr!(self, "shop"),
             NodeName::Worker(_) => {
-                choose!(self, "worker", "pekerja", context = "packs orders in the shop")
+                tr!(self, "worker", context = "packs orders in the shop")
             }
-            NodeName::Store => {
-                gloss("store", choose!(self, "store", "gudang", context = "the shop's warehouse"))
-            }
-            _ => gloss("post", choose!(self, "post", "pos", context = "post office")),
+            NodeName::Store => gloss("store", tr!(self, "store", context = "the shop's warehouse")),
+            _ => gloss("post", tr!(self, "post", context = "post office")),
         }
     }
 
     /// How a node is, by the core's word for it.
     pub(crate) fn node_condition(self, how: &str) -> &str {
         match how {
-            "up" => choose!(self, "up", "hidup", context = "condition of a node"),
-            "down" => choose!(self, "down", "mati", context = "condition of a node"),
-            "paused" => choose!(self, "paused", "dijeda", context = "condition of a node"),
-            "cut off" => choose!(self, "cut off", "terputus", context = "condition of a node"),
+            "up" => tr!(self, "up", context = "condition of a node"),
+            "down" => tr!(self, "down", context = "condition of a node"),
+            "paused" => tr!(self, "paused", context = "condition of a node"),
+            "cut off" => tr!(self, "cut off", context = "condition of a node"),
             other => other,
         }
     }
@@ -44,43 +42,29 @@ impl Language {
             return ("busy", self.awaiting(stage).to_owned());
         }
         match end {
-            _ if sales > 1 => ("bad", say!(self, "sold {sales} times", "terjual {sales} kali")),
-            _ if parcels > 1 => ("bad", say!(self, "{parcels} parcels", "{parcels} paket")),
-            _ if parcels > sales => ("bad", say!(self, "shipped unsold", "kirim tanpa jual")),
-            _ if parcels == 1 => {
-                ("good", say!(self, "shipped", "dikirim", context = "state of an order"))
-            }
-            Some("sold_out") => {
-                ("busy", say!(self, "sold out", "habis", context = "state of an order"))
-            }
-            Some("given_up") => {
-                ("bad", say!(self, "abandoned", "dibatalkan", context = "state of an order"))
-            }
-            Some("forgotten") => {
-                ("bad", say!(self, "forgotten", "terlupakan", context = "state of an order"))
-            }
-            _ if sales == 1 => {
-                ("good", say!(self, "sold", "terjual", context = "state of an order"))
-            }
-            Some(_) => ("", say!(self, "ended", "selesai", context = "state of an order")),
-            None => ("busy", say!(self, "in progress", "diproses", context = "state of an order")),
+            _ if sales > 1 => ("bad", say!(self, "sold {sales} times")),
+            _ if parcels > 1 => ("bad", say!(self, "{parcels} parcels")),
+            _ if parcels > sales => ("bad", say!(self, "shipped unsold")),
+            _ if parcels == 1 => ("good", say!(self, "shipped", context = "state of an order")),
+            Some("sold_out") => ("busy", say!(self, "sold out", context = "state of an order")),
+            Some("given_up") => ("bad", say!(self, "abandoned", context = "state of an order")),
+            Some("forgotten") => ("bad", say!(self, "forgotten", context = "state of an order")),
+            _ if sales == 1 => ("good", say!(self, "sold", context = "state of an order")),
+            Some(_) => ("", say!(self, "ended", context = "state of an order")),
+            None => ("busy", say!(self, "in progress", context = "state of an order")),
         }
     }
 
     /// How business is, and who is not well.
     pub(crate) fn shop_remark(self, shop: &ShopView) -> String {
         let (sold, shipped) = (shop.stock.iter().map(|item| item.sold).sum::<u32>(), shop.shipped);
-        let mut said = vec![say!(
-            self,
-            "{sold} sold, {shipped} shipped.",
-            "{sold} terjual, {shipped} dikirim."
-        )];
+        let mut said = vec![say!(self, "{sold} sold, {shipped} shipped.")];
         for how in ["down", "paused", "cut off"] {
             let who = listed(shop.nodes.iter().filter(|(_, is)| *is == how).map(|(name, _)| *name));
             if !who.is_empty() {
                 let how = self.node_condition(how);
                 // Translators: {how} is "down", "paused" or "cut off".
-                said.push(say!(self, "{who}: {how}.", "{who}: {how}."));
+                said.push(say!(self, "{who}: {how}."));
             }
         }
         sentences(said)
@@ -94,7 +78,7 @@ impl Card<'_> {
         let order = system.shop.orders.iter().find(|order| order.shop == name);
         Some(match (lab, order) {
             (Lab::Raft, None) => {
-                vec![Text("minor", say!(language, "no order yet", "belum memesan"))]
+                vec![Text("minor", say!(language, "no order yet"))]
             }
             (Lab::Raft, Some(order)) => {
                 let (tone, state) = language.order_state(order);
@@ -110,16 +94,16 @@ impl Card<'_> {
                 let copy = copies.find(|copy| stocked.is_some_and(|it| it.line == copy.name));
                 let state = copy.map_or("I", |copy| copy.state);
                 vec![
-                    Text("good", say!(language, "price {price} ✓", "harga {price} ✓")),
-                    Text("", say!(language, "its copy: {state}", "salinan: {state}")),
+                    Text("good", say!(language, "price {price} ✓")),
+                    Text("", say!(language, "its copy: {state}")),
                 ]
             }
             (Lab::Cache, _) => {
                 system.cache.caches.get(self.node.index())?.operation.as_ref()?;
-                vec![Text("busy", say!(language, "price …", "harga …"))]
+                vec![Text("busy", say!(language, "price …"))]
             }
             (Lab::Brokers, Some(OrderView { sent_us: Some(_), .. })) => {
-                vec![Text("good", say!(language, "message ✓", "pesan ✓"))]
+                vec![Text("good", say!(language, "message ✓"))]
             }
             (Lab::Brokers, _) => {
                 system
@@ -129,7 +113,7 @@ impl Card<'_> {
                     .find(|one| one.node == self.node)?
                     .putting
                     .as_ref()?;
-                vec![Text("busy", say!(language, "message …", "pesan …"))]
+                vec![Text("busy", say!(language, "message …"))]
             }
             _ => return None,
         })
@@ -143,15 +127,15 @@ impl Card<'_> {
         let mut lines = Vec::new();
         if let Some(wait) = &client.waits {
             let resource = &wait.resource;
-            lines.push(Text("busy", say!(language, "lock {resource} …", "lock {resource} …")));
+            lines.push(Text("busy", say!(language, "lock {resource} …")));
         }
         for held in &client.holds {
             let (tone, sign) = if held.valid { ("good", '✓') } else { ("bad", '×') };
             let (resource, token) = (&held.resource, held.token);
             lines.extend([
                 // Translators: {sign} is ✓ or ×.
-                Text(tone, say!(language, "lock {resource} {sign}", "lock {resource} {sign}")),
-                Text("", say!(language, "token {token}", "token {token}")),
+                Text(tone, say!(language, "lock {resource} {sign}")),
+                Text("", say!(language, "token {token}")),
             ]);
         }
         Some(lines)
@@ -179,51 +163,34 @@ impl Card<'_> {
             return Vec::new();
         };
         let orders = worker.pocket.iter().take(1).map(|held| order_in(queue, &held.message));
-        let mut lines: Vec<_> = orders
-            .map(|order| Text("busy", say!(language, "packs {order}", "kemas {order}")))
-            .collect();
+        let mut lines: Vec<_> =
+            orders.map(|order| Text("busy", say!(language, "packs {order}"))).collect();
         lines.extend(self.locked().unwrap_or_default());
         if lines.is_empty() {
-            lines.push(Text(
-                "minor",
-                say!(language, "idle", "senggang", context = "a worker in the shop"),
-            ));
+            lines.push(Text("minor", say!(language, "idle", context = "a worker in the shop")));
         }
         let works = worker.works;
-        lines.push(Text("", say!(language, "{works} packed", "{works} dikemas")));
+        lines.push(Text("", say!(language, "{works} packed")));
         lines
     }
 
     fn store(&self) -> Vec<Line> {
         let (language, stock) = (self.language, &self.system.shop.stock);
         let sold: u32 = stock.iter().map(|item| item.sold).sum();
-        let mut lines = vec![Text("", say!(language, "{sold} sold", "{sold} terjual"))];
+        let mut lines = vec![Text("", say!(language, "{sold} sold"))];
         let refused = self.system.locks.vault.refused;
         if refused > 0 {
-            lines.push(Text("bad", say!(language, "{refused} refused", "{refused} ditolak")));
+            lines.push(Text("bad", say!(language, "{refused} refused")));
         }
         let numbers = self.system.shop.numbered_sales.iter();
         lines.extend(numbers.rev().take(2).rev().map(|numbers| {
-            Text(
-                "",
-                say!(
-                    language,
-                    "as {numbers}",
-                    "sebagai {numbers}",
-                    context = "sold under these order numbers"
-                ),
-            )
+            Text("", say!(language, "as {numbers}", context = "sold under these order numbers"))
         }));
         for item in stock {
             let (name, left) = (&item.name, i64::from(item.pieces) - i64::from(item.sold));
             lines.push(Text(
                 if left < 0 { "bad" } else { "" },
-                say!(
-                    language,
-                    "{name}: {left} left",
-                    "{name}: sisa {left}",
-                    context = "items in stock"
-                ),
+                say!(language, "{name}: {left} left", context = "items in stock"),
             ));
         }
         lines
@@ -236,7 +203,7 @@ impl Card<'_> {
             .iter()
             .map(|order| (if is_twice(order) { "bad" } else { "" }, order.clone()))
             .collect();
-        [Text("", say!(self.language, "{shipped} shipped", "{shipped} dikirim"))]
+        [Text("", say!(self.language, "{shipped} shipped"))]
             .into_iter()
             .chain(tiles(2, &last))
             .collect()

@@ -9,7 +9,7 @@ use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
 use crate::stage::drawn::{arrow, word};
 use crate::words::number::{real, tenths};
-use crate::words::{Language, choose, say, sentences};
+use crate::words::{Language, say, sentences, tr};
 
 /// The height of a line of a label.
 const LINE: f64 = 13.0;
@@ -107,8 +107,8 @@ fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> Ht
     let points = points.map(|(across, down)| Point::new(x + ahead * across, middle + down));
     let action = sentences(takers.label(language, true).lines());
     // Translators: {action} is a clause such as "n1 reads". The next line says "hit".
-    let action = say!(language, "{action}:", "{action}:");
-    let hit = choose!(language, "hit", "hit", context = "cache access");
+    let action = say!(language, "{action}:");
+    let hit = tr!(language, "hit", context = "cache access");
     let class = if state == E { "label end" } else { "label start" };
     let at = |down: f64| Point::new(x + ahead * 29.0, middle + down);
     let label = html! {

@@ -1,0 +1,225 @@
+//! The languages that the menu offers: the published ones, and catalogues dropped on this tab.
+
+use std::rc::Rc;
+
+use crate::app::effect::Effect;
+use crate::app::model::{Model, Notice};
+use crate::app::update::say;
+use crate::words::Language;
+use crate::worker::{Answer, Errand, catalogue};
+
+/// An input about languages.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// The user chooses the language at this place in the menu.
+    Choose(usize),
+    /// The user asks for the next language.
+    Next,
+    /// All tables of the language with this tag have arrived, or have failed to.
+    Fetched(String, Option<String>),
+    /// The user has dropped a catalogue with this name and content.
+    Dropped(String, Vec<u8>),
+    /// The web worker has compiled a dropped catalogue, or refused it.
+    Compiled(Answer),
+}
+
+/// A language in the menu.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Offer {
+    /// Its tag (BCP 47).
+    pub tag: String,
+    /// Its name for itself.
+    pub name: String,
+    /// Whether a dropped catalogue has added or changed it.
+    pub is_draft: bool,
+    /// All its texts, once it has been chosen.
+    loaded: Option<Language>,
+    /// The tables of dropped catalogues that wait for the published ones, which they override.
+    waiting: String,
+}
+
+impl Offer {
+    fn new(tag: &str, name: &str, loaded: Option<Language>) -> Self {
+        let (tag, name) = (tag.to_owned(), name.to_owned());
+        Self { tag, name, is_draft: false, loaded, waiting: String::new() }
+    }
+}
+
+/// The menu of languages.
+#[derive(Clone, Debug, Default)]
+pub struct Languages {
+    /// The languages, with English first.
+    pub offers: Rc<Vec<Offer>>,
+    /// The place of the language that the user has chosen and that is still on its way.
+    awaited: Option<usize>,
+}
+
+impl Languages {
+    /// Creates the menu from the tag and name of each published language but English.
+    pub(crate) fn of<'a>(published: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
+        let english = Language::ENGLISH;
+        let mut offers = vec![Offer::new(english.tag(), english.own_name(), Some(english))];
+        offers.extend(published.map(|(tag, name)| Offer::new(tag, name, None)));
+        Self { offers: Rc::new(offers), awaited: None }
+    }
+
+    fn place(&self, tag: &str) -> Option<usize> {
+        self.offers.iter().position(|offer| offer.tag.eq_ignore_ascii_case(tag))
+    }
+
+    fn offer(&mut self, place: usize) -> &mut Offer {
+        &mut Rc::make_mut(&mut self.offers)[place]
+    }
+}
+
+/// Tells whether a file's name is that of a catalogue or a template.
+pub(crate) fn is_catalogue(name: &str) -> bool {
+    let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
+    extension.eq_ignore_ascii_case("po") || extension.eq_ignore_ascii_case("pot")
+}
+
+/// Applies an action.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let (languages, current) = (&mut model.languages, model.preferences.language);
+    match action {
+        Action::Choose(place) => choose(model, place),
+        Action::Next => {
+            let place = languages.awaited.or_else(|| languages.place(current.tag()));
+            let next = place.map(|place| place + 1).filter(|next| *next < languages.offers.len());
+            choose(model, next.unwrap_or(0))
+        }
+        Action::Fetched(tag, tables) => {
+            let Some(place) = languages.place(&tag) else { return Vec::new() };
+            let is_awaited = languages.awaited.take_if(|awaited| *awaited == place).is_some();
+            let published = Language::ENGLISH.with(tables.unwrap_or_default());
+            let offer = languages.offer(place);
+            if published == Language::ENGLISH {
+                let notice = Notice::NoLanguage(offer.name.clone());
+                return if is_awaited { say(model, notice) } else { Vec::new() };
+            }
+            offer.loaded.get_or_insert_with(|| published.with(std::mem::take(&mut offer.waiting)));
+            if is_awaited { choose(model, place) } else { Vec::new() }
+        }
+        Action::Dropped(name, bytes) => {
+            vec![Effect::Ask(Errand::Catalogue { name, bytes }, current)]
+        }
+        Action::Compiled(Ok(answer)) => add_draft(model, &answer),
+        Action::Compiled(Err(problem)) => say(model, Notice::BadFile(problem)),
+    }
+}
+
+fn choose(model: &mut Model, place: usize) -> Vec<Effect> {
+    let Some(offer) = model.languages.offers.get(place) else { return Vec::new() };
+    model.languages.awaited = offer.loaded.is_none().then_some(place);
+    let Some(language) = offer.loaded else {
+        return vec![Effect::FetchLanguage(offer.tag.clone())];
+    };
+    // A draft applies to this tab only.
+    let remember = (!offer.is_draft).then(|| Effect::RememberLanguage(offer.tag.clone()));
+    model.preferences.language = language;
+    [Effect::Dress(model.preferences, model.theme())].into_iter().chain(remember).collect()
+}
+
+/// Lays a dropped catalogue over the language with its tag, and shows that language.
+fn add_draft(model: &mut Model, answer: &str) -> Vec<Effect> {
+    let Some((tag, report, table)) = catalogue::unpack(answer) else { return Vec::new() };
+    let languages = &mut model.languages;
+    let place = languages.place(tag).unwrap_or_else(|| {
+        Rc::make_mut(&mut languages.offers).push(Offer::new(tag, tag, Some(Language::ENGLISH)));
+        languages.offers.len() - 1
+    });
+    let offer = languages.offer(place);
+    offer.is_draft = true;
+    match &mut offer.loaded {
+        Some(language) => {
+            *language = language.with(table.to_owned());
+            language.own_name().clone_into(&mut offer.name);
+        }
+        None => offer.waiting += table,
+    }
+    let mut effects = choose(model, place);
+    effects.extend(say(model, Notice::Catalogue(report.to_owned())));
+    effects
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::update::tests::page;
+    use crate::words::Word;
+    use crate::worker::carry_out;
+
+    fn with_indonesian() -> Model {
+        Model { languages: Languages::of([("id", "Bahasa Indonesia")].into_iter()), ..page() }
+    }
+
+    fn fetched() -> Action {
+        Action::Fetched("id".to_owned(), Some(Language::indonesian().tables()))
+    }
+
+    fn drop_file(model: &mut Model, name: &str, text: &str) -> Vec<Effect> {
+        let asked = update(model, Action::Dropped(name.to_owned(), text.into()));
+        let [Effect::Ask(errand, language)] = &asked[..] else { panic!("{asked:?}") };
+        let answer = carry_out(*language, &errand.parts(), text.into(), &mut |_| {});
+        update(model, Action::Compiled(answer))
+    }
+
+    fn labels(model: &Model) -> [&'static str; 2] {
+        [Word::Share, Word::NewRun].map(|word| model.preferences.language.word(word))
+    }
+
+    #[test]
+    fn a_language_is_fetched_once_and_then_shown_and_remembered() {
+        let mut model = with_indonesian();
+        assert_eq!(update(&mut model, Action::Next), [Effect::FetchLanguage("id".to_owned())]);
+        assert_eq!(labels(&model), ["Share", "New run"]);
+        let shown = update(&mut model, fetched());
+        assert!(shown.contains(&Effect::RememberLanguage("id".to_owned())));
+        assert_eq!(labels(&model), ["Bagikan", "Simulasi baru"]);
+        update(&mut model, Action::Next);
+        assert_eq!(model.preferences.language, Language::ENGLISH);
+        assert_eq!(update(&mut model, Action::Next), shown);
+    }
+
+    #[test]
+    fn a_language_that_arrives_after_another_choice_is_not_shown() {
+        let mut model = with_indonesian();
+        update(&mut model, Action::Choose(1));
+        update(&mut model, Action::Choose(0));
+        assert_eq!(update(&mut model, fetched()), []);
+        assert_eq!(model.preferences.language, Language::ENGLISH);
+    }
+
+    #[test]
+    fn a_language_that_does_not_arrive_is_reported() {
+        let mut model = with_indonesian();
+        update(&mut model, Action::Choose(1));
+        update(&mut model, Action::Fetched("id".to_owned(), None));
+        assert_eq!(model.notice, Some(Notice::NoLanguage("Bahasa Indonesia".to_owned())));
+    }
+
+    #[test]
+    fn a_dropped_catalogue_is_shown_with_english_for_the_rest_and_is_not_remembered() {
+        let mut model = with_indonesian();
+        let effects = drop_file(&mut model, "es.po", "msgid \"Share\"\nmsgstr \"Compartir\"\n");
+        assert_eq!(labels(&model), ["Compartir", "New run"]);
+        assert_eq!(model.languages.offers[2].name, "es");
+        assert!(!effects.iter().any(|effect| matches!(effect, Effect::RememberLanguage(_))));
+    }
+
+    #[test]
+    fn a_dropped_correction_overrides_the_published_language() {
+        let mut model = with_indonesian();
+        drop_file(&mut model, "id.po", "msgid \"Share\"\nmsgstr \"Kirim\"\n");
+        update(&mut model, fetched());
+        assert_eq!(labels(&model), ["Kirim", "Simulasi baru"]);
+    }
+
+    #[test]
+    fn a_broken_catalogue_is_refused_with_its_line() {
+        let mut model = with_indonesian();
+        drop_file(&mut model, "es.po", "msgid \"Share\"\nmsgstr Compartir\n");
+        let Some(Notice::BadFile(problem)) = &model.notice else { panic!("{:?}", model.notice) };
+        assert!(problem.starts_with("es.po, line 2: "), "{problem}");
+    }
+}

@@ -1,0 +1,209 @@
+//! Finds the English texts: in the page's Rust, in its shell, and in the stories' files.
+
+use crate::shell::root;
+use anyhow::{Context, Result, anyhow, bail};
+use lockstep_translations::{END_OF_CONTEXT, STORY};
+use proc_macro2::{Group, TokenStream, TokenTree};
+use std::collections::BTreeMap;
+use std::fs;
+
+/// The macros of `web/src/words/macros.rs`.
+const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
+/// The start of a comment that is meant for translators.
+const HINT: &str = "Translators:";
+/// The files whose texts show before the program has loaded.
+pub(super) const SHELL: [&str; 2] = ["index.html", "web/start.js"];
+/// The lab that only the manual and the tests have.
+const EXAMPLE_LAB: &str = "/labs/example";
+
+/// An English text with all its uses.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Message {
+    pub(super) context: Option<String>,
+    pub(super) english: String,
+    pub(super) plural: Option<String>,
+    /// The comments for translators.
+    pub(super) hints: Vec<String>,
+    /// The files that use it. Line numbers would change the catalogues with every edit.
+    pub(super) paths: Vec<String>,
+}
+
+impl Message {
+    /// Returns the key under which the page looks the text up.
+    pub(super) fn key(&self) -> String {
+        let context = self.context.iter().map(|context| format!("{context}{END_OF_CONTEXT}"));
+        context.chain([self.english.clone()]).collect()
+    }
+
+    pub(super) fn is_of_story(&self) -> bool {
+        self.context.as_deref() == Some(STORY)
+    }
+}
+
+/// Lists all texts, in the order of their first use.
+pub(super) fn messages() -> Result<Vec<Message>> {
+    let shell = SHELL.map(str::to_owned).into_iter();
+    let files = shell.chain(paths("web/src", ".rs")?).chain(paths("core/src", ".json")?);
+    let (mut messages, mut places) = (Vec::<Message>::new(), BTreeMap::new());
+    for path in files.filter(|path| !path.ends_with("tests.rs") && !path.contains(EXAMPLE_LAB)) {
+        let source = fs::read_to_string(root().join(&path)).context(path.clone())?;
+        let found = match path.rsplit('.').next() {
+            Some("rs") => in_rust(&source),
+            Some("json") => quoted_after(&source, "\"en\":", Some(STORY)),
+            Some("js") => quoted_after(&source, "translated(", None),
+            _ => Ok(in_html(&source)),
+        };
+        for found in found.context(path.clone())? {
+            let place = *places.entry(found.key()).or_insert(messages.len());
+            let Message { context, english, plural, hints, .. } = found;
+            if place == messages.len() {
+                let plural = plural.clone();
+                messages.push(Message { context, english, plural, ..Message::default() });
+            }
+            let message = &mut messages[place];
+            if message.plural != plural {
+                let (english, other) = (&message.english, &message.paths);
+                bail!("{path}: {english:?} has other plural forms in {other:?}; add a context");
+            }
+            add_new(&mut message.hints, hints);
+            add_new(&mut message.paths, [path.clone()]);
+        }
+    }
+    Ok(messages)
+}
+
+fn add_new(known: &mut Vec<String>, more: impl IntoIterator<Item = String>) {
+    for text in more {
+        if !known.contains(&text) {
+            known.push(text);
+        }
+    }
+}
+
+/// Lists the files below a folder whose names have an ending, sorted, as paths from the root.
+pub(super) fn paths(folder: &str, ending: &str) -> Result<Vec<String>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(root().join(folder)).context(folder.to_owned())? {
+        let entry = entry?;
+        let path = format!("{folder}/{}", entry.file_name().display());
+        if entry.path().is_dir() {
+            found.extend(paths(&path, ending)?);
+        } else if path.ends_with(ending) {
+            found.push(path);
+        }
+    }
+    found.sort();
+    Ok(found)
+}
+
+/// Finds the JSON strings that follow a marker.
+fn quoted_after(source: &str, marker: &str, context: Option<&str>) -> Result<Vec<Message>> {
+    let rests = source.split(marker).skip(1).filter(|rest| rest.trim_start().starts_with('"'));
+    let message = |rest: &str| {
+        let english = serde_json::Deserializer::from_str(rest).into_iter().next();
+        let english = english.context("a text is missing")??;
+        Ok(Message { context: context.map(str::to_owned), english, ..Message::default() })
+    };
+    rests.map(message).collect()
+}
+
+/// Finds the texts of the elements whose last attribute is `data-text`. Its value is their context.
+fn in_html(source: &str) -> Vec<Message> {
+    let message = |rest: &str| {
+        let (context, content) = rest.split_once("\">")?;
+        let context = Some(context.to_owned()).filter(|context| !context.is_empty());
+        let english = content.split_once('<')?.0.to_owned();
+        Some(Message { context, english, ..Message::default() })
+    };
+    source.split("data-text=\"").skip(1).filter_map(message).collect()
+}
+
+/// Finds the calls of the [`MACROS`], except in a file's tests.
+fn in_rust(source: &str) -> Result<Vec<Message>> {
+    let source = source.split("\n#[cfg(test)]\nmod tests {").next().unwrap_or(source);
+    let tokens = source.parse().map_err(|error| anyhow!("{error}"))?;
+    let mut messages = Vec::new();
+    in_tokens(tokens, &Vec::from_iter(source.lines()), &mut messages);
+    Ok(messages)
+}
+
+fn in_tokens(tokens: TokenStream, lines: &[&str], messages: &mut Vec<Message>) {
+    let tokens = Vec::from_iter(tokens);
+    for (index, token) in tokens.iter().enumerate() {
+        let TokenTree::Group(group) = token else { continue };
+        if let [.., TokenTree::Ident(name), TokenTree::Punct(sign)] = &tokens[..index]
+            && sign.as_char() == '!'
+            && MACROS.iter().any(|known| name == known)
+            && let Some(message) = of_arguments(group)
+        {
+            let hints = hint(&lines[..name.span().start().line - 1]).into_iter().collect();
+            messages.push(Message { hints, ..message });
+        }
+        in_tokens(group.stream(), lines, messages);
+    }
+}
+
+/// Reads a macro's arguments. Returns `None` if it has no literal, as in a macro's definition.
+fn of_arguments(arguments: &Group) -> Option<Message> {
+    let (mut texts, mut context, mut is_context) = (Vec::new(), None, false);
+    for token in arguments.stream() {
+        match token {
+            TokenTree::Punct(sign) => is_context = sign.as_char() == '=',
+            TokenTree::Literal(literal) => match syn::Lit::new(literal) {
+                syn::Lit::Str(text) if is_context => context = Some(text.value()),
+                syn::Lit::Str(text) => texts.push(text.value()),
+                _ => {}
+            },
+            TokenTree::Group(_) | TokenTree::Ident(_) => {}
+        }
+    }
+    let mut texts = texts.into_iter();
+    Some(Message { context, english: texts.next()?, plural: texts.next(), ..Message::default() })
+}
+
+/// Returns the hint in the comment with which `lines` end, if it has one.
+fn hint(lines: &[&str]) -> Option<String> {
+    let comment = lines.iter().rev().map_while(|line| line.trim().strip_prefix("// "));
+    let mut comment = Vec::from_iter(comment);
+    comment.reverse();
+    Some(comment.join(" ").split_once(HINT)?.1.trim().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_are_found_with_context_plural_and_hint_even_inside_other_macros() {
+        let source = r#"
+fn view() {
+    // tr!(language, "a comment")
+    html! { <p title={tr!(pick("no text"), "Run", context = "verb")} /> };
+    // Translators: a count
+    // of moves.
+    plural!(language, all["key"] + 1, "one\u{a0}move", "{count} \
+        moves");
+}
+#[cfg(test)]
+mod tests {
+    const ONLY_HERE: Text = text!("a test");
+}"#;
+        let [run, moves] = &in_rust(source).unwrap()[..] else { panic!("two texts") };
+        assert_eq!((run.key().as_str(), run.hints.len()), ("verb\u{4}Run", 0));
+        assert_eq!(
+            (moves.key(), moves.plural.as_deref()),
+            ("one\u{a0}move".into(), Some("{count} moves"))
+        );
+        assert_eq!(moves.hints, ["a count of moves."]);
+    }
+
+    #[test]
+    fn texts_are_found_in_stories_and_in_the_shell() {
+        let keys = |messages: Vec<Message>| Vec::from_iter(messages.iter().map(Message::key));
+        let story = r#"{ "say": { "en": "A \"b\".", "answers": [{"en":"Yes"}] } }"#;
+        let found = quoted_after(story, "\"en\":", Some(STORY)).unwrap();
+        assert_eq!(keys(found), ["story\u{4}A \"b\".", "story\u{4}Yes"]);
+        let shell = r#"<p data-text="">Loading</p><h2 class="a" data-text="story">Who?</h2>"#;
+        assert_eq!(keys(in_html(shell)), ["Loading", "story\u{4}Who?"]);
+    }
+}

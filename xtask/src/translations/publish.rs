@@ -1,0 +1,166 @@
+//! Compiles the catalogues into the files that the page loads.
+//!
+//! A language is split into parts, which load with the chunks of the program:
+//!
+//! | Part | Texts | Loads with |
+//! | --- | --- | --- |
+//! | `first` | Those that occur in the first chunk | The page |
+//! | A lab's name | Those of that lab alone, and its stories | The lab |
+//! | `viewer` | The other shared texts | The viewer |
+//! | `rest` | Those of features that only the lazy UI reaches | The lazy UI |
+//!
+//! The lazy UI loads every part that is still missing. So a text in too late a part is in English
+//! only for a moment.
+
+use super::File;
+use super::extract::{self, Message, SHELL};
+use crate::shell::root;
+use anyhow::{Context, Result};
+use lockstep_translations::LANGUAGE_NAME;
+use lockstep_translations::catalogue::Catalogue;
+use memchr::memmem;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+
+/// The environment variable that tells Trunk's hook where this program is.
+pub(crate) const VARIABLE: &str = "LOCKSTEP_XTASK";
+
+const FIRST: &str = "first";
+const VIEWER: &str = "viewer";
+const REST: &str = "rest";
+
+/// The folders whose texts neither a story nor a shared run shows before the lazy UI has loaded.
+const LATER: [&str; 18] = [
+    "author",
+    "comparison",
+    "exercise",
+    "exercise_editor",
+    "exercises",
+    "film",
+    "find",
+    "futures",
+    "list",
+    "marking",
+    "metrics",
+    "paper",
+    "practice",
+    "quiz",
+    "recording",
+    "search",
+    "tuning",
+    "write",
+];
+
+/// Writes the folder `texts` into a staged page: a subfolder for each language, and `index.json`
+/// with the languages and parts. Wrong entries are left out.
+pub(crate) fn write(page: &Path) -> Result<()> {
+    let messages = extract::messages()?;
+    let (first_chunk, labs) = (first_chunk(page)?, labs()?);
+    let part = |message| part_of(message, first_chunk.as_deref(), &labs);
+    let parts: BTreeMap<_, _> = messages.iter().map(|it| (it.key(), part(it))).collect();
+    let names: BTreeSet<_> = parts.values().copied().collect();
+
+    let mut languages = BTreeMap::<String, Vec<Catalogue>>::new();
+    for file in File::all()? {
+        let catalogue = file.catalogue()?;
+        languages.entry(catalogue.tag.clone()).or_default().push(catalogue);
+    }
+    let mut listed = Vec::new();
+    for (tag, catalogues) in &languages {
+        let folder = page.join("texts").join(tag);
+        fs::create_dir_all(&folder)?;
+        for name in &names {
+            let table = |it: &Catalogue| it.table(|key| parts.get(key) == Some(name));
+            let tables: String = catalogues.iter().map(table).collect();
+            fs::write(folder.join(format!("{name}.txt")), tables)?;
+        }
+        let translate = |key: &str| catalogues.iter().find_map(|it| it.get(key));
+        let of_shell =
+            messages.iter().filter(|it| it.paths.iter().any(|it| SHELL.contains(&&**it)));
+        let shell: BTreeMap<_, _> =
+            of_shell.filter_map(|it| Some((&it.english, translate(&it.key())?))).collect();
+        fs::write(folder.join("shell.js"), format!("lockstepTexts.shell({});\n", json!(shell)))?;
+        listed.push([tag.as_str(), translate(LANGUAGE_NAME).unwrap_or(tag)]);
+    }
+    let index = json!({ "languages": listed, "parts": names });
+    fs::create_dir_all(page.join("texts"))?;
+    fs::write(page.join("texts/index.json"), index.to_string()).context("texts/index.json")
+}
+
+/// Returns the first chunk of a published page, or `None` for a page that is not split.
+fn first_chunk(page: &Path) -> Result<Option<Vec<u8>>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(page).with_context(|| page.display().to_string())? {
+        names.push(entry?.file_name().display().to_string());
+    }
+    let is_split = names.iter().any(|name| name.ends_with("_parts.js"));
+    let first = names.iter().find(|it| it.starts_with("lockstep-web") && it.ends_with("_bg.wasm"));
+    Ok(first.filter(|_| is_split).map(|name| fs::read(page.join(name))).transpose()?)
+}
+
+/// Maps the folder of each lab that has stories to the lab's name.
+fn labs() -> Result<BTreeMap<String, String>> {
+    let mut labs = BTreeMap::new();
+    for path in extract::paths("core/src/labs", ".json")? {
+        if let ["core", "src", "labs", folder, "stories", _] = Vec::from_iter(path.split('/'))[..]
+            && !labs.contains_key(folder)
+        {
+            let story: Value = serde_json::from_slice(&fs::read(root().join(&path))?)?;
+            labs.insert(folder.to_owned(), story["lab"].as_str().unwrap_or(folder).to_owned());
+        }
+    }
+    Ok(labs)
+}
+
+/// Chooses a message's part. Without a first chunk, all texts are in the first part.
+fn part_of<'a>(
+    message: &Message,
+    first_chunk: Option<&[u8]>,
+    labs: &'a BTreeMap<String, String>,
+) -> &'a str {
+    // The program has the texts of stories without their context.
+    let stored = if message.is_of_story() { message.english.clone() } else { message.key() };
+    if first_chunk.is_none_or(|chunk| memmem::find(chunk, stored.as_bytes()).is_some()) {
+        return FIRST;
+    }
+    let part_of_path = |path: &String| {
+        let folders = Vec::from_iter(path.split('/'));
+        match folders[..] {
+            [_, "src", "labs", _, folder, ..] | [_, "src", folder, ..]
+                if LATER.contains(&folder) =>
+            {
+                REST
+            }
+            [_, "src", "labs", folder, ..] => labs.get(folder).map_or(VIEWER, String::as_str),
+            _ => VIEWER,
+        }
+    };
+    let mut parts = message.paths.iter().map(part_of_path).filter(|part| *part != REST);
+    let first = parts.next().unwrap_or(REST);
+    if parts.all(|part| part == first) { first } else { VIEWER }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_in_the_earliest_part_that_can_show_it() {
+        let labs = labs().unwrap();
+        let part = |english: &str, paths: &[&str]| {
+            let paths = paths.iter().map(ToString::to_string).collect();
+            let message = Message { english: english.into(), paths, ..Message::default() };
+            part_of(&message, Some(b"\0ShareNext\0"), &labs)
+        };
+        let (queue, locks) = ("web/src/labs/brokers/words/mod.rs", "web/src/labs/locks/said.rs");
+        let marking = "web/src/marking/words/mod.rs";
+        assert_eq!(part("Next", &[marking]), FIRST);
+        assert_eq!(part("Put", &[queue, marking]), "queue");
+        assert_eq!(part("Put", &["core/src/labs/brokers/stories/a.json"]), "queue");
+        assert_eq!(part("Put", &[queue, locks]), VIEWER);
+        assert_eq!(part("Put", &["web/src/words/notes.rs"]), VIEWER);
+        assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);
+    }
+}
