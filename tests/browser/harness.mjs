@@ -193,6 +193,16 @@ export async function started(page) {
   await page.waitForFunction(() => globalThis.lockstep);
 }
 
+/**
+ * Chooses a language in the top bar's menu.
+ * @param {import("playwright-core").Page} page
+ * @param {string} name the language's name for itself
+ */
+export async function chooseLanguage(page, name) {
+  await page.locator(".language > button").click();
+  await page.locator(".languages").getByRole("button", { name }).click();
+}
+
 // Keeps files back until the function that it gives is called.
 export async function hold(page, files) {
   let release;

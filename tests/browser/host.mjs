@@ -15,10 +15,11 @@ export async function build(mark) {
   const get = async (name) => Buffer.from(await (await fetch(site.url + name)).arrayBuffer());
   const worker = (await get("service-worker.js")).toString();
   const names = JSON.parse(/const FILES = (\[.*?\]);/.exec(worker)[1]);
+  const [listed, languages] = /const LANGUAGES = (\{.*?\});/.exec(worker);
   // Trunk drops the zeros that a hash begins with.
   const renamed = (text) => text.replace(/(?<![0-9a-z])[0-9a-f]{12,16}(?![0-9a-z])/g, (hash) => sha256(hash + mark).slice(0, 16));
   const files = new Map();
-  for (const name of names) {
+  for (const name of [...names, ...Object.values(JSON.parse(languages)).flat()]) {
     const note = name.startsWith("start-") ? `globalThis.startedBy = "${mark}";` : "";
     const content = await get(name);
     // The program's own scripts name its other files.
@@ -30,6 +31,7 @@ export async function build(mark) {
   files.set("", Buffer.from(html));
   const text = worker
     .replace(/const VERSION = ".*?";/, renamed)
+    .replace(listed, renamed)
     .replace(/const FILES = \[.*?\];/, `const FILES = ${JSON.stringify(names.map(renamed))};`);
   return files.set("service-worker.js", Buffer.from(text));
 }

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseLab, chooseScenario, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, chooseLanguage, chooseScenario, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -262,7 +262,7 @@ test("what an earlier version kept is found, and stays for it", () =>
     await waitFor(page, () => globalThis.lockstep.state().replay === "verified");
     assert.equal((await state(page)).digest, digest);
     // What is chosen now is kept under the project's name, beside what was there.
-    await page.getByRole("button", { name: "English" }).click();
+    await chooseLanguage(page, "English");
     await seek(page, 0.8);
     await page.keyboard.press("a");
     await dialog(page).getByRole("button", { name: "Overwrite" }).click();

@@ -68,6 +68,22 @@ test("the JavaScript engine is kept only once it has been used, and then works w
     await page.context().setOffline(false);
   }));
 
+test("the visitor's language is kept, and no other", () =>
+  withPage({ ...WITH_WORKER, language: "zh" }, async (page) => {
+    const languages = async () => {
+      const requests = await (await caches.open((await caches.keys())[0])).keys();
+      return requests.flatMap(({ url }) => /\w+(?=\/rest\.txt)/.exec(url) ?? []).join();
+    };
+    await open(page);
+    await kept(page);
+    await waitUntil(page, languages);
+    assert.equal(await page.evaluate(languages), "zh");
+    await page.context().setOffline(true);
+    await page.goto(`${site.url}?offline#story=lock-phantom`);
+    await page.locator(".sentence:not(#shell *)", { hasText: /\p{Script=Han}/u }).waitFor();
+    await page.context().setOffline(false);
+  }));
+
 // As hosts do that count visits or speed pages up: what they add differs each time.
 let visits = 0;
 const added = (page) => {

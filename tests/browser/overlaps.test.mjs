@@ -1,6 +1,7 @@
 // No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is checked, in one language for
-// each window. With LOCKSTEP_ALL it checks all stories in both languages, and with LOCKSTEP_STORIES those whose names match that
-// regular expression. LOCKSTEP_SHOTS receives a screenshot of each step that has a finding.
+// each window. With LOCKSTEP_ALL it checks all stories in English and Indonesian, and with LOCKSTEP_STORIES those whose names match that
+// regular expression. LOCKSTEP_LANGUAGE selects one language, whose fonts must be installed.
+// LOCKSTEP_SHOTS receives a screenshot of each step that has a finding.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -35,7 +36,8 @@ const inStories = (options, use) =>
   });
 
 for (const { name, size, sampleLanguage } of [PHONE, DESK]) {
-  for (const language of pattern === SAMPLE ? [sampleLanguage] : ["en", "id"]) {
+  const usual = pattern === SAMPLE ? [sampleLanguage] : ["en", "id"];
+  for (const language of process.env.LOCKSTEP_LANGUAGE ? [process.env.LOCKSTEP_LANGUAGE] : usual) {
     test(`all text can be read at the steps of stories (${name}, ${language})`, () =>
       inStories({ ...size, language }, async (page) => {
         assert.ok(chosen.length > 0, "no story has such a name");

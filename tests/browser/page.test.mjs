@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseScenario, open, seek, shoot, show, showTab, site, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseLanguage, chooseScenario, open, seek, shoot, show, showTab, site, state, waitFor, withPage } from "./harness.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -263,7 +263,7 @@ test("the language is switched and remembered", () =>
     await open(page);
     assert.equal(await page.getAttribute("html", "lang"), "id");
     await page.getByRole("button", { name: "Bagikan momen ini" }).waitFor();
-    await page.getByRole("button", { name: "English" }).click();
+    await chooseLanguage(page, "English");
     await page.getByRole("button", { name: "Share this moment" }).waitFor();
     await page.reload();
     await page.getByRole("button", { name: "Share this moment" }).waitFor();

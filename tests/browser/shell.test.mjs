@@ -74,7 +74,7 @@ test("so is a browser that does not understand the first script", () =>
     const unknown = { contentType: "text/javascript", body: "this is a language of tomorrow" };
     await page.route(/start-/, (route) => route.fulfill(unknown));
     await page.goto(site.url);
-    assert.match(await failed(page).innerText(), /Lockstep could not start.*Chrome[^]*Lockstep tidak dapat dimulai.*Chrome/);
+    assert.match(await failed(page).innerText(), /Lockstep could not start.*Chrome/);
     await shoot(page, "too-old");
     await assertAccessible(page);
     complaints.length = 0;
