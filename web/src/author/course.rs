@@ -177,7 +177,7 @@ fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
             transform={format!("translate({} 0)", tenths(left))}
             role="button"
             tabindex="0"
-            aria-label={is_tight.then(|| format!("{time}: {said}"))}
+            aria-label={is_tight.then(|| page.language.with_label(&time, &said))}
             aria-pressed={is_here.to_string()}
             onpointerdown={hold(page, axis, nth)}
             onpointermove={drag(page, axis)}

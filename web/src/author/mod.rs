@@ -232,11 +232,13 @@ impl Author {
         text: &'a Wording,
         language: Language,
     ) -> (&'a str, &'a str) {
+        if self.typing == Some(Typing { field, at: run.scene.moment, language }) {
+            return (notes::as_typed(text, language), "");
+        }
         let own = language.text(text);
-        let typing = Typing { field, at: run.scene.moment, language };
         let is_translating = language != self.first
             && [language, self.first].map(Slot::of).iter().all(|slot| *slot != Slot::Both);
         let is_own = !is_translating || text.english != text.indonesian;
-        if is_own || self.typing == Some(typing) { (own, "") } else { ("", own) }
+        if is_own { (own, "") } else { ("", own) }
     }
 }

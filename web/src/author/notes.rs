@@ -79,6 +79,14 @@ pub(crate) fn worded(language: Language, text: impl Fn(Language) -> String) -> W
     }
 }
 
+/// Returns a text as it was typed in a language, even if a built-in text has the same English.
+pub(crate) fn as_typed(text: &Wording, language: Language) -> &str {
+    match Slot::of(language) {
+        Slot::Indonesian => &text.indonesian,
+        Slot::English | Slot::Both => &text.english,
+    }
+}
+
 /// Writes a text into a slot. A text that is written only in the `first` slot is said in both.
 pub(crate) fn write(text: &mut Wording, written: String, slot: Slot, first: Slot) {
     let is_one = text.english == text.indonesian;

@@ -167,7 +167,7 @@ fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
                 <input
                     type="radio"
                     name="right"
-                    aria-label={format!("{label}: {right}")}
+                    aria-label={page.language.with_label(&label, &right)}
                     title={right}
                     checked={nth == own.right}
                     onchange={page.on::<Event>(Action::Right(nth))}

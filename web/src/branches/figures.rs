@@ -74,7 +74,7 @@ pub(crate) fn of_facts(
 pub(crate) fn of_times(language: Language, name: &str, times: Times) -> [Figure; 3] {
     [("p50", times.p50_us), ("p95", times.p95_us), ("p99", times.p99_us)].map(|(share, time_us)| {
         let value = if times.count == 0 { "–".to_owned() } else { language.duration(time_us) };
-        (format!("{name}, {share}"), value)
+        (language.with_clause(&name, &share), value)
     })
 }
 

@@ -19,7 +19,7 @@ pub(crate) fn titles(run: &Run, other: usize, language: Language) -> [String; 2]
             for (setting, value) in differing_settings(&run.session, branch, counterpart) {
                 let (name, value) =
                     (language.setting(setting), language.setting_value(setting, value));
-                title = format!("{title} · {name}: {value}");
+                title = language.with_label(&format!("{title} · {name}"), &value);
             }
         }
         title

@@ -161,7 +161,8 @@ fn compare_with(
     let before = run.session.current_branch();
     run.player.playing = false;
     let grown = run.session.grow_with(setting, value);
-    let name = format!("{}: {}", language.setting(setting), language.setting_value(setting, value));
+    let name =
+        language.with_label(&language.setting(setting), &language.setting_value(setting, value));
     // Files refer to branches by name, so a second branch with this setting keeps its letter.
     if !run.session.branch_names().contains(&name) {
         run.session.rename(grown, name.chars().take(LONGEST_NAME).collect());

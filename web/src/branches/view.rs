@@ -14,8 +14,8 @@ use crate::run::Run;
 use crate::run::embed::{Control, shows};
 use crate::timeline::{Frame, Timeline};
 use crate::ui::Page;
-use crate::words::Word;
 use crate::words::number::{fraction, tenths};
+use crate::words::{Language, Word};
 
 /// From here on, a name stands above its branch's line and not behind it: there is no room.
 const LAST_ROOM: f64 = 0.8;
@@ -119,7 +119,9 @@ fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &Br
     let origin = grown.map(|(parent, time_us)| page.language.origin(names[parent], time_us));
     let short = choice.filter(|_| grown.is_some()).map(|choice| page.language.choice_icon(choice));
     let label = match short {
-        Some(short) if !says(names[place], short) => format!("{}: {short}", names[place]),
+        Some(short) if !says(names[place], short) => {
+            page.language.with_label(&names[place], &short)
+        }
         _ => names[place].to_owned(),
     };
     let (shift, anchor) =
@@ -136,7 +138,7 @@ fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &Br
             role="button"
             tabindex="0"
             aria-pressed={is_current.to_string()}
-            aria-label={label_of(&label, origin)}
+            aria-label={label_of(page.language, &label, origin)}
             onclick={page.act::<MouseEvent>(run::Action::Branch(place))}
             onkeydown={by_key(page, place, is_current)}
         >
@@ -172,8 +174,8 @@ fn says(name: &str, done: &str) -> bool {
 }
 
 /// What stands beside a branch and where it grew, to be heard.
-fn label_of(name: &str, origin: Option<String>) -> String {
-    origin.map_or_else(|| name.to_owned(), |origin| format!("{name}, {origin}"))
+fn label_of(language: Language, name: &str, origin: Option<String>) -> String {
+    origin.map_or_else(|| name.to_owned(), |origin| language.with_clause(name, &origin))
 }
 
 /// Enter goes to a branch; the current one can be renamed and deleted with keys, too.

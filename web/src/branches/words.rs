@@ -88,7 +88,7 @@ impl Language {
             append_sentence(&mut text, &say!(self, "Notes to be deleted: {notes}."));
         }
         if !children.is_empty() {
-            let stay = children.join(", ");
+            let stay = self.enumerated(children);
             append_sentence(&mut text, &say!(self, "Its child branches are kept: {stay}."));
         }
         text

@@ -31,7 +31,7 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
         Timer::OtherProbe => "Lifeguard",
     };
     match alarm.timer.name().split_once('_').filter(|_| layer > 0) {
-        Some((layer, _)) => format!("{text} ({layer})"),
+        Some((layer, _)) => language.with_aside(&text, &layer),
         None if alarm.is_twin => say!(language, "{text} (copy 2)"),
         None => text.to_owned(),
     }

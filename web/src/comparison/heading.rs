@@ -21,7 +21,7 @@ pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize)
     let heading = common(true).or_else(|| common(false)).unwrap_or_else(|| {
         match &events(language, comparison, phase)[..] {
             [] => say!(language, "no faults"),
-            events => events.join(", "),
+            events => language.clauses(events),
         }
     });
     capitalised(&heading)
@@ -82,7 +82,7 @@ fn faults(
         cuts(language, machines),
         slowdowns(language, machines, with_roles).map(str::to_owned),
     ];
-    parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    language.clauses(parts.into_iter().flatten())
 }
 
 /// Writes a number of servers, from one to seven, as a word.

@@ -112,14 +112,15 @@ pub(super) fn target(language: Language, target: Target) -> String {
 }
 
 /// Lists the names of some nodes.
-pub(super) fn nodes(names: Names, nodes: NodeSet) -> String {
-    nodes.iter().map(|node| names.name(node).to_string()).collect::<Vec<_>>().join(", ")
+pub(super) fn nodes(language: Language, names: Names, nodes: NodeSet) -> String {
+    language.enumerated(nodes.iter().map(|node| names.name(node).to_string()))
 }
 
 /// Describes the servers that are not plain followers.
 pub(super) fn machines(language: Language, names: Names, machines: &[Machine]) -> String {
     let describe = |((_, name), machine): (_, &Machine)| {
-        let [cut, slow] = [machine.cut_from, machine.slow_to].map(|peers| nodes(names, peers));
+        let [cut, slow] =
+            [machine.cut_from, machine.slow_to].map(|peers| nodes(language, names, peers));
         let facts = [
             (machine.is_leader, say!(language, "{name} leads.")),
             (machine.power == Power::Down, say!(language, "{name} is down.")),

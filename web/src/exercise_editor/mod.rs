@@ -19,11 +19,13 @@ pub(crate) mod words;
 use lockstep_core::exercise::Assignment;
 use lockstep_core::exercise::trial::{Flaw, Report};
 use lockstep_core::scenario::exercise::MoveKind;
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{Problem, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 
 pub use draft::Draft;
 
+use crate::author::notes::as_typed;
+use crate::words::Language;
 use crate::worker::Answer;
 use crate::worker::exercise::Job;
 
@@ -37,6 +39,8 @@ pub struct Editor {
     line: (String, Option<Problem>),
     /// The number that is being typed, as typed.
     number: Option<(Number, String)>,
+    /// The title, task or wording of a goal line that was typed last.
+    typed: String,
     /// The proposed goal lines; `None` if the run is too large.
     proposals: Work<Option<Vec<String>>>,
     trial: Work<Result<Passed, Flaw>>,
@@ -189,6 +193,7 @@ impl Editor {
             draft,
             line: Default::default(),
             number: None,
+            typed: String::new(),
             proposals: Work::Stale,
             trial: Work::Stale,
         }
@@ -200,5 +205,11 @@ impl Editor {
         let is_solved = !scenario.by_hand.is_empty() && scenario.hand_in.is_none();
         let exercise = scenario.exercise.as_deref().filter(|_| is_solved)?;
         Some(Box::new(Self::new(Draft::restored(scenario, exercise))))
+    }
+
+    /// Returns the content of a text field. A built-in text is translated unless it was just typed.
+    fn shown<'a>(&self, text: &'a Wording, language: Language) -> &'a str {
+        let typed = as_typed(text, language);
+        if typed == self.typed { typed } else { language.text(text) }
     }
 }

@@ -77,6 +77,7 @@ fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Requ
                 Text::Task => &mut draft.exercise.task,
                 Text::Words(index) => &mut draft.exercise.goal.get_mut(index)?.words,
             };
+            editor.typed.clone_from(&written);
             write(wording, written, Slot::of(language), Slot::of(language));
         }
         Action::TypeNumber(number, text) => {

@@ -135,8 +135,8 @@ pub(super) fn bounds(language: Language, (low, high): (u64, u64)) -> String {
     say!(language, "Your solution needs a whole number from {low} to {high}.")
 }
 
-pub(super) fn node_list(names: Names, nodes: &[NodeId]) -> String {
-    nodes.iter().map(|node| names.name(*node).to_string()).collect::<Vec<_>>().join(", ")
+pub(super) fn node_list(language: Language, names: Names, nodes: &[NodeId]) -> String {
+    language.enumerated(nodes.iter().map(|node| names.name(*node).to_string()))
 }
 
 pub(super) fn works_for(language: Language, students: u64, adapted: u64) -> String {
@@ -153,7 +153,7 @@ pub(super) fn works_for(language: Language, students: u64, adapted: u64) -> Stri
 /// Says what differs between students, and what does not.
 pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> String {
     let (nodes, delay) =
-        (node_list(names, &vary.roles.concat()), language.duration(vary.max_delay_us));
+        (node_list(language, names, &vary.roles.concat()), language.duration(vary.max_delay_us));
     let parts = [
         match vary.roles.is_empty() {
             true => Err(tr!(language, "the set-up's nodes")),
@@ -172,8 +172,8 @@ pub(super) fn variation(language: Language, names: Names, vary: &Variation) -> S
             false => Ok(say!(language, "the seed, and so the timers and delays")),
         },
     ];
-    let varied = parts.iter().flatten().cloned().collect::<Vec<_>>().join("; ");
-    let same = parts.iter().filter_map(|it| it.clone().err()).collect::<Vec<_>>().join("; ");
+    let varied = language.with_semicolons(parts.iter().flatten());
+    let same = language.with_semicolons(parts.iter().filter_map(|it| it.as_ref().err()));
     let varied = say!(language, "Differs by student: {varied}.");
     if same.is_empty() {
         return varied;

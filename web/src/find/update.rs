@@ -72,7 +72,9 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
                 for entry in Entry::of_week(week) {
                     let title = entry.title(language);
                     let line = match entry {
-                        Entry::Exercise(_) => format!("   {}: {title}", list::heading(language)),
+                        Entry::Exercise(_) => {
+                            language.with_label(&format!("   {}", list::heading(language)), &title)
+                        }
                         _ => format!("   {title}"),
                     };
                     lines.push((line, Some(entry.fragment())));

@@ -194,7 +194,7 @@ impl Language {
             }
             _ => None,
         });
-        let says = says.map(|says| format!(" ({says})")).unwrap_or_default();
+        let says = says.map(|says| self.with_aside("", &says)).unwrap_or_default();
         // Translators: {says} is empty, or a space and the content in brackets.
         say!(self, "{from}'s message to {to}{says}")
     }
@@ -215,7 +215,7 @@ impl Language {
             Some(it) => (tr!(self, "This run"), (self.other_side(it), it.other_side())),
             None => (tr!(self, "After it"), (say!(self, "Before it"), jump.before)),
         };
-        [format!("{own}: {}", self.share(jump.after)), format!("{had}: {}", self.share(other))]
+        [self.with_label(own, &self.share(jump.after)), self.with_label(&had, &self.share(other))]
     }
 
     /// What stands where it was decided.
@@ -239,7 +239,7 @@ impl Language {
     pub(crate) fn sureness(self, jump: &Decision) -> String {
         let [before, after] = [jump.before, jump.after].map(|share| {
             let (low, high) = share.limits();
-            format!("{} ({}–{} %)", self.share(share), low / 10, high.div_ceil(10))
+            self.with_aside(&self.share(share), &format!("{}–{} %", low / 10, high.div_ceil(10)))
         });
         let step = grouped(jump.step);
         say!(

@@ -141,7 +141,10 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
         let (from, to) = (page.language.seconds(times.0), page.language.seconds(times.1));
         html! {
             <li {key}>
-                { format!("✗ {} ({from}–{to} s)", page.language.operated(operation)) }
+                { page.language.with_aside(
+                    &format!("✗ {}", page.language.operated(operation)),
+                    &format!("{from}–{to} s"),
+                ) }
             </li>
         }
     };

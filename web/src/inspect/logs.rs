@@ -97,7 +97,7 @@ fn entry(page: &Page<Action>, cell: &Cell) -> Html {
     if let Some(sign) = cell.sign {
         term.push_str(sign.letter());
         if cell.entry.is_some() {
-            title = format!("{}, {title}", page.word(sign.word()));
+            title = page.language.with_clause(&page.word(sign.word()), &title);
         }
     }
     html! {

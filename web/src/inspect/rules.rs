@@ -99,7 +99,7 @@ fn item(page: &Page<Action>, rule: Rule, node: Option<String>) -> Html {
                 target="_blank"
                 rel="noopener"
                 title={format!("{file}: {function}")}
-                aria-label={format!("{code}: {file}, {function}")}
+                aria-label={language.with_label(&code, &format!("{file}, {function}"))}
             >
                 { code }
             </a>

@@ -215,7 +215,7 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
                 <dd class="remark">
                     <button
                         class="button small"
-                        aria-label={format!("{fire}: {name}")}
+                        aria-label={page.language.with_label(&fire, &name)}
                         onclick={page.on::<MouseEvent>(interventions::Action::Fire(node, timer))}
                     >
                         { fire }

@@ -59,7 +59,7 @@ fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
             <button
                 key={text.clone()}
                 class="button small"
-                aria-label={format!("{name}: {text}")}
+                aria-label={language.with_label(&name, &text)}
                 onclick={page.on::<MouseEvent>(action(setting, value))}
             >
                 { text }
@@ -80,7 +80,8 @@ fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
     html! {
         <li key={setting.name()}>
             <p>
-                <strong>{ name }</strong>{ format!(": {}", language.setting_value(setting, now)) }
+                <strong>{ name }</strong>
+                { language.with_label("", &language.setting_value(setting, now)) }
             </p>
             <small class="effect">
                 { sentences([language.setting_effect(setting), language.voids(setting, now)]) }

@@ -291,12 +291,15 @@ fn members_bar(page: &Page<Action>, names: Names, leader: NodeId, sets: [NodeSet
             [_, true] => Word::Learner,
             _ => Word::Outside,
         };
-        node_button(page, node, format!("{}: {}", names.name(node), page.word(word)))
+        node_button(page, node, page.language.with_label(&names.name(node), &page.word(word)))
     };
     html! {
         <div class="tools asking" role="group" aria-label={title}>
             <p class="ask">
-                { format!("{} · {title}: {}", names.name(leader), page.language.members_hint()) }
+                { page.language.with_label(
+                    &format!("{} · {title}", names.name(leader)),
+                    &page.language.members_hint(),
+                ) }
             </p>
             { for (0..names.servers).map(NodeId).map(server) }
             <button

@@ -94,13 +94,16 @@ pub(super) fn total(
             let end_us = (until_us / record.width_us() + 1) * record.width_us();
             let spread = record.spread(series, 0, end_us);
             let row = |(percentile, time_us)| {
-                (format!("{name}, {percentile}"), known((spread.count > 0).then_some(time_us)))
+                (
+                    language.with_clause(&name, &percentile),
+                    known((spread.count > 0).then_some(time_us)),
+                )
             };
             [("p50", spread.p50_us), ("p99", spread.p99_us)].map(row).into()
         }
         (Kind::Rate | Kind::Level, Split::Label(_, labels)) => {
             let row = |(line, label): (usize, &&'static str)| {
-                (format!("{name}, {}", language.metric(lab, label)), grouped(at(line)))
+                (language.with_clause(&name, &language.metric(lab, label)), grouped(at(line)))
             };
             labels.iter().enumerate().map(row).collect()
         }

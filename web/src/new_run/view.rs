@@ -232,7 +232,7 @@ impl Parts<'_> {
             (None, None) => {
                 let (low, high) = blank.bounds();
                 let bounds = page.language.bounds(measure, low, high);
-                ("effect", format!("{} ({bounds})", self.effect(field)))
+                ("effect", page.language.with_aside(&self.effect(field), &bounds))
             }
         };
         html! {

@@ -68,11 +68,8 @@ pub(super) fn file(shown: &Shown, picture: &Picture, language: Language) -> Stri
     let summary = &shown.excerpt.summary;
     let name = |lane| {
         let name: String = summary.name(lane).chars().take(MAX_NAME_LENGTH).collect();
-        [Some(name), language.lane_note(&summary.lanes[lane])]
-            .into_iter()
-            .flatten()
-            .collect::<Vec<_>>()
-            .join(", ")
+        language
+            .clauses([Some(name), language.lane_note(&summary.lanes[lane])].into_iter().flatten())
     };
     let names: Vec<String> = (0..summary.lanes.len()).map(name).collect();
     let longest_px = names.iter().map(|name| label_length(name)).max().unwrap_or(0);

@@ -132,7 +132,7 @@ fn submit(page: &Page<Action>, keep: Action) -> Callback<SubmitEvent> {
 fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Html {
     let word = |word| page.language.saved(word);
     let begin = |edit, text| {
-        let label = format!("{}: {}", word(text), kept.name);
+        let label = page.language.with_label(&word(text), &kept.name);
         let editing = Action::Edit(Some((kept.name.clone(), edit)));
         html! {
             <button

@@ -81,7 +81,7 @@ impl Language {
                 "Saved on this device only. Some browsers delete a site's data after a week \
                  without a visit, so save a file to be safe.",
             ),
-            SavedWord::Name => tr!(self, "Name"),
+            SavedWord::Name => tr!(self, "Name", context = "of a saved run"),
             SavedWord::Save => tr!(self, "Save"),
             SavedWord::Overwrite => tr!(self, "Overwrite"),
             SavedWord::NothingKept => {

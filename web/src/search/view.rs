@@ -17,7 +17,7 @@ use crate::ui::icons::{icon, paths};
 pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
     let name = page.language.target(target);
     let button = |word, picture, backwards| {
-        let label = format!("{}: {name}", page.language.search(word));
+        let label = page.language.with_label(&page.language.search(word), &name);
         html! {
             <button
                 class="icon-button"
@@ -69,7 +69,7 @@ pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let item = |condition: &Condition| {
         let text = page.language.condition(lab, names, condition);
         let remove = Action::Breakpoint(condition.clone());
-        let label = format!("{}: {text}", page.language.search(SearchWord::Remove));
+        let label = page.language.with_label(&page.language.search(SearchWord::Remove), &text);
         html! {
             <li key={text.clone()}>
                 <span>{ text }</span>

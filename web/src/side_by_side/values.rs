@@ -30,7 +30,7 @@ pub(super) fn differing(language: Language, configs: &[&LabConfig]) -> Vec<(Stri
 pub(super) fn titles(language: Language, configs: &[&LabConfig]) -> Vec<String> {
     let differing = differing(language, configs);
     let title = |index: usize| {
-        let parts = differing.iter().map(|(name, texts)| format!("{name}: {}", texts[index]));
+        let parts = differing.iter().map(|(name, texts)| language.with_label(&name, &texts[index]));
         match (parts.collect::<Vec<_>>().join(" · "), index) {
             (title, _) if !title.is_empty() => title,
             (_, 0) => tr!(language, "This run").to_owned(),
@@ -67,7 +67,7 @@ fn values(language: Language, config: &LabConfig) -> Vec<Value> {
     // Only their number, because a quiz may ask for their names.
     put(tr!(language, "planted bugs"), config.all_bugs().count().to_string());
     let places = config.places.nodes.iter().map(|(_, place)| language.place(*place));
-    put(tr!(language, "places"), places.collect::<Vec<_>>().join(", "));
+    put(tr!(language, "places"), language.enumerated(places));
     let mut all = form(config.lab()).values(language, &new_run);
     all.append(&mut values);
     all

@@ -88,7 +88,7 @@ fn column(page: &Page<Action>, index: usize, texts: Column, picture: Html) -> Ht
                 if let Some(variant) = index.checked_sub(1) {
                     <button
                         class="icon-button"
-                        aria-label={format!("{}: {title}", page.word(Word::Close))}
+                        aria-label={page.language.with_label(&page.word(Word::Close), &title)}
                         onclick={page.on::<MouseEvent>(Action::Close(variant))}
                     >
                         { icon(paths::CLOSE) }
@@ -129,7 +129,7 @@ fn offer(page: &Page<Action>, config: &LabConfig, group: &[LabConfig]) -> Option
             <button
                 key={text.clone()}
                 class="button small"
-                aria-label={format!("{name}: {text}")}
+                aria-label={language.with_label(&name, &text)}
                 onclick={page.on::<MouseEvent>(Action::Show(configs.to_vec()))}
             >
                 { text }
@@ -145,7 +145,7 @@ fn offer(page: &Page<Action>, config: &LabConfig, group: &[LabConfig]) -> Option
     }
     Some(html! {
         <li key={name.clone()}>
-            <p><strong>{ &name }</strong>{ format!(": {}", texts[0]) }</p>
+            <p><strong>{ &name }</strong>{ language.with_label("", &texts[0]) }</p>
             <div class="dialog-tools">{ for buttons }</div>
         </li>
     })

@@ -71,11 +71,13 @@ pub(crate) fn MessageMark(props: &Props) -> Html {
     });
     let what = props.what;
     let label = match kind {
-        MessageKind::Entries => format!("+{} {what}, {}", props.entries, props.name),
-        _ if props.says.is_some() => {
-            format!("{}, {}", props.says.as_deref().unwrap_or_default(), props.name)
+        MessageKind::Entries => {
+            page.language.with_clause(&format!("+{} {what}", props.entries), &props.name)
         }
-        _ => format!("{what}, {}", props.name),
+        _ if props.says.is_some() => {
+            page.language.with_clause(&props.says.as_deref().unwrap_or_default(), &props.name)
+        }
+        _ => page.language.with_clause(&what, &props.name),
     };
     let flags = classes!(
         selected.then_some("selected"),

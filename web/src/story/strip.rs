@@ -8,7 +8,7 @@ use crate::story::source::source;
 use crate::story::words::TellWord;
 use crate::story::{Action, Detour, Telling, answers, controls};
 use crate::ui::Page;
-use crate::words::{columns, is_wide, say};
+use crate::words::{Language, columns, is_wide, say};
 
 /// Longer sentences are written a little smaller, so that the strip keeps its height.
 pub(crate) const LONG: usize = 125;
@@ -38,7 +38,10 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
             true => "right",
             false => "wrong",
         };
-        (class, page.language.verdict_before(run.scene.lab, verdict, &sentence))
+        let is_caption = telling.sentence(run, page.language) == Some(sentence.as_str());
+        let english = telling.sentence(run, Language::ENGLISH).filter(|_| is_caption);
+        let (lab, english) = (run.scene.lab, english.unwrap_or_default());
+        (class, page.language.verdict_before_caption(lab, verdict, &sentence, english))
     });
     let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
     let long = (said + columns(&sentence) > LONG).then_some("long");

@@ -202,7 +202,31 @@ impl Language {
     /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that
     /// opens with it.
     pub(crate) fn verdict_before(self, lab: Lab, verdict: &Verdict, sentence: &str) -> String {
-        let [said, found] = self.told_answers(lab, verdict);
+        match self.opens_with_answer(lab, verdict, sentence) {
+            true => self.verdict_without_answer(lab, verdict),
+            false => self.verdict(lab, verdict),
+        }
+    }
+
+    /// Works like [`Self::verdict_before`], for a caption whose English is known. A translation
+    /// often gives the answer in other words, so the English caption decides too. Indonesian
+    /// captions may be an author's own, and are judged by themselves.
+    pub(crate) fn verdict_before_caption(
+        self,
+        lab: Lab,
+        verdict: &Verdict,
+        caption: &str,
+        english: &str,
+    ) -> String {
+        if !self.is_indonesian() && Self::ENGLISH.opens_with_answer(lab, verdict, english) {
+            return self.verdict_without_answer(lab, verdict);
+        }
+        self.verdict_before(lab, verdict, caption)
+    }
+
+    /// Tells whether a sentence opens with the answer of a verdict.
+    fn opens_with_answer(self, lab: Lab, verdict: &Verdict, sentence: &str) -> bool {
+        let [_, found] = self.told_answers(lab, verdict);
         let opens_with = |answer: &str| {
             sentence.split_at_checked(answer.len()).is_some_and(|(opening, rest)| {
                 // A full stop or a comma can also stand within a number.
@@ -212,9 +236,13 @@ impl Language {
                 ends && opening.eq_ignore_ascii_case(answer)
             })
         };
-        if !opens_with(&found) && !self.spelled_out(&found).is_some_and(opens_with) {
-            self.verdict(lab, verdict)
-        } else if verdict.said.is_empty() {
+        opens_with(&found) || self.spelled_out(&found).is_some_and(opens_with)
+    }
+
+    /// Returns a verdict up to the colon before its answer.
+    fn verdict_without_answer(self, lab: Lab, verdict: &Verdict) -> String {
+        let [said, _] = self.told_answers(lab, verdict);
+        if verdict.said.is_empty() {
             say!(self, "The answer:")
         } else if verdict.said == verdict.found {
             say!(self, "✓ Right:")

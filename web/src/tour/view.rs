@@ -51,7 +51,7 @@ pub(crate) fn claims(
             <li key={part.number()}>
                 <button class="question-card" onclick={open.reform(move |_| story)}>
                     <b>{ format!("“{claim}”") }</b>
-                    <small>{ format!("{finding} ({})", language.tour_part(part)) }</small>
+                    <small>{ language.with_aside(&finding, &language.tour_part(part)) }</small>
                 </button>
             </li>
         })

@@ -63,20 +63,20 @@ fn timeouts(language: Language, timeouts: Timeouts) -> [String; 2] {
 }
 
 /// Appends a setting's switches to the text of its timeouts.
-fn with_switches(language: Language, timeouts: String, setting: Setting) -> String {
+fn with_switches(language: Language, timeouts: &str, setting: Setting) -> String {
     let switches = setting.switches.features().map(|it| language.raft_setting(it));
-    switches.fold(timeouts, |text, switch| text + ", " + switch)
+    language.clauses([timeouts].into_iter().chain(switches))
 }
 
 /// Writes a setting for a row of the table.
 pub(super) fn label(language: Language, setting: Setting) -> String {
-    with_switches(language, timeouts(language, setting.timeouts).join(", "), setting)
+    with_switches(language, &language.clauses(timeouts(language, setting.timeouts)), setting)
 }
 
 fn setting(language: Language, setting: Setting) -> String {
     let [range, heartbeat] = timeouts(language, setting.timeouts);
     let timeouts = say!(language, "election timeout {range}, heartbeat {heartbeat}");
-    with_switches(language, timeouts, setting)
+    with_switches(language, &timeouts, setting)
 }
 
 /// Names a limit on heartbeat traffic.

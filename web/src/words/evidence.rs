@@ -55,14 +55,6 @@ impl Language {
     }
 }
 
-/// Adds another part, after a comma where there are some.
-pub(crate) fn add(text: &mut String, part: &str) {
-    if !text.is_empty() {
-        text.push_str(", ");
-    }
-    text.push_str(part);
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

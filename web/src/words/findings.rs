@@ -174,7 +174,7 @@ impl Writer {
             }
             Finding::NotLinearizable { wrong, others } => {
                 let others: Vec<_> = others.iter().map(|other| self.clause(other)).collect();
-                let (wrong, others) = (self.clause(wrong), language.listed(&others));
+                let (wrong, others) = (self.clause(wrong), language.listed_clauses(&others));
                 // Translators: {wrong} is a clause about a request, and {others} a list of them.
                 say!(
                     language,
@@ -391,7 +391,7 @@ impl Writer {
     fn roles(self, roles: &[(NodeId, State, u64)]) -> String {
         let language = self.language;
         let clause = |(node, role, term): &(NodeId, State, u64)| {
-            let (node, role) = (self.name(*node), role.name());
+            let (node, role) = (self.name(*node), language.role_named(role.name()));
             say!(language, "{node} is {role} in term {term}")
         };
         match roles.iter().map(clause).collect::<Vec<_>>().as_slice() {
@@ -399,7 +399,7 @@ impl Writer {
             // Translators: {clause} is "n1 is leader in term 2".
             [clause] => say!(language, "Now {clause}."),
             [others @ .., last] => {
-                let others = language.enumerated(others);
+                let others = language.clauses(others);
                 // Translators: {others} and {last} are clauses such as "n1 is leader in term 2".
                 say!(language, "Now {others} and {last}.")
             }

@@ -142,6 +142,18 @@ impl Language {
         })
     }
 
+    /// Translates a role that the core or a recording names in English. Other names stay.
+    pub(crate) fn role_named(self, name: &str) -> &str {
+        self.word(match name {
+            "follower" => Word::Follower,
+            "candidate" => Word::Candidate,
+            "leader" => Word::Leader,
+            "pre-candidate" => Word::PreCandidate,
+            "learner" => Word::Learner,
+            _ => return name,
+        })
+    }
+
     /// What a lane is painted with, in a word.
     #[must_use]
     pub fn lane_state(self, state: LaneState) -> &'static str {

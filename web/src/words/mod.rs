@@ -16,6 +16,7 @@ pub(crate) mod file_problems;
 pub(crate) mod findings;
 pub(crate) mod fixed;
 pub(crate) mod incidents;
+mod joining;
 pub(crate) mod lab;
 mod language;
 pub(crate) mod lessons;
@@ -32,7 +33,6 @@ pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stories;
 
-pub(crate) use crate::words::evidence::add;
 pub use crate::words::fixed::Word;
 pub(crate) use crate::words::lab::words;
 pub use crate::words::lab::{LabWords, WORDS};

@@ -4,7 +4,7 @@ use lockstep_core::lab::{Names, NodeName, Note};
 use lockstep_core::raft::note::{Topic, Unwillingness, VoteRefusal};
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::situation::without_reason;
+use crate::words::joining::without_reason;
 use crate::words::{Language, plural, say, tr, words};
 
 impl Language {

@@ -1,8 +1,8 @@
 //! The sentence at the top of the stage, and the remark below it.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::lab::cluster::situation::{Remark, Situation};
 
+use crate::words::joining::without_reason;
 use crate::words::{Language, plural, say, tr};
 
 impl Language {
@@ -132,52 +132,12 @@ impl Language {
             _ => String::new(),
         }
     }
-
-    /// Names in a row: "n1, n2 and n3".
-    #[must_use]
-    pub fn list(self, names: &[NodeName]) -> String {
-        self.listed(&names.iter().map(ToString::to_string).collect::<Vec<_>>())
-    }
-
-    /// Lists texts: "a, b and c".
-    #[must_use]
-    pub fn listed(self, names: &[String]) -> String {
-        match names {
-            [] => String::new(),
-            [only] => only.clone(),
-            [others @ .., last] => {
-                let others = self.enumerated(others);
-                // Translators: {others} is one item, or several with commas between them.
-                say!(self, "{others} and {last}", context = "list")
-            }
-        }
-    }
-
-    /// Lists texts without a conjunction: "a, b, c".
-    pub(crate) fn enumerated(self, items: &[String]) -> String {
-        let join = |first, second| say!(self, "{first}, {second}", context = "list");
-        items.iter().cloned().reduce(join).unwrap_or_default()
-    }
-
-    /// Puts a label and a colon before a text.
-    pub(crate) fn with_label(self, label: &str, text: &str) -> String {
-        say!(self, "{label}: {text}")
-    }
-
-    /// Ends a clause with a full stop.
-    pub(crate) fn with_full_stop(self, clause: &str) -> String {
-        say!(self, "{clause}.")
-    }
-}
-
-/// Ends a sentence at its colon, which may be an East Asian one.
-pub(crate) fn without_reason(text: String) -> String {
-    let cut = |(colon, stop)| Some(format!("{}{stop}", text.split_once(colon)?.0));
-    [(": ", "."), ("：", "。")].into_iter().find_map(cut).unwrap_or(text)
 }
 
 #[cfg(test)]
 mod tests {
+    use lockstep_core::lab::NodeName;
+
     use super::*;
 
     const N1: NodeName = NodeName::Server(1);

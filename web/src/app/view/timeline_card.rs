@@ -89,7 +89,7 @@ fn speed(model: &Model, page: &Context) -> Html {
     }
     let label = language.decimal(&run.player.speed.text());
     let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
-    let name = format!("{}: {label}", page.word(Word::Speed));
+    let name = language.with_label(&page.word(Word::Speed), &label);
     html! {
         <Dropdown class="skip upwards" stays_open=true {name} {label}>
             { slider }

@@ -195,7 +195,7 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
         Verdict::Resumes { .. } => say!(language, "after {gap}"),
         Verdict::Intermittent { .. } => say!(language, "gaps of up to {gap}"),
         Verdict::OnlySome { answered } => {
-            let clients = words::nodes(names, answered);
+            let clients = words::nodes(language, names, answered);
             say!(language, "answers only {clients}")
         }
         Verdict::Stops if largest_group(&phase.machines) < quorum.into() => {

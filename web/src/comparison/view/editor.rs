@@ -200,7 +200,7 @@ fn without_effect(
     let fault = draft.order().iter().position(|row| *row == index);
     let Some(fault) = fault.filter(|_| draft.mistake.is_none()) else { return Html::default() };
     let missed = comparison.runs.iter().filter(|run| run.hits[fault].is_empty());
-    let names = missed.map(|run| run.contender.title).collect::<Vec<_>>().join(", ");
+    let names = language.enumerated(missed.map(|run| run.contender.title));
     let text =
         say!(language, "No effect in {names}: at that time there is nothing for it to act on.",);
     html! { if !names.is_empty() { <p class="no-effect" role="status">{ text }</p> } }

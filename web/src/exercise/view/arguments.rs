@@ -61,7 +61,7 @@ fn number(
     });
     html! {
         <label key={row.name} class="move-text">
-            { format!("{name} ({}–{})", row.bounds.low, row.bounds.high) }
+            { page.language.with_aside(&name, &format!("{}–{}", row.bounds.low, row.bounds.high)) }
             <input
                 class="field"
                 inputmode="numeric"

@@ -99,7 +99,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
     let confirm = tr!(language, "Make the move");
     let cancel = tr!(language, "Cancel");
     let refused = form.is_refused(config).then_some("refused");
-    let liar = form.liar().map(|liar| format!(" ({})", config.names().name(liar)));
+    let liar = form.liar().map(|liar| language.with_aside("", &config.names().name(liar)));
     html! {
         <form
             id={FORM}
@@ -108,7 +108,10 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             tabindex="-1"
             onsubmit={submit(page, Action::Submit)}
         >
-            <p><b>{ name }{ liar }{ ": " }</b>{ hint(language, form, nodes.is_empty()) }</p>
+            <p>
+                <b>{ name }{ liar }{ language.with_label("", "") }</b>
+                { hint(language, form, nodes.is_empty()) }
+            </p>
             if *kind == MoveKind::Heal {
                 { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
             }
@@ -298,7 +301,7 @@ fn messages(form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
     let chip = |message: &MessageView| {
         let choice = form.for_message(message.id, run.session.config())?;
         let kind = page.language.message_in(run.scene.lab, message.kind, message.kind_name);
-        let label = format!("{} → {}: {kind}", message.from, message.to);
+        let label = page.language.with_label(&format!("{} → {}", message.from, message.to), &kind);
         let button = button(page, "button strong", &label, Action::Make(choice));
         Some(html! { <li key={message.name.to_string()}>{ button }</li> })
     };

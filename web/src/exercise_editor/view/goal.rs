@@ -74,7 +74,7 @@ fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
                     aria-label={label}
                     placeholder={language.translate(words::OWN_WORDS)}
                     maxlength={MAX_GOAL_CHARS.to_string()}
-                    value={language.text(&goal[index].words).to_owned()}
+                    value={editor.shown(&goal[index].words, language).to_owned()}
                     oninput={typed(page, move |text| Action::Write(Text::Words(index), text))}
                 />
             }

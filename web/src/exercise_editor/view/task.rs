@@ -36,7 +36,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
                     rows="3"
                     placeholder={language.translate(words::TASK_HINT)}
                     maxlength={LONGEST_CAPTION.to_string()}
-                    value={language.text(&draft.exercise.task).to_owned()}
+                    value={editor.shown(&draft.exercise.task, language).to_owned()}
                     oninput={write_task}
                 />
             </label>
@@ -45,7 +45,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
                 <input
                     class="field"
                     maxlength={LONGEST_TITLE.to_string()}
-                    value={language.text(&draft.solved.title).to_owned()}
+                    value={editor.shown(&draft.solved.title, language).to_owned()}
                     oninput={typed(page, |text| Action::Write(Text::Title, text))}
                 />
             </label>
@@ -71,7 +71,7 @@ fn permission(draft: &Draft, permission: &Permission, page: &Page<Action>) -> Ht
     let nodes = match &permission.nodes[..] {
         _ if !has_nodes => String::new(),
         [] => language.translate(words::ALL_NODES).to_owned(),
-        nodes => words::node_list(names, nodes),
+        nodes => words::node_list(page.language, names, nodes),
     };
     let toggle = |(node, name): (NodeId, NodeName)| {
         let is_needed = needed.iter().flatten().any(|it| *it == node);

@@ -108,7 +108,7 @@ fn printed(language: Language) -> Html {
     );
     html! {
         <div class="printed">
-            <h2>{ format!("Lockstep: {}", language.find(FindWord::All)) }</h2>
+            <h2>{ language.with_label("Lockstep", &language.find(FindWord::All)) }</h2>
             <div>{ for topics.map(topic).chain([compared]) }</div>
         </div>
     }

@@ -283,7 +283,7 @@ fn number_row(parts: &Parts<'_>, form: &QueueForm, number: QueueBlank) -> Html {
     let named = Some((name.to_owned(), about.clone()));
     let control = numbers::number(language, blank, form.text(number), fault, named, set);
     let (low, high) = blank.bounds();
-    let effect = format!("{effect} ({})", language.bounds(blank.measure(), low, high));
+    let effect = language.with_aside(&effect, &language.bounds(blank.measure(), low, high));
     parts.described(about, words, control, (parts.fault(blank, fault), None), effect)
 }
 

@@ -70,7 +70,7 @@ impl Parts<'_> {
         let control = numbers::number(language, blank, cache.text(number), fault, named, set);
         let fault = self.fault(blank, fault);
         let (low, high) = blank.bounds();
-        let effect = format!("{effect} ({})", language.bounds(blank.measure(), low, high));
+        let effect = language.with_aside(&effect, &language.bounds(blank.measure(), low, high));
         self.described(about, words, control, (fault, None), effect)
     }
 

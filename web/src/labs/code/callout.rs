@@ -53,7 +53,7 @@ pub(super) fn callout(shown: &Shown<'_>, area: Area, server: &ServerPicture) -> 
     let (language, names) = (shown.language, shown.run.session.names());
     let width = area.width - 2.0 * INSET;
     let event = trigger(language, names, &server.activity.trigger);
-    let mut all = vec![("title", format!("{}: {event}", names.name(server.node)))];
+    let mut all = vec![("title", language.with_label(&names.name(server.node), &event))];
     all.extend(lines(language, server, letters(width)));
     let height = LINE * real(all.len() as u64) + 10.0;
     let line = |(index, (class, text)): (u64, &(&'static str, String))| {

@@ -66,11 +66,8 @@ impl Drawing for CodeDrawing {
     fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
         let (subject, states) = Cards.head(language, lab, view);
         let title = |picture: &Picture| {
-            format!(
-                "{}: {}",
-                language.lab(lab),
-                words(lab).term(language, picture.challenge.name())
-            )
+            language
+                .with_label(language.lab(lab), &words(lab).term(language, picture.challenge.name()))
         };
         (view.picture().map_or(subject, title), states)
     }

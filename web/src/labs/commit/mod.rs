@@ -119,7 +119,7 @@ impl Drawing for Accounts {
                 format!("{kind} {}", text("transaction")?).into()
             }
             (MessageKind::Accept | MessageKind::Promise, Some(outcome)) => {
-                format!("{kind}: {outcome}").into()
+                language.with_label(&kind, &outcome).into()
             }
             _ => kind,
         })

@@ -60,7 +60,8 @@ pub(super) fn card(
     let clock = doubt.map(|doubt| situation.time_in_doubt(doubt)).unwrap_or_default();
     let balance = format!("{} {}", term(language, "balance"), account.balance);
     let change = change(language, account, is_wide);
-    let [memory, disk] = stores(language, account).map(|(name, state)| format!("{name}: {state}"));
+    let [memory, disk] =
+        stores(language, account).map(|(name, state)| language.with_label(&name, &state));
     let texts = if is_wide {
         let step = doubt.map(|doubt| step(situation, doubt)).unwrap_or_default();
         vec![

@@ -46,7 +46,7 @@ impl<'a> Situation<'a> {
         if let count @ MANY.. = nodes.len() {
             return say!(self.language, "{count} nodes");
         }
-        nodes.iter().map(|id| self.node(id).name.to_string()).collect::<Vec<_>>().join(", ")
+        self.language.enumerated(nodes.iter().map(|id| self.node(id).name.to_string()))
     }
 
     /// Formats the time since a participant's yes vote.

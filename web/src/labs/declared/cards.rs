@@ -52,7 +52,7 @@ pub(super) fn states_in_words(language: Language, lab: Lab, nodes: &[NodeView]) 
         }
     }
     let group = |(label, names): (_, Vec<String>)| match names.len() {
-        ..=MAX_NAMED => format!("{label}: {}", names.join(", ")),
+        ..=MAX_NAMED => language.with_label(&label, &language.enumerated(names)),
         // Translators: {label} is a state, such as "down".
         count => say!(language, "{label}: {count} nodes"),
     };
@@ -114,7 +114,7 @@ pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> H
     let (width, height, x) = (tenths(area.width), tenths(area.height), tenths(INSET));
     let line = |(index, (name, value)): (u8, (&'static str, String))| {
         let y = tenths(TITLE + LINE * (f64::from(index) + 0.7));
-        let text = fitted(&format!("{name}: {value}"), area.width);
+        let text = fitted(&page.language.with_label(&name, &value), area.width);
         html! { <text key={index} class="status" x={x.clone()} {y}>{ text }</text> }
     };
     let content = html! {

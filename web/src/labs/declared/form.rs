@@ -111,7 +111,7 @@ impl DeclaredUi {
         let (blank, named) = (blank(number), Some((number.name.to_owned(), about.clone())));
         let (fault, (low, high)) = (blank.read(text).err(), blank.bounds());
         let control = numbers::number(language, blank, text, fault, named, set);
-        let effect = format!("{effect} ({})", language.bounds(blank.measure(), low, high));
+        let effect = language.with_aside(&effect, &language.bounds(blank.measure(), low, high));
         parts.described(about, name, control, (parts.fault(blank, fault), None), effect)
     }
 }

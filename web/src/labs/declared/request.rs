@@ -129,7 +129,7 @@ pub(super) fn bar(
         let bounds = language.bounds(blank.measure(), low, high);
         html! {
             <label key={row.name} class="labelled">
-                <span>{ format!("{} ({bounds})", term(row.name)) }</span>
+                <span>{ language.with_aside(&term(row.name), &bounds) }</span>
                 { numbers::number(language, blank, text, blank.read(text).err(), None, set) }
             </label>
         }

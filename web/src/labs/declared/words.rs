@@ -228,7 +228,7 @@ impl LabWords for DeclaredUi {
             // Translators: {label} is the name of an event.
             say!(language, "{node}: {label}.")
         } else {
-            let fields = fields.join(", ");
+            let fields = language.enumerated(&fields);
             // Translators: {label} is the name of an event, and {fields} lists its data.
             say!(language, "{node}: {label} ({fields}).")
         }

@@ -91,7 +91,7 @@ impl LabForm for GeneralsForm {
         );
         let [name, effect] = language.generals_hour_field();
         let (low, high) = HOUR.bounds();
-        let effect = format!("{effect} ({})", language.bounds(HOUR.measure(), low, high));
+        let effect = language.with_aside(&effect, &language.bounds(HOUR.measure(), low, high));
         let fault = parts.fault(HOUR, fault);
         let settings = parts.new_run.own_settings.iter();
         html! {

@@ -60,7 +60,8 @@ pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, general: &GeneralView
     let (width, height) = (tenths(area.width), tenths(area.height));
     // Spaces that end texts keep words apart for who listens.
     let line = |(y, [name, value]): (&'static str, [String; 2])| {
-        html! { <text key={y} class="status" x="14" {y}>{ format!("{name}: {value} ") }</text> }
+        let text = page.language.with_label(&name, &value) + " ";
+        html! { <text key={y} class="status" x="14" {y}>{ text }</text> }
     };
     html! {
         <g

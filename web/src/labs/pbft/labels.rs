@@ -40,7 +40,9 @@ pub(super) fn label(situation: Situation<'_>, message: &MessageView) -> Option<A
 pub(super) fn text(situation: Situation<'_>, message: &MessageView) -> AttrValue {
     let kind = situation.language.message_kind_in(Lab::Pbft, message.kind);
     match (field(message, "result"), letter(situation, message)) {
-        (Some(Value::Text(result)), _) => format!("{kind}: {}", shortened(result, 8)).into(),
+        (Some(Value::Text(result)), _) => {
+            situation.language.with_label(&kind, &shortened(result, 8)).into()
+        }
         (_, Some(letter)) => format!("{kind} {letter}").into(),
         _ => kind.into(),
     }

@@ -96,8 +96,8 @@ fn bar(language: Language, lab: Lab, row: &Row, line: Area, longest_us: u64) -> 
     for ((class, meaning), time_us) in PARTS.into_iter().zip(meanings).zip(times_us) {
         let length = (line.width - NAME_WIDTH - TOTAL_WIDTH) * fraction(0, longest_us, time_us);
         let time = language.duration(time_us);
-        let texts = [format!("{meaning}: {time}"), time];
-        spoken = format!("{spoken}, {}", texts[0]);
+        let texts = [language.with_label(&meaning, &time), time];
+        spoken = language.with_clause(&spoken, &texts[0]);
         let text = texts.iter().find(|text| width(text) + 6.0 <= length);
         let area = Area::new(left, line.top + 2.0, length, LINE_HEIGHT - 4.0);
         parts.push(html! {

@@ -51,7 +51,8 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
             let content = html! {
                 <div class={class(look)}>{ sign(look) }<span>{ result }</span></div>
             };
-            let label = format!("{}, {}: {result}", row.entry.label(), headings[index]);
+            let label = language
+                .with_label(&language.with_clause(&row.entry.label(), &headings[index]), &result);
             let link = watch(cell, page, (place, was_watched), label, content.clone());
             html! {
                 <td key={index} class="mark-result" data-label={headings[index].clone()}>

@@ -176,7 +176,7 @@ pub(in crate::marking) fn unmet(language: Language, line: &str, found: &str) -> 
 
 /// States a flag.
 pub(in crate::marking) fn flag(language: Language, flag: &Flag) -> String {
-    let (names, count) = (flag.named.join(", "), flag.unnamed_count);
+    let (names, count) = (language.enumerated(&flag.named), flag.unnamed_count);
     let others = match count {
         0 => names,
         _ => say!(language, "{names} and {count} more"),

@@ -53,7 +53,7 @@ impl Parts<'_> {
         };
         if let Some(warning) = self.warnings.iter().find(is_of_distance) {
             let field = language.field(warning.field()?);
-            return Some(format!("{}: {}", capitalised(field), language.warning(*warning)));
+            return Some(language.with_label(&capitalised(field), &language.warning(*warning)));
         }
         let (name, round_trip_us) = short_timeout(&self.new_run.config()?, language)?;
         Some(language.short_timeout(name, round_trip_us))

@@ -203,6 +203,7 @@ impl Language {
 
     /// Names a node's state, with its term if that is known.
     pub(in crate::recording) fn state_in_term(self, state: &str, term: Option<u64>) -> String {
+        let state = self.role_named(state);
         match term {
             Some(term) => say!(self, "{state}, term {term}"),
             None => state.to_owned(),

@@ -38,7 +38,7 @@ impl Language {
             Scale::Dates if excerpt.summary.remarks.contains(&Remark::Lacks(Lack::Year)) => {
                 say!(self, "Times as logged")
             }
-            Scale::Dates => format!("{day}, UTC"),
+            Scale::Dates => self.with_clause(&day, "UTC"),
             Scale::Seconds => say!(self, "Seconds"),
             Scale::Lines => say!(self, "Lines of the file, which has no times"),
             Scale::Events => say!(self, "Events of the file, which has no times"),

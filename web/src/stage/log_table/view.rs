@@ -152,14 +152,14 @@ fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -
         html! { <g key={nth}>{ fitted("summary", at, line, SUMMARY_WIDTH - 7.0) }</g> }
     });
     let said = shown().map(|entry| language.log_entry(entry));
-    let said = said.chain(lines.iter().cloned()).collect::<Vec<_>>().join("; ");
+    let said = language.with_semicolons(said.chain(lines.iter().cloned()));
     let rule = format!("M{} {}h{}", tenths(area.left), tenths(area.top), tenths(area.width));
     html! {
         <g
             key={server.name.to_string()}
             class={classes!("log-row", state_class(state(server)))}
             role="img"
-            aria-label={format!("{}: {said}", server.name)}
+            aria-label={language.with_label(&server.name, &said)}
         >
             <path class="rule" d={rule} />
             { word("owner", Point::new(area.left, baseline), &server.name.to_string()) }

@@ -54,7 +54,7 @@ pub(crate) fn challenges(
                     <i aria-hidden="true">{ sign }</i>
                     <span>{ list::title(challenge, language) }</span>
                     if is_passed {
-                        <span class="unseen">{ ", " }{ passed }</span>
+                        <span class="unseen">{ language.with_clause("", &passed) }</span>
                     }
                 </button>
             </li>

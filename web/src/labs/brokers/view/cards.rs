@@ -164,7 +164,7 @@ impl Stage<'_> {
         let remark = if lost.is_empty() {
             language.queue_broker(broker, self.view.ring.epoch)
         } else {
-            format!("{}: {}", language.queue_state(MessageState::Lost), lost.join(" "))
+            language.with_label(&language.queue_state(MessageState::Lost), &lost.join(" "))
         };
         let tiles = StoredTiles::new(language, names, self.view, broker);
         let tiles = tiles.draw(self.page, self.room(broker.node), self.shown.lit_transaction());

@@ -65,7 +65,7 @@ impl Language {
             Note::RingChanged(Ring { epoch, members, .. }) => {
                 let members: Vec<String> =
                     members.iter().map(|node| names.name(node).to_string()).collect();
-                let members = members.join(", ");
+                let members = self.enumerated(&members);
                 say!(self, "{node} switches to ring {epoch}: {members}.",)
             }
             Note::Settled => say!(self, "{node} now has all the messages it owns.",),

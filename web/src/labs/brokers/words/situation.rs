@@ -20,16 +20,16 @@ impl Language {
                 say!(self, "{broker} is down: {waiting} of its messages wait",)
             }
             QueueSituation::Awaiting { brokers, awaited } => {
-                let (brokers, awaited) = (listed(brokers), listed(awaited));
+                let (brokers, awaited) = (self.enumerated(brokers), self.enumerated(awaited));
                 // Translators: the nodes in {brokers} wait for those in {awaited}.
                 say!(self, "Waiting for {awaited}: {brokers}")
             }
             QueueSituation::Moving { brokers } => {
-                let brokers = listed(brokers);
+                let brokers = self.enumerated(brokers);
                 say!(self, "Messages are moving to {brokers}")
             }
             QueueSituation::Twice { message, consumers } => {
-                let consumers = listed(consumers);
+                let consumers = self.enumerated(consumers);
                 say!(self, "{consumers} both hold {message}")
             }
             QueueSituation::Again { message, delivery, consumer } => {
@@ -148,7 +148,7 @@ impl Language {
             // The keeper notices a crash late, so it must not claim that all brokers are up.
             return tr!(self, "tracks brokers").to_owned();
         }
-        let missing = listed(missing);
+        let missing = self.enumerated(missing);
         say!(self, "{missing} missing")
     }
 
@@ -187,8 +187,4 @@ fn has_copies(view: &QueueView, owner: NodeName) -> bool {
     waiting.any(|message| {
         others().flat_map(|broker| &broker.contents.messages).any(|it| it.name == message.name)
     })
-}
-
-fn listed(names: &[NodeName]) -> String {
-    names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }

@@ -75,12 +75,12 @@ pub(crate) fn cards(
 /// What may have been lost here.
 fn lost(language: Language, home: &HomeView) -> String {
     let one = |loss: &lockstep_core::labs::cache::view::LossView| {
-        format!("{} ({})", loss.line, loss.node)
+        language.with_aside(&loss.line, &loss.node)
     };
     match home.losses.as_slice() {
         [] => String::new(),
         all => {
-            let lines = all.iter().map(one).collect::<Vec<_>>().join(", ");
+            let lines = language.enumerated(all.iter().map(one));
             say!(language, "possibly lost: {lines}")
         }
     }
@@ -108,7 +108,7 @@ fn queue(language: Language, bus: &BusView, form: Form) -> String {
     if listed.is_empty() {
         return String::new();
     }
-    format!("{}: {}", language.stage(word), names(listed))
+    language.with_label(&language.stage(word), &names(listed))
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -277,9 +277,10 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     let page = &props.page;
     let holders = holders(page.language, line);
     let stalled = line.stalled.iter().map(|(who, what)| format!("{who} {what}"));
-    let stalled = stalled.collect::<Vec<_>>().join(", ");
+    let stalled = page.language.enumerated(stalled);
     let waits = page.language.stage(StageWord::Waits);
-    let stalled = if stalled.is_empty() { stalled } else { format!("{waits}: {stalled}") };
+    let stalled =
+        if stalled.is_empty() { stalled } else { page.language.with_label(&waits, &stalled) };
     let awaits_data = line.awaits_data && !line.is_supplied;
     let stalled = match stalled.is_empty() && awaits_data {
         true => page.language.stage(StageWord::AwaitsData).to_owned(),

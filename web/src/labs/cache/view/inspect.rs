@@ -76,7 +76,7 @@ fn of_cache(
     if let Some(last) = &one.last {
         let took = last.completed_us.map_or(0, |end_us| end_us - last.invoked_us);
         let (answer, took) = (node::answer(language, last), language.duration(took));
-        let text = format!("{}: {answer} · {took}", last.operation);
+        let text = language.with_label(&last.operation, &format!("{answer} · {took}"));
         facts.push(fact(language.stage(StageWord::Last), text));
     }
     let lease = |lease: &lockstep_core::labs::cache::view::LeaseView| {

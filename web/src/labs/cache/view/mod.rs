@@ -138,7 +138,7 @@ pub(crate) fn says(
     };
     if layout.told && !is_tight && about.acks > 0 {
         let acks = shown.language.awaited(CacheState::SM_A, Some(about.acks));
-        text = format!("{}, {acks}", if is_roomy { &text } else { about.says });
+        text = shown.language.with_clause(&if is_roomy { &text } else { about.says }, &acks);
     }
     text = shortened(&text, 22);
     if is_roomy {
@@ -254,7 +254,7 @@ fn words_said(page: &Page<Action>, words: &[Word], stale: &[bool]) -> String {
     let word = |(nth, word): (usize, &Word)| {
         let is_stale = stale.get(nth).copied().unwrap_or(false);
         let sign = if is_stale {
-            format!(" ({})", page.language.stage(StageWord::Stale))
+            page.language.with_aside("", &page.language.stage(StageWord::Stale))
         } else {
             String::new()
         };

@@ -324,7 +324,7 @@ fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
     let awaited = say!(language, "awaits {bare}");
     let last = if copy.status.awaits_data() { "Data".to_owned() } else { bare.clone() };
     let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
-        Some(stalls) => [format!("{awaited}; {stalls}"), stalls],
+        Some(stalls) => [language.with_semicolons([&awaited, &stalls]), stalls],
         None => [awaited, bare],
     };
     texts.into_iter().find(|text| width(text) <= room * 1.15).unwrap_or(last)
@@ -338,14 +338,14 @@ pub(crate) fn said(
     copy: Option<&CopyView>,
 ) -> String {
     let language = page.language;
-    let Some(copy) = copy else { return format!("{name}: I") };
-    let mut parts = vec![format!("{name}: {}", copy.state)];
+    let Some(copy) = copy else { return language.with_label(&name, "I") };
+    let mut parts = vec![language.with_label(&name, &copy.state)];
     if !copy.words.is_empty() {
         parts.push(words_said(page, &copy.words, &copy.stale));
     }
     parts.extend(copy.acks.map(|acks| language.acks_left(acks)));
     if !copy.stalled.is_empty() {
-        let stalled = copy.stalled.join(", ");
+        let stalled = language.enumerated(&copy.stalled);
         parts.push(say!(language, "{stalled} stalled", context = "a list of requests"));
     }
     if copy.age == 0 && taken(cache) >= usize::from(cache.capacity) {

@@ -317,19 +317,22 @@ fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellLandmark>, larg
     let never = (!can_come(*mark)).then_some("never");
     let [done, next] = &what;
     // What can be read in a large cell is a part of its name.
-    let label = (!large).then(|| format!("{}: {seen}", cell_name(*mark)));
+    let label = (!large).then(|| page.language.with_label(&cell_name(*mark), &seen));
     html! {
         <button
             class={classes!(class, sight_class(*sight), never)}
             aria-pressed={(chosen == Some(*mark)).to_string()}
             aria-label={label}
-            title={format!("{}: {done} {next} ({seen})", cell_name(*mark))}
+            title={page.language.with_label(
+                &cell_name(*mark),
+                &page.language.with_aside(&format!("{done} {next}"), &seen),
+            )}
             onclick={page.on::<MouseEvent>(Action::from(Look::Cell(*mark)))}
         >
             if large {
                 { done }
                 <b>{ format!(" {next}") }</b>
-                <span class="unseen">{ format!(" ({seen})") }</span>
+                <span class="unseen">{ page.language.with_aside("", &seen) }</span>
             } else {
                 { sign }
             }

@@ -61,7 +61,7 @@ pub(crate) fn list(
     html! {
         <g class="transactions">
             <text class="column-head" x={tenths(area.left)} y={tenths(area.top + 12.0)}>
-                { format!("{head}: {count}") }
+                { page.language.with_label(&head, &count) }
             </text>
             <g>{ for all.iter().take(drawn).enumerate().filter_map(row) }</g>
             { finished(shown, page, &over, left, pitch) }
@@ -97,7 +97,11 @@ fn finished(
     if over.is_empty() || area.height < pitch {
         return Html::default();
     }
-    let head = format!("{}:", page.language.stage(StageWord::Finished));
+    let head = page
+        .language
+        .with_label(page.language.stage(StageWord::Finished), "")
+        .trim_end()
+        .to_owned();
     let mut at = (area.left + LETTER * real(columns(&head) as u64) + 4.0, area.top);
     let place = |one: &(Transaction, u8)| {
         let text = format!("{} {}", name(shown, one.0), Line(one.1));
@@ -172,5 +176,9 @@ fn said(shown: &Shown<'_>, one: &TransactionView) -> String {
     let copy = requester.and_then(|it| it.copies.iter().find(|copy| copy.line == one.line));
     let state = copy.map_or("", |copy| copy.state);
     let head = format!("{}#{} {} {state}", one.requester, one.number, one.name);
-    if flying.is_empty() { head } else { format!("{head} · {}", flying.join(", ")) }
+    if flying.is_empty() {
+        head
+    } else {
+        format!("{head} · {}", shown.language.enumerated(&flying))
+    }
 }

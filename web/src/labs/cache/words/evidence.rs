@@ -6,7 +6,7 @@ use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, add, say};
+use crate::words::{Language, say};
 
 impl Language {
     /// What contradicts what.
@@ -24,13 +24,10 @@ impl Language {
             }
             Evidence::Directory { home, state, owner, sharers, copies } => {
                 let (home, copies) = (name(*home), self.copies(copies, names));
-                let mut known = state.map_or_else(String::new, |state| state.name().to_owned());
-                if let Some(owner) = owner {
-                    add(&mut known, &self.line_owner(name(*owner)));
-                }
-                for sharer in sharers.iter() {
-                    add(&mut known, &name(sharer).to_string());
-                }
+                let state = state.map(|state| state.name().to_owned());
+                let owner = owner.map(|owner| self.line_owner(name(owner)));
+                let sharers = sharers.iter().map(|sharer| name(sharer).to_string());
+                let mut known = self.enumerated(state.into_iter().chain(owner).chain(sharers));
                 if known.is_empty() {
                     known.push('–');
                 }

@@ -85,7 +85,7 @@ impl Language {
         };
         let firsts = messages.iter().enumerate().filter(|(at, it)| !messages[..*at].contains(it));
         let list: Vec<_> = firsts.map(|(_, name)| counted(name)).collect();
-        let (count, list) = (messages.len(), list.join(", "));
+        let (count, list) = (messages.len(), self.enumerated(&list));
         match count {
             0 => say!(self, "No messages"),
             _ => plural!(self, count, "{count} message: {list}", "{count} messages: {list}"),

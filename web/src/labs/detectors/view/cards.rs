@@ -176,8 +176,8 @@ fn verdict(language: Language, thought: &ThoughtView, by: &[Detector]) -> (Trust
     };
     let text = match holders[..] {
         _ if holders.len() == all => said.to_owned(),
-        [only] => format!("{said}: {}", language.detector_name(only)),
-        _ => format!("{said}: {}", language.some_of(holders.len(), all)),
+        [only] => language.with_label(&said, &language.detector_name(only)),
+        _ => language.with_label(&said, &language.some_of(holders.len(), all)),
     };
     (trust, text)
 }

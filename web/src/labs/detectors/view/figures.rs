@@ -30,7 +30,7 @@ pub(in crate::labs::detectors) fn all_figures(
 ) -> Vec<Figure> {
     let of_one = |metrics: &DetectorMetrics| {
         let by = language.detector_name(metrics.by);
-        let names = COLUMNS.map(|word| format!("{by}: {}", language.detectors(word)));
+        let names = COLUMNS.map(|word| language.with_label(&by, &language.detectors(word)));
         names.into_iter().zip(values(language, metrics))
     };
     view.metrics.iter().flat_map(of_one).collect()

@@ -57,14 +57,14 @@ pub(in crate::labs::detectors) fn label(
     let text = match (news.flatten(), own.accused.as_slice(), own.beat) {
         (Some((about, claim)), ..) => {
             let opinion = language.detector_opinion(claim.opinion);
-            format!("{}: {about} #{} {opinion}", own.says, claim.incarnation)
+            language.with_label(&own.says, &format!("{about} #{} {opinion}", claim.incarnation))
         }
         // Where incarnations are shown, an accusation that its receiver knows already is left out.
         (None, [_, ..], _) if news.is_some() => return None,
         (None, [], _) if !shown.run.is_told() || is_crowded && is_gossip => return None,
         (None, [], Some(number)) => format!("{} #{number}", own.says),
         (None, [], None) => own.says.to_owned(),
-        (None, accused, _) => language.accuses(&accused.join(", ")),
+        (None, accused, _) => language.accuses(&language.enumerated(accused)),
     };
     (!covers_card(shown, view, message, &text)).then_some(text)
 }

@@ -132,7 +132,7 @@ fn entry(
     let verdict = language.detector_opinion(opinion.opinion);
     let verdict = match opinion.phi {
         Some(_) => verdict.to_owned(),
-        None => format!("{name}: {verdict}"),
+        None => language.with_label(&name, &verdict),
     };
     let alarms = (mistakes > 0).then(|| language.false_alarms(mistakes));
     // Where there is no room for a third line, false alarms follow the verdict.

@@ -1,6 +1,5 @@
 //! What is going on between the detectors, in words.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::labs::detectors::situation::DetectorSituation;
 
 use crate::ui::kinds::Group;
@@ -15,7 +14,7 @@ impl Language {
         let plain = |text: &'static str| text.to_owned();
         match situation {
             DetectorSituation::Mistaken { node, by, detectors } => {
-                let (by, detectors) = (listed(by), self.detector_names(detectors));
+                let (by, detectors) = (self.enumerated(by), self.detector_names(detectors));
                 (
                     say!(self, "{node} is up, but distrusted by {by}",),
                     say!(self, "According to {detectors}"),
@@ -51,7 +50,7 @@ impl Language {
     fn detector_names(self, names: &[&'static str]) -> String {
         use lockstep_core::labs::detectors::protocol::opinion::Detector;
         let known = names.iter().filter_map(|name| Detector::named(name));
-        known.map(|detector| self.detector_name(detector)).collect::<Vec<_>>().join(", ")
+        self.enumerated(known.map(|detector| self.detector_name(detector)))
     }
 
     /// A group of messages between nodes.
@@ -63,8 +62,4 @@ impl Language {
             Group::Acks | Group::Beats => tr!(self, "heartbeats, pings"),
         }
     }
-}
-
-fn listed(names: &[NodeName]) -> String {
-    names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }

@@ -69,7 +69,8 @@ pub(crate) fn all(language: Language, locks: &LocksView) -> Vec<Figure> {
     let done: u64 = locks.clients.iter().map(|client| client.ended).sum();
     let mut all = vec![(language.lock(LockWord::Done).to_owned(), done.to_string())];
     all.extend(of_facts(counts(language, locks)));
-    let abort = |(cause, count)| (format!("{}: {cause}", language.lock(LockWord::Aborts)), count);
+    let abort =
+        |(cause, count)| (language.with_label(&language.lock(LockWord::Aborts), &cause), count);
     all.extend(aborts(language, locks).map(abort));
     all.extend(waits(language, locks).iter().flat_map(|it| of_times(language, it.0, it.1)));
     all

@@ -339,7 +339,7 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
                 waiter.client,
                 mode_name(page.language, waiter.mode),
                 if waiter.upgrade {
-                    format!(" ({})", page.language.lock(LockWord::Upgrade))
+                    page.language.with_aside("", &page.language.lock(LockWord::Upgrade))
                 } else {
                     String::new()
                 }
@@ -349,8 +349,8 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
         html! {
             <tr key={one.name.clone()}>
                 <th scope="row">{ &one.name }</th>
-                <td>{ holders.join(", ") }</td>
-                <td>{ queue.join(", ") }</td>
+                <td>{ page.language.enumerated(&holders) }</td>
+                <td>{ page.language.enumerated(&queue) }</td>
             </tr>
         }
     };

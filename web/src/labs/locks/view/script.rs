@@ -141,7 +141,7 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &S
     let resources = resources(&shown.run.session);
     let editor = Editor {
         name: "script",
-        label: format!("{client}: {}", language.script()),
+        label: language.with_label(&client, &language.script()),
         text: &form.text,
         optional: false,
         change: typed(page, form),

@@ -191,7 +191,8 @@ impl Row<'_> {
         Pill {
             client: *client,
             texts: [
-                held_lock(self.page.language, client, mode, *token) + &remark(title),
+                held_lock(self.page.language, client, mode, *token)
+                    + &remark(self.page.language, title),
                 brief,
                 match unaware {
                     Some(_) => format!("{client} {title}"),
@@ -216,7 +217,7 @@ impl Row<'_> {
         Pill {
             client: *client,
             texts: [
-                format!("{client} {name}{}", remark(title)),
+                format!("{client} {name}{}", remark(self.page.language, title)),
                 format!("{client} {}", if *upgrade { title } else { name }),
                 // Only who would keep others out says so.
                 if *mode == "x" {
@@ -256,8 +257,8 @@ fn mode_class(mode: &str) -> &'static str {
 }
 
 /// What follows the other words in a pill, if there is anything.
-fn remark(text: &str) -> String {
-    if text.is_empty() { String::new() } else { format!(", {text}") }
+fn remark(language: Language, text: &str) -> String {
+    if text.is_empty() { String::new() } else { language.with_clause("", text) }
 }
 
 fn width(text: &str) -> f64 {

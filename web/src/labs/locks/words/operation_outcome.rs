@@ -42,7 +42,7 @@ impl Language {
                     say!(self, "{client} waited for {resource}, which {holder} held",)
                 };
                 let circle: Vec<String> = waits.iter().map(wait).collect();
-                let circle = circle.join(", ");
+                let circle = self.clauses(&circle);
                 // Translators: {circle} lists clauses such as "c1 waited for x, which c2 held".
                 say!(self, "Aborted to break a deadlock: {circle}.",)
             }

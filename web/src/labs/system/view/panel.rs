@@ -40,7 +40,7 @@ pub(crate) fn inside(
 /// How much of each item is sold, and the figures of all layers.
 pub(crate) fn all_figures(language: Language, view: &LabView) -> Vec<Figure> {
     let sold = |item: &ItemView| {
-        (format!("{}: {}", item.name, language.system(SystemWord::Sold)), item.sold.to_string())
+        (language.with_label(&item.name, &language.system(SystemWord::Sold)), item.sold.to_string())
     };
     let of_layer = |lab: &Lab| {
         let figures = labs::page(*lab).figures(language, view).into_iter();

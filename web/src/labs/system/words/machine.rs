@@ -76,7 +76,7 @@ impl Card<'_> {
             let (item, holders) =
                 (&resource.name, listed(resource.holders.iter().map(|one| one.client)));
             if !holders.is_empty() {
-                lines.push(Text("", format!("{item}: {holders}")));
+                lines.push(Text("", language.with_label(&item, &holders)));
             } else if is_open {
                 lines.push(Text(
                     "",

@@ -44,7 +44,7 @@ impl Language {
         if order.sales > 1 {
             let prefix = format!("{}/", order.name);
             let numbers = own(view).shop.numbered_sales.iter().filter(|it| it.starts_with(&prefix));
-            let numbers = numbers.cloned().collect::<Vec<_>>().join(", ");
+            let numbers = self.enumerated(numbers);
             return (!numbers.is_empty())
                 .then(|| say!(self, "as {numbers}", context = "sold under these order numbers"));
         }
@@ -93,7 +93,7 @@ impl Language {
     pub(crate) fn stock(self, system: &SystemView) -> String {
         let left =
             |it: &ItemView| format!("{} {}", it.name, i64::from(it.pieces) - i64::from(it.sold));
-        let stock = system.shop.stock.iter().take(3).map(left).collect::<Vec<_>>().join(", ");
+        let stock = self.enumerated(system.shop.stock.iter().take(3).map(left));
         say!(self, "in stock: {stock}")
     }
 
@@ -103,7 +103,7 @@ impl Language {
             Lab::Cache => {
                 let items = system.shop.stock.iter().take(3);
                 let lines: Vec<_> = items.map(|it| format!("{} {}", it.line, it.name)).collect();
-                let (lines, homes) = (lines.join(", "), system.cache.homes.len());
+                let (lines, homes) = (self.enumerated(&lines), system.cache.homes.len());
                 let Metrics { hits, accesses, .. } = system.cache.metrics;
                 if accesses >= MANY_ACCESSES {
                     let percent = (100 * hits + accesses / 2) / accesses;

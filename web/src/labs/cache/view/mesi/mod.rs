@@ -67,9 +67,11 @@ fn Diagram(props: &Props) -> Html {
     let Props { page, tokens, .. } = props;
     let plan = Plan { area: props.area, seats: tokens.len() };
     let said = tokens.iter().map(|token| format!("{} {}", token.name, token.state.name()));
-    let said = said.collect::<Vec<_>>().join(", ");
+    let said = page.language.enumerated(said);
     let class = classes!("mesi", props.is_asked.then_some("answerable"));
-    let label = format!("{} {}: {said}", page.language.line_switch(), Line(props.line));
+    let label = page
+        .language
+        .with_label(&format!("{} {}", page.language.line_switch(), Line(props.line)), &said);
     html! {
         <g {class} role="img" aria-label={label}>
             <g>{ for [M, E, S, I].map(|state| state_box(props, plan, state)) }</g>
