@@ -15,7 +15,7 @@ use crate::words::{Language, Text, capitalised, plural, say, sentences, text};
 pub(super) const BACK: Text = text!("Back to the results");
 pub(super) const STOP: Text = text!("Stop");
 pub(super) const AGAIN: Text = text!("Search again");
-pub(super) const PROGRESS: Text = text!("Progress");
+pub(super) const PROGRESS: Text = text!("Progress", context = "of a search");
 pub(super) const TRAFFIC: Text = text!("Heartbeat traffic");
 pub(super) const OPEN_RUN: Text = text!("Open a run");
 pub(super) const APPLY: Text = text!("Use in my scenario");

@@ -248,7 +248,12 @@ fn legend(shown: &Shown, page: &Page<Action>) -> Html {
         (has_mark("dot parted"), "dot parted", strokes::PARTED, tr!(language, "connection lost")),
         (has_mark("dot joined"), "dot joined", strokes::JOINED, tr!(language, "connected")),
         (has_outcome(Outcome::Ok), "bar ok", BOX, tr!(language, "operation")),
-        (has_outcome(Outcome::Failed), "bar failed", BOX, tr!(language, "failed")),
+        (
+            has_outcome(Outcome::Failed),
+            "bar failed",
+            BOX,
+            tr!(language, "failed", context = "outcome of an operation"),
+        ),
         (has_outcome(Outcome::Unknown), "bar unknown", BOX, tr!(language, "outcome unknown")),
         (
             excerpt.operations.iter().any(|it| it.is_cause),

@@ -89,7 +89,7 @@ impl Language {
     pub(in crate::recording) fn recorded_operation(self, operation: &Operation) -> String {
         let result = match operation.outcome {
             Outcome::Ok => operation.answer.as_deref().unwrap_or("ok"),
-            Outcome::Failed => tr!(self, "failed"),
+            Outcome::Failed => tr!(self, "failed", context = "outcome of an operation"),
             Outcome::Unknown => tr!(self, "unknown", context = "outcome in a log"),
         };
         format!("{} → {result}", operation.request)
