@@ -85,7 +85,7 @@ test("dropped catalogues are shown as text, in their tab only", () =>
 test("Chinese is searched without spaces, and the keys of an input method are no shortcuts", () =>
   withPage({ language: "zh", fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#find" });
-    const field = page.locator(".finder input[type=search]");
+    const field = page.locator(".finder [role=search] input");
     await field.fill("领导者崩溃");
     await page.locator("#leader-crash").waitFor();
     const before = await state(page);
