@@ -12,6 +12,8 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const LICENSE_FILE = /^(licen[cs]e|unlicense|copying|copyright|notice)/i;
+// Crates under the MIT licence whose package lacks its text, with the copyright line of their repository.
+const MIT_HOLDERS = new Map([["ferrocat-po", "2026 Sebastian Werner and ferrocat contributors"]]);
 
 const read = (...path) => readFileSync(join(...path), "utf8").replaceAll("\r\n", "\n");
 const output = (program, ...args) => execFileSync(program, args, { cwd: ROOT, encoding: "utf8", maxBuffer: 2 ** 28 }).trim();
@@ -25,6 +27,7 @@ export function textsOf({ name, license, folder, mainFile }) {
   if (comment?.includes("Permission is hereby granted")) return [comment.replace(/^ *\* ?/gm, "")];
   // Apache-2.0 needs no copyright line, so the standard text is enough where a package offers that choice.
   if (license?.split(/ OR |\s*\/\s*/).includes("Apache-2.0") && !license.includes(" AND ")) return [read(ROOT, "LICENSE-APACHE")];
+  if (license === "MIT" && MIT_HOLDERS.has(name)) return [mit(MIT_HOLDERS.get(name))];
   throw new Error(`${name} (${license}) has no licence text in ${folder}`);
 }
 

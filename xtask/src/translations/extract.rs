@@ -13,8 +13,6 @@ const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
 const HINT: &str = "Translators:";
 /// The files whose texts show before the program has loaded.
 pub(super) const SHELL: [&str; 2] = ["index.html", "web/start.js"];
-/// The lab that only the manual and the tests have.
-const EXAMPLE_LAB: &str = "/labs/example";
 
 /// An English text with all its uses.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -45,7 +43,7 @@ pub(super) fn messages() -> Result<Vec<Message>> {
     let shell = SHELL.map(str::to_owned).into_iter();
     let files = shell.chain(paths("web/src", ".rs")?).chain(paths("core/src", ".json")?);
     let (mut messages, mut places) = (Vec::<Message>::new(), BTreeMap::new());
-    for path in files.filter(|path| !path.ends_with("tests.rs") && !path.contains(EXAMPLE_LAB)) {
+    for path in files.filter(|path| !path.ends_with("tests.rs")) {
         let source = fs::read_to_string(root().join(&path)).context(path.clone())?;
         let found = match path.rsplit('.').next() {
             Some("rs") => in_rust(&source),
