@@ -127,8 +127,14 @@ fn every_published_link_opens_to_its_digest() {
     }
     for story in stories() {
         let current = current(story);
+        // A corrected translation changes the link, but not the run.
+        let is_listed = |listed: &Published| {
+            let is_same =
+                || Scenario::decode(&listed.link).unwrap().in_english() == story.in_english();
+            Published { link: current.link.clone(), ..listed.clone() } == current && is_same()
+        };
         assert!(
-            published.contains(&current),
+            published.iter().any(is_listed),
             "{}: to be published, as this file begins by saying",
             current.name
         );

@@ -33,7 +33,7 @@ impl Language {
                  safer.",
             ),
             Notice::LinkCopied { characters } => {
-                say!(self, "Link copied: {characters} characters that replay this moment anywhere.",)
+                say!(self, "Link copied: {characters} characters that replay this moment anywhere.")
             }
             Notice::Search(finding) => self.search_result(lab, names, finding),
             Notice::Received(changes) => self.received(names, changes),
@@ -45,10 +45,10 @@ impl Language {
             Notice::BadLink(problem) => {
                 let problem = self.problem(problem);
                 // Translators: {problem} is a clause, here and in the texts about files and runs.
-                say!(self, "This link cannot be opened — {problem}. Your run is still here.",)
+                say!(self, "This link cannot be opened — {problem}. Your run is still here.")
             }
             Notice::Unknown(Unknown::Story(name)) => {
-                say!(self, "This link names a story that does not exist: “{name}”.",)
+                say!(self, "This link names a story that does not exist: “{name}”.")
             }
             Notice::Unknown(Unknown::Part(number)) => say!(
                 self,
@@ -64,25 +64,25 @@ impl Language {
             )
             .to_owned(),
             Notice::NotWritten(problem) => {
-                say!(self, "This run cannot be saved as a file — {problem}.",)
+                say!(self, "This run cannot be saved as a file — {problem}.")
             }
             Notice::BadFile(problem) => {
-                say!(self, "This file cannot be opened — {problem}. Your run is still here.",)
+                say!(self, "This file cannot be opened — {problem}. Your run is still here.")
             }
             Notice::NoLanguage(name) => {
-                say!(self, "{name} could not be loaded. Check the connection, and choose it again.",)
+                say!(self, "{name} could not be loaded. Check the connection, and choose it again.")
             }
             Notice::Catalogue(report) => report.clone(),
             Notice::AtLimit(problem) => {
                 let problem = self.problem(problem);
-                say!(self, "This run cannot continue — {problem}.",)
+                say!(self, "This run cannot continue — {problem}.")
             }
             Notice::CannotShare(problem) => {
                 let problem = self.problem(problem);
-                say!(self, "This run does not fit in a link — {problem}. Start a new run to share.",)
+                say!(self, "This run does not fit in a link — {problem}. Start a new run to share.")
             }
             Notice::Branched => {
-                tr!(self, "A new branch starts here. The old one is kept: press B to switch.",)
+                tr!(self, "A new branch starts here. The old one is kept: press B to switch.")
                     .to_owned()
             }
             Notice::LeftOut(count) => say!(
@@ -91,7 +91,7 @@ impl Language {
             ),
             Notice::Broken => self.quiz(QuizWord::Broken).to_owned(),
             Notice::OlderRules => {
-                tr!(self, "Made with an earlier version: this run uses that version's rules.",)
+                tr!(self, "Made with an earlier version: this run uses that version's rules.")
                     .to_owned()
             }
             Notice::Warning { problem, is_older } => {
@@ -164,7 +164,7 @@ impl Language {
                 tr!(self, "Select the next message")
             }
             Shortcut::Do(command) => self.command_meaning(command),
-            Shortcut::ByHand => tr!(self, "By hand, on or off. Space then delivers all",),
+            Shortcut::ByHand => tr!(self, "By hand, on or off. Space then delivers all"),
             Shortcut::Undo => tr!(self, "Undo"),
             Shortcut::Redo => tr!(self, "Redo"),
             Shortcut::Confirm => tr!(self, "Confirm the partition"),

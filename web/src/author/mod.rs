@@ -238,7 +238,7 @@ impl Author {
         let own = language.text(text);
         let is_translating = language != self.first
             && [language, self.first].map(Slot::of).iter().all(|slot| *slot != Slot::Both);
-        let is_own = !is_translating || text.english != text.indonesian;
+        let is_own = !is_translating || text.english != text.indonesian || own != text.english;
         if is_own { (own, "") } else { ("", own) }
     }
 }

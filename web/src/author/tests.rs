@@ -108,7 +108,7 @@ fn sentences_are_moved_emptied_and_brought_back() {
 fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
     let mut model = silent(1_000_000);
     does(&mut model, Action::Write(true));
-    says(&mut model, "one");
+    says(&mut model, "mine");
     model.preferences.language = Language::indonesian();
     let shown = |model: &Model| {
         let Caption { english, indonesian, .. } = model.run.captions[0].clone();
@@ -117,13 +117,13 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
         let (own, other) = model.author.shown(&model.run, Field::Sentence, &text, language);
         (own.to_owned(), other.to_owned())
     };
-    assert_eq!(shown(&model), (String::new(), "one".to_owned()), "in grey");
-    says(&mut model, "satu");
-    assert_eq!(shown(&model), ("satu".to_owned(), String::new()));
+    assert_eq!(shown(&model), (String::new(), "mine".to_owned()), "in grey");
+    says(&mut model, "milikku");
+    assert_eq!(shown(&model), ("milikku".to_owned(), String::new()));
     says(&mut model, "");
-    assert_eq!(said(&model), [(1_000, "one")], "it is as before");
+    assert_eq!(said(&model), [(1_000, "mine")], "it is as before");
     model.preferences.language = Language::ENGLISH;
-    assert_eq!(shown(&model), ("one".to_owned(), String::new()));
+    assert_eq!(shown(&model), ("mine".to_owned(), String::new()));
     says(&mut model, "");
     assert!(said(&model).is_empty(), "it is gone in both");
 }

@@ -71,7 +71,7 @@ impl Language {
             AuthorWord::Write => tr!(self, "Write", context = "write a story"),
             AuthorWord::New => tr!(self, "New story"),
             AuthorWord::MakeExercise => tr!(self, "Make an exercise"),
-            AuthorWord::FaultHint => tr!(self, "Tap a node to crash it, pause it or cut it off.",),
+            AuthorWord::FaultHint => tr!(self, "Tap a node to crash it, pause it or cut it off."),
             AuthorWord::AnswersHidden => tr!(
                 self,
                 "The answers are hidden, so that you can guess first. Show the answers to edit \
@@ -107,8 +107,8 @@ impl Language {
             }
             AuthorWord::OnlyYou => tr!(self, "hidden in the story"),
             AuthorWord::When => tr!(self, "When the run answers"),
-            AuthorWord::TapsServer => tr!(self, "The class taps a server, or “nobody”.",),
-            AuthorWord::TapsClient => tr!(self, "The class taps a client, or “nobody”.",),
+            AuthorWord::TapsServer => tr!(self, "The class taps a server, or “nobody”."),
+            AuthorWord::TapsClient => tr!(self, "The class taps a client, or “nobody”."),
             AuthorWord::Chooses => {
                 tr!(self, "The class chooses an answer.")
             }

@@ -83,7 +83,7 @@ impl Language {
         notes: usize,
         children: &[&str],
     ) -> String {
-        let mut text = say!(self, "Delete {name}? Interventions to be deleted: {choices}.",);
+        let mut text = say!(self, "Delete {name}? Interventions to be deleted: {choices}.");
         if notes > 0 {
             append_sentence(&mut text, &say!(self, "Notes to be deleted: {notes}."));
         }
@@ -98,7 +98,7 @@ impl Language {
     #[must_use]
     pub fn alike(self, until_us: u64) -> String {
         let time = self.seconds(until_us);
-        say!(self, "Up to {time} s, the different interventions have had no effect.",)
+        say!(self, "Up to {time} s, the different interventions have had no effect.")
     }
 
     /// When two branches first differ.

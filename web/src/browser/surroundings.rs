@@ -253,8 +253,8 @@ fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Act
     false
 }
 
-/// Tells whether a key belongs to an input method. The first key of a composition, and in Safari the
-/// last, show that only by their code.
+/// Tells whether a key belongs to an input method. The first key of a composition, and in Safari
+/// the last, show that only by their code.
 fn is_composing(event: &KeyboardEvent) -> bool {
     const INPUT_METHOD_CODE: u32 = 229;
     event.is_composing() || event.key_code() == INPUT_METHOD_CODE

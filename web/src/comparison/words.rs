@@ -47,7 +47,7 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
             VerdictKind::Intermittent => {
                 say!(language, "{name} answers with gaps.")
             }
-            VerdictKind::OnlySome => say!(language, "{name} leaves a client unanswered.",),
+            VerdictKind::OnlySome => say!(language, "{name} leaves a client unanswered."),
             VerdictKind::Stops => say!(language, "{name} stops."),
             VerdictKind::TimesOut => {
                 say!(language, "{name} is too slow.")
@@ -67,7 +67,7 @@ pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
 pub(super) fn title(language: Language, script: &Script) -> String {
     let machines = script.machines;
     match language.text(&script.question) {
-        "" => say!(language, "{machines} machines, the same faults. Each protocol’s worst phase:",),
+        "" => say!(language, "{machines} machines, the same faults. Each protocol’s worst phase:"),
         question => question.to_owned(),
     }
 }
@@ -81,7 +81,7 @@ pub(super) fn replay(language: Language, replay: Replay) -> Option<&'static str>
             "A newer Lockstep made this link. The runs here differ from its author’s.",
         ),
         Replay::Differs => {
-            tr!(language, "These runs differ from the ones that the link’s author saw.",)
+            tr!(language, "These runs differ from the ones that the link’s author saw.")
         }
     })
 }
@@ -182,15 +182,15 @@ pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
     match mistake {
         Mistake::Duration => {
             let [low, high] = [DURATION_US.low, DURATION_US.high].map(|it| language.brief(it));
-            say!(language, "The duration must be a number from {low} to {high} seconds.",)
+            say!(language, "The duration must be a number from {low} to {high} seconds.")
         }
         Mistake::At(_, end_us) => {
             let end = language.brief(*end_us);
-            say!(language, "The time must be a number of seconds before the end at {end} s.",)
+            say!(language, "The time must be a number of seconds before the end at {end} s.")
         }
         Mistake::By(_) => {
             let [low, high] = [SLOWDOWN_US.low, SLOWDOWN_US.high].map(|it| it / MILLISECOND_US);
-            say!(language, "The extra delay must be a number from {low} to {high} ms.",)
+            say!(language, "The extra delay must be a number from {low} to {high} ms.")
         }
         Mistake::Refused(_, problem) => {
             let wrong = language.wrong(&problem.wrong);

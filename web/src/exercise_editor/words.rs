@@ -17,23 +17,23 @@ pub(super) const FINISHED: Text = text!("done", context = "state of a step");
 pub(super) const REMOVE: Text = text!("Remove");
 pub(super) const RETRY: Text = text!("Try again");
 pub(super) const WORKER_FAILED: Text =
-    text!("The calculation could not start. Check your connection.",);
+    text!("The calculation could not start. Check your connection.");
 pub(super) const TOO_LARGE: Text =
-    text!("This run is too large to be marked. Let it end earlier in step 1.",);
+    text!("This run is too large to be marked. Let it end earlier in step 1.");
 
 pub(super) const HOW_TO_PLAY: Text = text!(
     "Go to a moment on the timeline, then act in the picture: select a node and crash it, cut a \
      link or send a request. You can choose another lab at the top.",
 );
-pub(super) const WHO_SEES: Text = text!("Students get the set-up, and must find the solution.",);
+pub(super) const WHO_SEES: Text = text!("Students get the set-up, and must find the solution.");
 pub(super) const SET_UP: Text = text!("Set-up");
 pub(super) const SOLUTION: Text = text!("Solution");
 pub(super) const NO_MOVE: Text =
-    text!("Students cannot make this move, so it belongs to the set-up.",);
+    text!("Students cannot make this move, so it belongs to the set-up.");
 
 pub(super) const PROPOSED: Text =
-    text!("Tap what students must achieve. The proposals follow from your solution.",);
-pub(super) const PROPOSING: Text = text!("Comparing your solution with doing nothing…",);
+    text!("Tap what students must achieve. The proposals follow from your solution.");
+pub(super) const PROPOSING: Text = text!("Comparing your solution with doing nothing…");
 pub(super) const NO_DIFFERENCE: Text = text!(
     "No effect of your moves was found. Let the run end later in step 1, or type a condition.",
 );
@@ -63,11 +63,11 @@ pub(super) const ALLOW_MORE: Text = text!("Allow another move");
 
 pub(super) const TRYING: Text = text!("Trying variants and random moves…");
 pub(super) const NOT_ALLOWED: Text =
-    text!("Your solution is not among the allowed moves. Check them in step 3.",);
+    text!("Your solution is not among the allowed moves. Check them in step 3.");
 pub(super) const UNMET: Text = text!("Your solution does not meet:");
 pub(super) const NEEDS_NO_MOVE: Text =
-    text!("Doing nothing reaches the goal. Add a condition that needs your moves.",);
-pub(super) const REACHES: Text = text!("Your solution reaches the goal; doing nothing does not.",);
+    text!("Doing nothing reaches the goal. Add a condition that needs your moves.");
+pub(super) const REACHES: Text = text!("Your solution reaches the goal; doing nothing does not.");
 pub(super) const SAME_FOR_ALL: Text = text!(
     "All students get the same exercise, so a copied solution always passes. No variation was \
      found in which your solution works for everyone. A goal that names a node, such as the \
@@ -86,9 +86,9 @@ pub(super) const IDEA_IS_FREE: Text = text!(
      explanation too.",
 );
 pub(super) const EASY_TO_GUESS: Text =
-    text!("Guessing works: add a condition, or allow fewer moves.",);
+    text!("Guessing works: add a condition, or allow fewer moves.");
 pub(super) const CUT_SHORT: Text =
-    text!("The run is long, so the trial tried fewer cases. An earlier end allows more.",);
+    text!("The run is long, so the trial tried fewer cases. An earlier end allows more.");
 pub(super) const LINK: Text = text!("Link for the students");
 pub(super) const COPY: Text = text!("Copy the link");
 pub(super) const TRY: Text = text!("Try it as a student");
@@ -103,7 +103,7 @@ pub(super) const HOMEWORK: Text = text!(
     "Use it for homework, not for exams: anyone who runs the simulator can search for an answer.",
 );
 pub(super) const LOCAL: Text =
-    text!("This address works only on your computer. Give your students the file instead.",);
+    text!("This address works only on your computer. Give your students the file instead.");
 
 pub(super) const fn step(step: Step) -> Text {
     match step {

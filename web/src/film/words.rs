@@ -36,17 +36,17 @@ impl Language {
         match word {
             FilmWord::Button => tr!(self, "Export video…"),
             FilmWord::About => {
-                tr!(self, "Record the stage between two moments of the run, for chats and slides.",)
+                tr!(self, "Record the stage between two moments of the run, for chats and slides.")
             }
             FilmWord::From => tr!(self, "From second"),
             FilmWord::To => tr!(self, "to second"),
             FilmWord::Gif => tr!(self, "Make a GIF"),
             FilmWord::Video => tr!(self, "Make a video"),
             FilmWord::Hint => {
-                tr!(self, "A GIF plays in any chat or slide. A video is smoother and smaller.",)
+                tr!(self, "A GIF plays in any chat or slide. A video is smoother and smaller.")
             }
             FilmWord::Stop => tr!(self, "Stop"),
-            FilmWord::NoTimes => tr!(self, "Enter two times in seconds, the earlier one first.",),
+            FilmWord::NoTimes => tr!(self, "Enter two times in seconds, the earlier one first."),
             FilmWord::NoVideo => tr!(
                 self,
                 "The video could not be made. It needs HTTPS and a browser with a video encoder. \

@@ -23,7 +23,7 @@ const FILLERS: Text =
 const SYNONYMS: Text =
     // Translators: Pairs of single words in small letters, separated by commas: a word that people
     // search for, "=", and the word that your translation uses. List your language's own.
-    text!("coordinator=leader, master=leader",);
+    text!("coordinator=leader, master=leader");
 
 /// Of a longer word only so many letters count: "idempotency" finds "idempotent".
 const ROOT_LETTERS: usize = 7;

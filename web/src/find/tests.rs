@@ -190,7 +190,7 @@ fn a_heading_of_an_earlier_release_finds_the_stories_under_todays() {
     assert!(stories("all questions").len() > 50);
     for (former, heading) in FORMER_HEADINGS {
         assert!(!stories(heading).is_empty(), "{heading}");
-        for language in Language::all() {
+        for language in Language::complete() {
             assert_eq!(stories(language.translate(former)), stories(heading), "{heading}");
         }
     }

@@ -84,12 +84,12 @@ impl Language {
                 tr!(self, "Contents", context = "table of contents")
             }
             FindWord::Challenges => tr!(self, "Challenges"),
-            FindWord::Compared => tr!(self, "The same faults under Raft, Multi-Paxos and PBFT",),
+            FindWord::Compared => tr!(self, "The same faults under Raft, Multi-Paxos and PBFT"),
             FindWord::Logs => tr!(self, "Open your own logs"),
             FindWord::Nearest => tr!(self, "Nearest in Lockstep"),
             FindWord::ForCourse => tr!(self, "For a course"),
             FindWord::Reports => {
-                tr!(self, "Simulated from public reports, with what would have helped",)
+                tr!(self, "Simulated from public reports, with what would have helped")
             }
             FindWord::Play => tr!(self, "Play", context = "start a story"),
             FindWord::CopyLink => tr!(self, "Copy link"),
@@ -115,7 +115,7 @@ impl Language {
             FindWord::Topic => tr!(self, "Topic"),
             FindWord::Questions => tr!(self, "Stories"),
             FindWord::Books => {
-                tr!(self, "The numbers are each week's chapters and sections in these books:",)
+                tr!(self, "The numbers are each week's chapters and sections in these books:")
             }
         }
     }
@@ -186,7 +186,7 @@ impl Language {
                  This copy's address, {address}, works only on the computer that serves it.",
             );
         }
-        say!(self, "To play a story, open {address} followed by the text below its question.",)
+        say!(self, "To play a story, open {address} followed by the text below its question.")
     }
 
     /// Names a week of the course as a list.
@@ -225,7 +225,7 @@ impl Language {
         let result = if seen == parts {
             self.find(FindWord::TourFinished).to_owned()
         } else {
-            say!(self, "The tour ends here. You have seen {seen} of its {parts} parts.",)
+            say!(self, "The tour ends here. You have seen {seen} of its {parts} parts.")
         };
         sentences([result, self.right_guesses(score)])
     }

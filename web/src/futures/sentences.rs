@@ -41,15 +41,15 @@ impl Language {
         match &asked.question {
             Question::CanHappen { query, .. } => {
                 let question = self.question(session.config().lab(), query);
-                say!(self, "{question} At {end} s, reseeded from {at} s.",)
+                say!(self, "{question} At {end} s, reseeded from {at} s.")
             }
             Question::GoWrong { .. } => {
                 say!(self, "Failure to search for, from {at} s: {goal}")
             }
             _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => {
-                say!(self, "In how many futures, with random faults: {goal}?",)
+                say!(self, "In how many futures, with random faults: {goal}?")
             }
-            _ => say!(self, "In how many futures, by {end} s: {goal}?",),
+            _ => say!(self, "In how many futures, by {end} s: {goal}?"),
         }
     }
 
@@ -80,10 +80,10 @@ impl Language {
                 "Not found in {tried} futures with these faults.",
             ),
             Some((time, true)) => {
-                say!(self, "No fault is needed: it happens in your own run by {time} s.",)
+                say!(self, "No fault is needed: it happens in your own run by {time} s.")
             }
             Some((time, false)) => {
-                say!(self, "It can happen by {time} s (future no. {tried}). Steps to reproduce:",)
+                say!(self, "It can happen by {time} s (future no. {tried}). Steps to reproduce:")
             }
         }
     }
@@ -112,7 +112,7 @@ impl Language {
             ),
         };
         Some(match course.is_beyond_luck {
-            true => say!(self, "Other seeds change nothing, so random faults were added. {said}",),
+            true => say!(self, "Other seeds change nothing, so random faults were added. {said}"),
             false => said,
         })
     }
@@ -304,7 +304,7 @@ impl Language {
     ) -> String {
         match is_enough {
             true => say!(self, "{name} could also win with its log."),
-            false => say!(self, "{name}'s log gets at most {votes} of {voters} votes.",),
+            false => say!(self, "{name}'s log gets at most {votes} of {voters} votes."),
         }
     }
 
@@ -335,7 +335,7 @@ impl Language {
             None if session.seed() != asked.run.seed => {
                 say!(self, "The same start, with a different seed.")
             }
-            None => say!(self, "The same run up to {time} s, then a different future.",),
+            None => say!(self, "The same run up to {time} s, then a different future."),
         };
         let state = |query: &str| self.statement(lab, query, &session.answer(query));
         let end = match &asked.outcome {

@@ -80,22 +80,22 @@ impl Language {
                 tr!(self, "Change how all links behave")
             }
             Command::Luck => {
-                tr!(self, "Continue with a new seed: different delays, losses and timeouts",)
+                tr!(self, "Continue with a new seed: different delays, losses and timeouts")
             }
             Command::Clock => {
                 tr!(self, "Change the selected node's clock")
             }
-            Command::Disk => tr!(self, "Slow down or hang the selected node's disk",),
+            Command::Disk => tr!(self, "Slow down or hang the selected node's disk"),
             Command::Settings => {
-                tr!(self, "Toggle a feature, or compare the run with and without it",)
+                tr!(self, "Toggle a feature, or compare the run with and without it")
             }
             Command::Transfer => {
                 tr!(self, "Transfer leadership to another server")
             }
             Command::Lie => {
-                tr!(self, "Split the selected server into two copies that lie, or stop its lie",)
+                tr!(self, "Split the selected server into two copies that lie, or stop its lie")
             }
-            Command::Members => tr!(self, "Add, remove, promote or demote servers",),
+            Command::Members => tr!(self, "Add, remove, promote or demote servers"),
         }
     }
 
@@ -123,12 +123,12 @@ impl Language {
             Aim::Cut { from, to, both_ways } => {
                 let arrow = if *both_ways { "↔" } else { "→" };
                 let (from, to) = (names.name(*from), names.name(*to));
-                say!(self, "Release to cut {from} {arrow} {to}. Shift: one way.",)
+                say!(self, "Release to cut {from} {arrow} {to}. Shift: one way.")
             }
             Aim::Part(one, other) => {
                 let (one, other) = (side(one), side(other));
                 // Translators: {one} and {other} are lists of nodes.
-                say!(self, "Release to partition {one} from {other}.",)
+                say!(self, "Release to partition {one} from {other}.")
             }
             Aim::Deliver(message) => {
                 let message = names.message(*message);
@@ -136,7 +136,7 @@ impl Language {
             }
             Aim::Delay(message, by_us) => {
                 let (message, by) = (names.message(*message), self.duration(*by_us));
-                say!(self, "Release to delay {message} by {by}.",)
+                say!(self, "Release to delay {message} by {by}.")
             }
         }
     }
@@ -238,7 +238,7 @@ impl Language {
             }
             Fault::BelowItsLower => tr!(self, "Must be at least the minimum.").to_owned(),
             Fault::NotDealtOut(groups) => {
-                say!(self, "Must be divisible by {groups}, the number of groups.",)
+                say!(self, "Must be divisible by {groups}, the number of groups.")
             }
         }
     }

@@ -79,9 +79,9 @@ pub(super) fn kind(language: Language, target: &Target) -> String {
 fn unknown(language: Language, problem: &Problem) -> String {
     match &problem.wrong {
         Wrong::NoSuchName(name) => {
-            say!(language, "This version of Lockstep has no “{name}”. A newer one may have it.",)
+            say!(language, "This version of Lockstep has no “{name}”. A newer one may have it.")
         }
-        _ => say!(language, "This item needs a newer version of Lockstep.",),
+        _ => say!(language, "This item needs a newer version of Lockstep."),
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
             let problem = language.problem(problem);
             say!(language, "This cannot be added: {problem}.")
         }
-        Refusal::Nested => say!(language, "A list cannot hold another list.",),
+        Refusal::Nested => say!(language, "A list cannot hold another list."),
         Refusal::Solution => say!(
             language,
             "This link holds a solution. Add the link that the exercise editor gives for students.",
@@ -113,11 +113,11 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
                  that marking can tell them apart.",
             )
         }
-        Refusal::TooManyItems => say!(language, "A list holds at most {MAX_ITEMS} items.",),
+        Refusal::TooManyItems => say!(language, "A list holds at most {MAX_ITEMS} items."),
         Refusal::TooManyTasks => {
-            say!(language, "A list holds at most {MAX_TASKS} exercises and challenges.",)
+            say!(language, "A list holds at most {MAX_TASKS} exercises and challenges.")
         }
-        Refusal::TooLong => say!(language, "With this item, the list's link would be too long.",),
+        Refusal::TooLong => say!(language, "With this item, the list's link would be too long."),
     }
 }
 
@@ -125,6 +125,6 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
 pub(super) fn length_warning(language: Language, link: &str) -> Option<String> {
     let count = link.len();
     (count > LONGEST_LINK).then(|| {
-        say!(language, "The link has {count} characters. Some chats and forms cut such links.",)
+        say!(language, "The link has {count} characters. Some chats and forms cut such links.")
     })
 }

@@ -90,7 +90,7 @@ impl Language {
         if !is_broad {
             return say!(self, "Write from {origin}, {leader} in …");
         }
-        say!(self, "One write from {origin}, with the {leader} in …",)
+        say!(self, "One write from {origin}, with the {leader} in …")
     }
 
     /// Returns the label of the latest write's bar.

@@ -31,7 +31,7 @@ impl Language {
     pub fn metrics(self, word: MetricWord) -> &'static str {
         match word {
             MetricWord::Metrics => tr!(self, "Metrics"),
-            MetricWord::Opens => tr!(self, "Show charts of this run instead of the stage",),
+            MetricWord::Opens => tr!(self, "Show charts of this run instead of the stage"),
             MetricWord::Measuring => tr!(self, "Measuring the run …"),
             MetricWord::All => tr!(self, "all", context = "sum over nodes"),
             MetricWord::Each => tr!(self, "each", context = "per node"),

@@ -167,7 +167,7 @@ impl Marks<'_> {
         let left = frame.x(time_us).min(f64::from(frame.width) - whole_px).max(0.0);
         let time = page.language.seconds(time_us);
         let name = say!(page.language, "{label} at {time} s");
-        let hint = tr!(page.language, "Drag to move. With keys: ← → and Enter, or Delete.",);
+        let hint = tr!(page.language, "Drag to move. With keys: ← → and Enter, or Delete.");
         html! {
             <g
                 key={index}

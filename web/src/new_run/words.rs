@@ -66,7 +66,7 @@ impl Language {
     /// Where the form begins.
     #[must_use]
     pub fn begins_from(self) -> &'static str {
-        tr!(self, "Start a new run, based on the current run's configuration.",)
+        tr!(self, "Start a new run, based on the current run's configuration.")
     }
 
     /// Keeps the interventions.
@@ -110,7 +110,7 @@ impl Language {
     #[must_use]
     pub fn unwise(self, count: usize) -> String {
         // Translators: {count} is the number of warnings.
-        say!(self, "⚠ {count}: the cluster may run poorly. You can still start it.",)
+        say!(self, "⚠ {count}: the cluster may run poorly. You can still start it.")
     }
 
     /// From where to where a number goes.
@@ -135,48 +135,48 @@ impl Language {
     #[must_use]
     pub fn presets_come_along(self, servers: &str) -> String {
         // Translators: {servers} is a list of names.
-        say!(self, "{servers} start with the logs from this run's file.",)
+        say!(self, "{servers} start with the logs from this run's file.")
     }
 
     /// What a number does.
     #[must_use]
     pub fn effect(self, field: Field) -> &'static str {
         match field {
-            Field::Servers => tr!(self, "A majority must agree; the rest may fail.",),
+            Field::Servers => tr!(self, "A majority must agree; the rest may fail."),
             Field::Clients => {
                 tr!(self, "Clients send requests to the servers.")
             }
             Field::ElectionMin => {
-                tr!(self, "A follower starts an election after this long without a leader.",)
+                tr!(self, "A follower starts an election after this long without a leader.")
             }
-            Field::ElectionMax => tr!(self, "A wider range makes split votes rarer.",),
-            Field::Heartbeat => tr!(self, "How often the leader sends heartbeats.",),
+            Field::ElectionMax => tr!(self, "A wider range makes split votes rarer."),
+            Field::Heartbeat => tr!(self, "How often the leader sends heartbeats."),
             Field::MostEntries => {
-                tr!(self, "Larger batches help a lagging follower catch up faster.",)
+                tr!(self, "Larger batches help a lagging follower catch up faster.")
             }
             Field::DelayMin | Field::DelayMax => self.delay_effect(field),
-            Field::Loss => tr!(self, "The share of messages that are lost.",),
+            Field::Loss => tr!(self, "The share of messages that are lost."),
             Field::Duplicate => {
                 tr!(self, "The share of messages that arrive twice.")
             }
             Field::Reorder => {
-                tr!(self, "The share of messages delayed so that later ones arrive first.",)
+                tr!(self, "The share of messages delayed so that later ones arrive first.")
             }
             Field::SyncMin | Field::SyncMax => {
-                tr!(self, "Time for a disk write. Servers reply only after it finishes.",)
+                tr!(self, "Time for a disk write. Servers reply only after it finishes.")
             }
             Field::RequestTimeout => {
-                tr!(self, "A client gives up after this long; the outcome is then unknown.",)
+                tr!(self, "A client gives up after this long; the outcome is then unknown.")
             }
-            Field::Retry => tr!(self, "How long a client waits to retry if it finds no leader.",),
-            Field::Load => tr!(self, "Mean time between a client's requests. Empty: manual only.",),
+            Field::Retry => tr!(self, "How long a client waits to retry if it finds no leader."),
+            Field::Load => tr!(self, "Mean time between a client's requests. Empty: manual only."),
         }
     }
 
     fn delay_effect(self, field: Field) -> &'static str {
         match field {
-            Field::DelayMin => tr!(self, "The shortest time a message takes.",),
-            _ => tr!(self, "The longest time; keep it far below the election timeout.",),
+            Field::DelayMin => tr!(self, "The shortest time a message takes."),
+            _ => tr!(self, "The longest time; keep it far below the election timeout."),
         }
     }
 
@@ -221,10 +221,10 @@ impl Language {
             ),
             Warning::ShortRequests { answer_us } => {
                 let time = self.duration(answer_us);
-                say!(self, "A reply can take {time}: clients will time out before it arrives.",)
+                say!(self, "A reply can take {time}: clients will time out before it arrives.")
             }
             Warning::DoubledRequests => {
-                tr!(self, "Without client sessions, a duplicated request is applied twice.",)
+                tr!(self, "Without client sessions, a duplicated request is applied twice.")
                     .to_owned()
             }
             _ => self.settings_warning(warning).to_owned(),

@@ -29,15 +29,15 @@ impl Language {
             PaperWord::PrintHandout => tr!(self, "Print a handout"),
             PaperWord::Print => tr!(self, "Print"),
             PaperWord::PlayIt => {
-                tr!(self, "Scan the code to play this story and try your own faults.",)
+                tr!(self, "Scan the code to play this story and try your own faults.")
             }
             PaperWord::NoCodeForLocal => tr!(
                 self,
                 "No QR code: this page's address works only on the computer that serves it. For a \
                  code that phones can open, use a published copy of Lockstep.",
             ),
-            PaperWord::Cover => tr!(self, "Answer before you turn the page.",),
-            PaperWord::Counting => tr!(self, "Playing futures for the handout's answers…",),
+            PaperWord::Cover => tr!(self, "Answer before you turn the page."),
+            PaperWord::Counting => tr!(self, "Playing futures for the handout's answers…"),
             PaperWord::FuturesAnswer => tr!(
                 self,
                 "This answer needs many simulated runs. Use the page's print button to include it.",

@@ -42,7 +42,7 @@ impl Language {
             QuizWord::Again => tr!(self, "Another bug"),
             QuizWord::Name => tr!(self, "Name the bug"),
             QuizWord::Broken => {
-                tr!(self, "A check fails: something is broken.",)
+                tr!(self, "A check fails: something is broken.")
             }
         }
     }

@@ -32,13 +32,13 @@ impl Language {
     #[must_use]
     pub fn reason(self, reason: Reason) -> &'static str {
         match reason {
-            Reason::SelectNode => tr!(self, "Select a server or a client first.",),
+            Reason::SelectNode => tr!(self, "Select a server or a client first."),
             Reason::CannotLie => {
                 tr!(self, "This node cannot lie.")
             }
             Reason::NoDisk => tr!(self, "This node has no disk."),
             Reason::NothingWaits => {
-                tr!(self, "No message waits. Fire a timer, or tap a node for its menu.",)
+                tr!(self, "No message waits. Fire a timer, or tap a node for its menu.")
             }
             Reason::NothingToUndo => {
                 tr!(self, "There is no move to undo.")
@@ -47,13 +47,13 @@ impl Language {
                 tr!(self, "There is no move to redo.")
             }
             Reason::ClientsBusy => {
-                tr!(self, "No client is free. Play on until one has its answer.",)
+                tr!(self, "No client is free. Play on until one has its answer.")
             }
             Reason::SelectServer => {
                 tr!(self, "Select a server first.")
             }
-            Reason::SelectMessage => tr!(self, "Select a message in flight first.",),
-            Reason::MessageGone => tr!(self, "This message is no longer in flight.",),
+            Reason::SelectMessage => tr!(self, "Select a message in flight first."),
+            Reason::MessageGone => tr!(self, "This message is no longer in flight."),
             Reason::IsDown => {
                 tr!(self, "This node is down: restart it.")
             }
@@ -61,7 +61,7 @@ impl Language {
             Reason::IsPaused => {
                 tr!(self, "This node is paused: resume it.")
             }
-            Reason::NoTimer => tr!(self, "No timer is running on this server.",),
+            Reason::NoTimer => tr!(self, "No timer is running on this server."),
             Reason::NobodyElse => {
                 tr!(self, "There is no other node.")
             }
@@ -69,9 +69,9 @@ impl Language {
             Reason::NoClients => {
                 tr!(self, "This cluster has no client.")
             }
-            Reason::OneSided => tr!(self, "Choose at least one server, and leave at least one.",),
+            Reason::OneSided => tr!(self, "Choose at least one server, and leave at least one."),
             Reason::Travelling => {
-                tr!(self, "The page is still replaying.",)
+                tr!(self, "The page is still replaying.")
             }
             Reason::AtStart => {
                 tr!(self, "This is the beginning.")
@@ -80,12 +80,12 @@ impl Language {
                 tr!(self, "There is no leader now.")
             }
             Reason::NoAmount => {
-                tr!(self, "The amount must be a whole number from 0 to 4 294 967 295.",)
+                tr!(self, "The amount must be a whole number from 0 to 4 294 967 295.")
             }
             Reason::NoNote => {
                 tr!(self, "No more notes in this direction.")
             }
-            Reason::NothingAhead => tr!(self, "Nothing more will happen by itself.",),
+            Reason::NothingAhead => tr!(self, "Nothing more will happen by itself."),
         }
     }
 
@@ -187,7 +187,7 @@ impl Language {
                 let is_enough = servers.len() >= usize::from(*majority);
                 let servers = self.list(servers);
                 return if is_enough {
-                    say!(self, "Lost, though {servers} had stored it.",)
+                    say!(self, "Lost, though {servers} had stored it.")
                 } else {
                     say!(
                         self,
@@ -196,7 +196,7 @@ impl Language {
                     )
                 };
             }
-            State::Committed => tr!(self, "Committed: a majority has stored it.",),
+            State::Committed => tr!(self, "Committed: a majority has stored it."),
             State::NotTaken if outcome == OutcomeView::Ok => {
                 tr!(self, "Answered without a log entry.")
             }
@@ -213,7 +213,7 @@ impl Language {
         match turn {
             Turn::Parted(choice) => self.choice(names, choice),
             Turn::Taken { leader, index, term } => {
-                say!(self, "{leader} appends it to its log: entry {index}, term {term}.",)
+                say!(self, "{leader} appends it to its log: entry {index}, term {term}.")
             }
             Turn::Committed { leader } => {
                 say!(self, "{leader} commits it.")
@@ -222,20 +222,20 @@ impl Language {
                 say!(self, "The read returns {client}'s write: {write}.")
             }
             Turn::Saw { client: None, write } => {
-                say!(self, "The read returns a value from the initial log: {write}.",)
+                say!(self, "The read returns a value from the initial log: {write}.")
             }
             Turn::SawNothing => tr!(self, "The key had not been written yet.").to_owned(),
             Turn::Overtaken { leader, term } => {
-                say!(self, "{leader} becomes leader in term {term} without this entry.",)
+                say!(self, "{leader} becomes leader in term {term} without this entry.")
             }
             Turn::Removed { server, leader: Some(leader) } => {
-                say!(self, "{server} removes it to match {leader}'s log.",)
+                say!(self, "{server} removes it to match {leader}'s log.")
             }
             Turn::Removed { server, leader: None } => {
                 say!(self, "{server} removes it.")
             }
             Turn::Forgotten { server } => {
-                say!(self, "{server} crashed before writing it to disk.",)
+                say!(self, "{server} crashed before writing it to disk.")
             }
         }
     }

@@ -88,13 +88,13 @@ impl Language {
                 tr!(self, "No saved runs yet.")
             }
             SavedWord::LastRuns => tr!(self, "Recent runs"),
-            SavedWord::LastRunsHint => tr!(self, "Autosaved until newer runs replace them.",),
+            SavedWord::LastRunsHint => tr!(self, "Autosaved until newer runs replace them."),
             SavedWord::Rename => tr!(self, "Rename"),
             SavedWord::Delete => tr!(self, "Delete"),
             SavedWord::ReallyDelete => tr!(self, "Delete for good"),
             SavedWord::Files => tr!(self, "Scenario files"),
             SavedWord::DropHint => {
-                tr!(self, "You can also drop a scenario or your own logs anywhere on the page.",)
+                tr!(self, "You can also drop a scenario or your own logs anywhere on the page.")
             }
             SavedWord::Exports => {
                 tr!(self, "Export this run up to here")
@@ -107,12 +107,12 @@ impl Language {
             SavedWord::Stop => tr!(self, "Stop"),
             SavedWord::Details => tr!(self, "Link and embed code"),
             SavedWord::Copy => tr!(self, "Copy", context = "verb: to the clipboard"),
-            SavedWord::IsCopied => tr!(self, "The link is in your clipboard.",),
+            SavedWord::IsCopied => tr!(self, "The link is in your clipboard."),
             SavedWord::CopyYourself => {
-                tr!(self, "The browser blocked copying. Select the link and copy it yourself.",)
+                tr!(self, "The browser blocked copying. Select the link and copy it yourself.")
             }
             SavedWord::TooLong => {
-                tr!(self, "Some apps truncate links this long. Send the file instead.",)
+                tr!(self, "Some apps truncate links this long. Send the file instead.")
             }
             SavedWord::Embed => {
                 tr!(self, "For slides and course pages")
@@ -131,14 +131,14 @@ impl Language {
         match said {
             Said::Kept => tr!(self, "Saved in this browser."),
             Said::Refused => {
-                tr!(self, "Browser storage is full or blocked. Delete a run, or save a file.",)
+                tr!(self, "Browser storage is full or blocked. Delete a run, or save a file.")
             }
             Said::NameTaken => {
                 tr!(self, "Another run has this name.")
             }
             Said::Copied => tr!(self, "Copied."),
             Said::NotCopied => {
-                tr!(self, "The browser blocked copying.",)
+                tr!(self, "The browser blocked copying.")
             }
         }
     }
@@ -147,14 +147,14 @@ impl Language {
     #[must_use]
     pub fn link_length(self, characters: usize) -> String {
         let [characters, most] = [characters, LONGEST_LINK].map(|count| grouped(count as u64));
-        say!(self, "{characters} characters; up to {most} is safe to send anywhere.",)
+        say!(self, "{characters} characters; up to {most} is safe to send anywhere.")
     }
 
     /// What is in a link.
     #[must_use]
     pub fn inside(self, inside: Inside) -> String {
         let Inside { choices, branches, notes } = inside;
-        say!(self, "Interventions: {choices}, branches: {branches}, notes: {notes}.",)
+        say!(self, "Interventions: {choices}, branches: {branches}, notes: {notes}.")
     }
 
     /// When a run was kept, and how long its link is.
@@ -170,6 +170,6 @@ impl Language {
     pub fn last_run(self, last: &Last) -> String {
         let (date, lab) = (to_the_minute(&last.date), self.lab(last.lab));
         let (time, choices) = (self.seconds(last.time_us), last.choices);
-        say!(self, "{date} · {lab}, at {time} s · interventions: {choices}",)
+        say!(self, "{date} · {lab}, at {time} s · interventions: {choices}")
     }
 }

@@ -12,14 +12,14 @@ impl Language {
             Wrong::NeverAnswered(answer) => {
                 say!(self, "the answer is never “{answer}”")
             }
-            Wrong::NeverHappens(event) => say!(self, "“{event}” never happens in this lab",),
+            Wrong::NeverHappens(event) => say!(self, "“{event}” never happens in this lab"),
             Wrong::NotComparable(query) => {
                 say!(self, "the answer to “{query}” is not a number")
             }
             Wrong::AfterCondition(rest) => {
                 say!(self, "the condition ends before “{rest}”")
             }
-            Wrong::NotA(Kind::Time) => say!(self, "the answer must be a time, such as 500ms",),
+            Wrong::NotA(Kind::Time) => say!(self, "the answer must be a time, such as 500ms"),
             Wrong::NotA(_) => {
                 say!(self, "the answer must be a number")
             }

@@ -170,7 +170,7 @@ impl Language {
     /// A text that is no regular expression.
     #[must_use]
     pub fn wrong_expression(self, why: &str) -> String {
-        say!(self, "Invalid regular expression ({why}): showing everything.",)
+        say!(self, "Invalid regular expression ({why}): showing everything.")
     }
 
     /// What the step buttons go to.
@@ -259,11 +259,11 @@ impl Language {
         match silence.awaited {
             // Translators: Lines that begin with "because" follow this and the next texts.
             Awaited::Leader(_) if silence.obstacles.iter().any(is_ignored) => {
-                say!(self, "{node}'s timer has not been reset since {since} s,",)
+                say!(self, "{node}'s timer has not been reset since {since} s,")
             }
             Awaited::Leader(leader) => {
                 let leader = names.name(leader);
-                say!(self, "{node} has heard nothing from the leader, {leader}, since {since} s,",)
+                say!(self, "{node} has heard nothing from the leader, {leader}, since {since} s,")
             }
             Awaited::Candidate(candidate) => {
                 let candidate = names.name(candidate);
@@ -273,18 +273,18 @@ impl Language {
                 )
             }
             Awaited::Votes => {
-                say!(self, "{node} has asked for votes since {since} s and has no majority,",)
+                say!(self, "{node} has asked for votes since {since} s and has no majority,")
             }
             Awaited::Nobody => {
-                say!(self, "{node} has heard from no leader since {since} s: there was none.",)
+                say!(self, "{node} has heard from no leader since {since} s: there was none.")
             }
             Awaited::Sign(silent) => {
                 let silent = names.name(silent);
-                say!(self, "{node} has heard nothing from {silent} since {since} s,",)
+                say!(self, "{node} has heard nothing from {silent} since {since} s,")
             }
             Awaited::Answer(server) => {
                 let server = names.name(server);
-                say!(self, "{node} has had no answer from {server} since {since} s,",)
+                say!(self, "{node} has had no answer from {server} since {since} s,")
             }
         }
     }
@@ -301,15 +301,15 @@ impl Language {
             Hindrance::Paused => {
                 say!(self, "because {from} was paused.")
             }
-            Hindrance::Cut => say!(self, "because the link {from} → {to} is cut.",),
+            Hindrance::Cut => say!(self, "because the link {from} → {to} is cut."),
             Hindrance::Disconnected => {
-                say!(self, "because the connection between {from} and {to} broke.",)
+                say!(self, "because the connection between {from} and {to} broke.")
             }
             Hindrance::Lost => {
-                say!(self, "because the network lost {count} of {from}'s messages to {to}.",)
+                say!(self, "because the network lost {count} of {from}'s messages to {to}.")
             }
             Hindrance::LostByHand => {
-                say!(self, "because an intervention dropped {count} of {from}'s messages to {to}.",)
+                say!(self, "because an intervention dropped {count} of {from}'s messages to {to}.")
             }
             Hindrance::Late => say!(
                 self,
@@ -320,9 +320,9 @@ impl Language {
                 "because an intervention held back {count} of {from}'s messages to {to}.",
             ),
             Hindrance::Unread => {
-                say!(self, "because {to} itself was paused and has not read {from}'s messages.",)
+                say!(self, "because {to} itself was paused and has not read {from}'s messages.")
             }
-            Hindrance::Ignored => say!(self, "because it ignored {count} of {from}'s heartbeats.",),
+            Hindrance::Ignored => say!(self, "because it ignored {count} of {from}'s heartbeats."),
             Hindrance::SteppedDown => {
                 say!(self, "because {from} is no longer the leader.")
             }
@@ -347,11 +347,11 @@ impl Language {
         match finding {
             Finding::Searching { step } => {
                 let step = grouped(*step);
-                say!(self, "Searching: step {step}. Esc stops.",)
+                say!(self, "Searching: step {step}. Esc stops.")
             }
             Finding::Nothing { backwards: true } => tr!(self, "None before this.").to_owned(),
             Finding::Nothing { backwards: false } => {
-                tr!(self, "None found in the range searched.",).to_owned()
+                tr!(self, "None found in the range searched.").to_owned()
             }
             Finding::Found(event) => {
                 let (time, sentence) = (self.seconds(event.time_us), self.sentence(names, event));

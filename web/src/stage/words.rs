@@ -161,7 +161,7 @@ impl Language {
     /// What the value means that an entry was given in advance.
     #[must_use]
     pub fn preset_value(self, index: &str, term: &str) -> String {
-        say!(self, "{index}@{term}: the value of entry {index}, written in term {term}",)
+        say!(self, "{index}@{term}: the value of entry {index}, written in term {term}")
     }
 
     /// What the numbers in a long log mean.
@@ -174,16 +174,16 @@ impl Language {
     #[must_use]
     pub fn clogged_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         let arrow = if both_ways { "↔" } else { "→" };
-        say!(self, "{from} {arrow} {to} is slower or less reliable than other links",)
+        say!(self, "{from} {arrow} {to} is slower or less reliable than other links")
     }
 
     /// A connection that carries nothing.
     #[must_use]
     pub fn broken_connection(self, one: NodeName, other: NodeName, opens: bool) -> String {
         if opens {
-            say!(self, "{one} and {other} are reconnecting",)
+            say!(self, "{one} and {other} are reconnecting")
         } else {
-            say!(self, "The connection between {one} and {other} is broken",)
+            say!(self, "The connection between {one} and {other} is broken")
         }
     }
 
@@ -191,6 +191,6 @@ impl Language {
     #[must_use]
     pub fn heal_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         let arrow = if both_ways { "↔" } else { "→" };
-        say!(self, "{from} {arrow} {to} is cut: heal it",)
+        say!(self, "{from} {arrow} {to} is cut: heal it")
     }
 }

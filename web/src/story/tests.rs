@@ -121,21 +121,11 @@ fn a_page_that_is_loaded_anew_tells_its_story_unless_the_laboratory_is_preferred
 fn the_shell_says_what_the_first_story_begins_with() {
     let shell = include_str!("../../../index.html");
     let (model, first) = (Model::new(Preferences::default(), Surroundings::default()), 0);
-    let Caption { english, indonesian, .. } = &model.run.captions[first];
-    for (language, said) in [(Language::ENGLISH, english), (Language::indonesian(), indonesian)] {
-        let long = if said.chars().count() > LONG { " long" } else { "" };
-        assert!(shell.contains(&format!("<h2 class=\"sentence{long}\">{said}</h2>")), "{said}");
-        let asked = language.telling(TellWord::First);
-        assert!(shell.contains(&format!("<p class=\"asked\">{asked}</p>")), "{asked}");
-    }
-}
-
-/// The page with a run that was sent as a link.
-fn sent(scenario: &Scenario) -> Model {
-    let mut model = page();
-    act(&mut model, [Action::Open(Open::Visit(None, scenario.encode()))]);
-    settle(&mut model);
-    model
+    let said = &model.run.captions[first].english;
+    assert!(shell.contains(&format!("class=\"sentence\" data-text=\"story\">{said}<")), "{said}");
+    let asked = Language::ENGLISH.telling(TellWord::First);
+    assert!(shell.contains(&format!("class=\"asked\" data-text=\"\">{asked}<")), "{asked}");
+    assert!(include_str!("../../language.js").contains(&format!(".length > {LONG})")));
 }
 
 #[test]

@@ -82,7 +82,7 @@ impl Language {
         match word {
             TellWord::Story => tr!(self, "Show as a story"),
             TellWord::Laboratory => tr!(self, "Laboratory"),
-            TellWord::First => tr!(self, "How does a cluster get its first leader?",),
+            TellWord::First => tr!(self, "How does a cluster get its first leader?"),
             TellWord::Start => tr!(self, "Start the election"),
             TellWord::Next => tr!(self, "Next", context = "button in a story"),
             TellWord::Skip => tr!(self, "Skip ahead"),
@@ -106,7 +106,7 @@ impl Language {
             TellWord::NextStory => tr!(self, "Next story"),
             TellWord::BackToList => tr!(self, "Back to the list"),
             TellWord::NextInList => tr!(self, "Next in the list"),
-            TellWord::OwnWay => tr!(self, "You changed the run. The original story is unchanged.",),
+            TellWord::OwnWay => tr!(self, "You changed the run. The original story is unchanged."),
             TellWord::Return => tr!(self, "Back to the story"),
             TellWord::GoOn => tr!(self, "Go on"),
             TellWord::Halt => tr!(self, "Stop", context = "button in a story"),
@@ -194,9 +194,9 @@ impl Language {
             return say!(self, "✓ Right: {found}.");
         }
         if !verdict.is_of_run {
-            return say!(self, "✕ You said {said}. The answer: {found}.",);
+            return say!(self, "✕ You said {said}. The answer: {found}.");
         }
-        say!(self, "✕ You said {said}. The run says {found}.",)
+        say!(self, "✕ You said {said}. The run says {found}.")
     }
 
     /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that

@@ -61,7 +61,7 @@ impl Language {
                 tr!(self, "Next event in this lane")
             }
             TimelineWord::Dense => {
-                tr!(self, "Too many messages to draw: the bars show activity. Zoom in to see them.",)
+                tr!(self, "Too many messages to draw: the bars show activity. Zoom in to see them.")
             }
         }
     }
@@ -85,13 +85,13 @@ impl Language {
         let name = session.names().message(arrow.id);
         let (sent, end) = (self.seconds(arrow.sent_us), self.seconds(arrow.end_us));
         match arrow.end {
-            End::Arrived => say!(self, "{name}, {kind}: sent at {sent} s, arrived at {end} s.",),
+            End::Arrived => say!(self, "{name}, {kind}: sent at {sent} s, arrived at {end} s."),
             End::Lost(reason) => {
                 let why = self.loss_reason(reason);
-                say!(self, "{name}, {kind}: sent at {sent} s, lost at {end} s: {why}.",)
+                say!(self, "{name}, {kind}: sent at {sent} s, lost at {end} s: {why}.")
             }
             End::UnderWay | End::Held => {
-                say!(self, "{name}, {kind}: sent at {sent} s, in flight.",)
+                say!(self, "{name}, {kind}: sent at {sent} s, in flight.")
             }
         }
     }

@@ -45,7 +45,7 @@ pub(super) const CAVEAT: Text = text!(
      first.",
 );
 pub(super) const PLOT: Text =
-    text!("Plot of outage against needless elections. The table lists the same settings.",);
+    text!("Plot of outage against needless elections. The table lists the same settings.");
 
 /// Writes a measured time in whole milliseconds.
 pub(super) fn milliseconds(time_us: u64) -> String {
@@ -95,7 +95,7 @@ pub(super) fn show_all(language: Language, count: usize) -> String {
 /// Says in how many runs a setting elected nobody.
 pub(super) fn no_leader(language: Language, metrics: &Metrics) -> String {
     let Metrics { failed_runs, runs, .. } = metrics;
-    say!(language, "no leader in {failed_runs} of {runs} runs",)
+    say!(language, "no leader in {failed_runs} of {runs} runs")
 }
 
 /// Counts the settings that the plot cannot show.
@@ -107,13 +107,13 @@ pub(super) fn failed(language: Language, count: usize) -> String {
 pub(super) const fn unsearchable(why: Unsearchable) -> Text {
     match why {
         Unsearchable::NoRaft => {
-            text!("The search tunes Raft's timeouts, and this lab does not run Raft.",)
+            text!("The search tunes Raft's timeouts, and this lab does not run Raft.")
         }
         Unsearchable::TooFewVoters => {
-            text!("A cluster needs at least three voting servers to survive its leader's crash.",)
+            text!("A cluster needs at least three voting servers to survive its leader's crash.")
         }
         Unsearchable::TooSlow => {
-            text!("The search needs timeouts, heartbeats and round trips of at most a minute.",)
+            text!("The search needs timeouts, heartbeats and round trips of at most a minute.")
         }
         Unsearchable::TooBusy => text!(
             "One run takes too many steps. Lower the load or the heartbeat rate, or shorten the \
@@ -132,15 +132,15 @@ pub(super) fn status(
         (_, Some((report, Stage::Done(result)))) => return verdict(language, report, result),
         (Status::Running, Some((_, Stage::Confirming))) => [
             text!("Checking on fresh seeds…"),
-            text!("The front and your setting run again, on seeds that the search has not seen.",),
+            text!("The front and your setting run again, on seeds that the search has not seen."),
         ],
         (Status::Running, _) => [
             text!("Searching…"),
-            text!("Short timeouts replace a crashed leader sooner, but also depose healthy ones.",),
+            text!("Short timeouts replace a crashed leader sooner, but also depose healthy ones."),
         ],
         (Status::Stopped | Status::Done, _) => [
             text!("Stopped", context = "state of a search"),
-            text!("These are the results so far. A recommendation needs the check on fresh seeds.",),
+            text!("These are the results so far. A recommendation needs the check on fresh seeds."),
         ],
         (Status::Lost, _) => [
             text!("The search failed"),
@@ -165,7 +165,7 @@ fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Ve
             say!(language, "Recommended: {best}")
         }
         Verdict::KeepPresent => {
-            say!(language, "Found nothing better that is safe and costs nothing",)
+            say!(language, "Found nothing better that is safe and costs nothing")
         }
         Verdict::NoneElects => say!(language, "No recommendation"),
     };
@@ -267,7 +267,7 @@ pub(super) fn caption(language: Language, report: &Report) -> String {
         Some(_) => {
             say!(language, "Measured on {fresh} fresh seeds")
         }
-        None => say!(language, "Measured on the search's {seeds} seeds",),
+        None => say!(language, "Measured on the search's {seeds} seeds"),
     }
 }
 
@@ -312,7 +312,7 @@ pub(crate) fn opened(language: Language, names: Names, opened: Opened) -> String
         return say!(language, "Your scenario now has {setting}.");
     };
     let Some(Crash { node, outage_us, .. }) = example.crash else {
-        return say!(language, "With {setting}, this run stays without a leader.",);
+        return say!(language, "With {setting}, this run stays without a leader.");
     };
     let leader = names.name(node);
     match outage_us.map(milliseconds) {

@@ -22,27 +22,27 @@ impl Language {
     pub(crate) fn raft_check(self, check: RaftCheck) -> [&'static str; 2] {
         match check {
             RaftCheck::ElectionSafety => {
-                [tr!(self, "Election safety"), tr!(self, "Each term has at most one leader. §5.2",)]
+                [tr!(self, "Election safety"), tr!(self, "Each term has at most one leader. §5.2")]
             }
             RaftCheck::LeaderAppendOnly => [
                 tr!(self, "Leader append-only"),
-                tr!(self, "A leader never overwrites or deletes entries in its log. §5.3",),
+                tr!(self, "A leader never overwrites or deletes entries in its log. §5.3"),
             ],
             RaftCheck::LogMatching => [
                 tr!(self, "Log matching"),
-                tr!(self, "If two logs share an entry, all earlier entries match too. §5.3",),
+                tr!(self, "If two logs share an entry, all earlier entries match too. §5.3"),
             ],
             RaftCheck::LeaderCompleteness => [
                 tr!(self, "Leader completeness"),
-                tr!(self, "A committed entry is in the log of every later leader. §5.4",),
+                tr!(self, "A committed entry is in the log of every later leader. §5.4"),
             ],
             RaftCheck::StateMachineSafety => [
                 tr!(self, "State machine safety"),
-                tr!(self, "No two servers apply different entries at the same index. §5.4.3",),
+                tr!(self, "No two servers apply different entries at the same index. §5.4.3"),
             ],
             RaftCheck::LeaderElected => [
                 tr!(self, "A leader was elected"),
-                tr!(self, "Without a leader, the other checks prove little.",),
+                tr!(self, "Without a leader, the other checks prove little."),
             ],
             RaftCheck::EntryCommitted => [
                 tr!(self, "An entry was committed"),
@@ -65,7 +65,7 @@ impl Language {
             ],
             RaftCheck::SessionExactness => [
                 tr!(self, "Session exactness"),
-                tr!(self, "No client command is applied twice or skipped. Dissertation §6.3",),
+                tr!(self, "No client command is applied twice or skipped. Dissertation §6.3"),
             ],
             RaftCheck::ReadFreshness => [
                 tr!(self, "Read freshness"),
@@ -215,7 +215,7 @@ impl Language {
     pub fn assumption(self, assumption: Assumption) -> &'static str {
         match assumption {
             Assumption::SessionsOff => {
-                tr!(self, "This check needs client sessions, which were off.",)
+                tr!(self, "This check needs client sessions, which were off.")
             }
             Assumption::KnownOrdersOff => tr!(
                 self,
@@ -226,20 +226,20 @@ impl Language {
                 "This check needs the post office to recognize repeated orders, and that was off.",
             ),
             Assumption::OrderAbandoned => {
-                tr!(self, "An order was sold but never queued: its shop crashed or gave up.",)
+                tr!(self, "An order was sold but never queued: its shop crashed or gave up.")
             }
             Assumption::DeadLetter => {
-                tr!(self, "The queue gave up on a message after too many deliveries.",)
+                tr!(self, "The queue gave up on a message after too many deliveries.")
             }
             Assumption::SettingsChanged => {
-                tr!(self, "This check applies only with the default settings.",)
+                tr!(self, "This check applies only with the default settings.")
             }
             Assumption::TooManyFaults => {
-                tr!(self, "There were more faults than this check allows.",)
+                tr!(self, "There were more faults than this check allows.")
             }
-            Assumption::OtherWork => tr!(self, "Other work held up the orders.",),
+            Assumption::OtherWork => tr!(self, "Other work held up the orders."),
             Assumption::CheckQuorumOff => {
-                tr!(self, "This check needs CheckQuorum, which was off.",)
+                tr!(self, "This check needs CheckQuorum, which was off.")
             }
             Assumption::ClocksStray => tr!(
                 self,
@@ -247,10 +247,10 @@ impl Language {
                  timer was forced to expire early.",
             ),
             Assumption::NetworkLossy => {
-                tr!(self, "The network loses or reorders too many messages.",)
+                tr!(self, "The network loses or reorders too many messages.")
             }
             Assumption::NetworkSlow => {
-                tr!(self, "The network is too slow: messages can miss their deadlines.",)
+                tr!(self, "The network is too slow: messages can miss their deadlines.")
             }
             Assumption::DisksSlow => tr!(
                 self,
@@ -260,7 +260,7 @@ impl Language {
                 self,
                 "The election timeouts are too close to each other, or to the heartbeat interval.",
             ),
-            Assumption::FencingOff => tr!(self, "This check needs fencing, which was off.",),
+            Assumption::FencingOff => tr!(self, "This check needs fencing, which was off."),
             Assumption::GraphsApart => tr!(
                 self,
                 "This check needs a single wait-for graph, but its parts are collected at \
@@ -280,7 +280,7 @@ impl Language {
                 "A disk was destroyed, so its node lost data that it had promised to keep.",
             ),
             Assumption::NoMajority => {
-                tr!(self, "A deadlock persists: no majority is available to break it.",)
+                tr!(self, "A deadlock persists: no majority is available to break it.")
             }
             _ => self.further_assumption(assumption),
         }
@@ -290,45 +290,45 @@ impl Language {
     fn further_assumption(self, assumption: Assumption) -> &'static str {
         match assumption {
             Assumption::LinksDisorderly => {
-                tr!(self, "This check needs links that neither lose nor reorder messages.",)
+                tr!(self, "This check needs links that neither lose nor reorder messages.")
             }
             Assumption::NodesFailed => {
-                tr!(self, "A required node crashed, was paused or was cut off.",)
+                tr!(self, "A required node crashed, was paused or was cut off.")
             }
             Assumption::ConnectionBroken => {
-                tr!(self, "A connection broke, and the messages on it were lost.",)
+                tr!(self, "A connection broke, and the messages on it were lost.")
             }
             Assumption::QuorumsDisjoint => {
-                tr!(self, "The quorums of the two phases are so small that they need not overlap.",)
+                tr!(self, "The quorums of the two phases are so small that they need not overlap.")
             }
             Assumption::BackoffOff => {
-                tr!(self, "Backoff was off, so proposers can overtake each other forever.",)
+                tr!(self, "Backoff was off, so proposers can overtake each other forever.")
             }
             Assumption::WrongSuspicion => {
-                tr!(self, "A node that was still running was taken for crashed.",)
+                tr!(self, "A node that was still running was taken for crashed.")
             }
             Assumption::CoordinatorDown => {
-                tr!(self, "The coordinator is down, and no other node knows its decision.",)
+                tr!(self, "The coordinator is down, and no other node knows its decision.")
             }
             Assumption::TooManyLiars => {
-                tr!(self, "The protocol does not allow for so many lying servers.",)
+                tr!(self, "The protocol does not allow for so many lying servers.")
             }
             Assumption::LocalReads => tr!(
                 self,
                 "Reads are local: any member answers from its own copy, which may be stale.",
             ),
             Assumption::TimeoutsTuned => {
-                tr!(self, "Tuned timeouts can expire while the leader is healthy or holds a lease.",)
+                tr!(self, "Tuned timeouts can expire while the leader is healthy or holds a lease.")
             }
             Assumption::NoRoute => {
-                tr!(self, "Two nodes could not reach each other, not even through a machine.",)
+                tr!(self, "Two nodes could not reach each other, not even through a machine.")
             }
             Assumption::QuorumsSmall => tr!(
                 self,
                 "R + W was at most N, so a read could miss every replica that has a write.",
             ),
             Assumption::SloppyQuorum => {
-                tr!(self, "Fallbacks counted towards quorums, so two quorums need not overlap.",)
+                tr!(self, "Fallbacks counted towards quorums, so two quorums need not overlap.")
             }
             Assumption::NoWriteBack => tr!(
                 self,
@@ -336,7 +336,7 @@ impl Language {
                  value.",
             ),
             Assumption::ClockVersions => {
-                tr!(self, "Versions come from clocks, which does not promise linearizability.",)
+                tr!(self, "Versions come from clocks, which does not promise linearizability.")
             }
             Assumption::Siblings => tr!(
                 self,
@@ -356,21 +356,21 @@ impl Language {
                 "The request timeout is too short: clients give up before they can be served.",
             ),
             Assumption::OffRing => {
-                tr!(self, "Only brokers that were off the ring knew about the message.",)
+                tr!(self, "Only brokers that were off the ring knew about the message.")
             }
             Assumption::LinesLost => tr!(
                 self,
                 "A failed node's writes were lost, and the line's home reported the loss.",
             ),
             Assumption::LeasesShort => {
-                tr!(self, "This check needs leases that last longer than a renewal takes.",)
+                tr!(self, "This check needs leases that last longer than a renewal takes.")
             }
             Assumption::LeasesSwitched => tr!(
                 self,
                 "This check does not allow switching leases on or off during an operation.",
             ),
             Assumption::SyncLate => {
-                tr!(self, "This check needs writes to reach the disk before they are acknowledged.",)
+                tr!(self, "This check needs writes to reach the disk before they are acknowledged.")
             }
             Assumption::RingOutdated => tr!(
                 self,
@@ -378,7 +378,7 @@ impl Language {
                  to disk.",
             ),
             Assumption::OrderOff => {
-                tr!(self, "This check needs ordering within groups to stay on for the whole run.",)
+                tr!(self, "This check needs ordering within groups to stay on for the whole run.")
             }
             Assumption::LoadsBounded => tr!(
                 self,
@@ -400,9 +400,9 @@ impl Language {
                  other failed never learn that both are up.",
             ),
             Assumption::BeatsRare => {
-                tr!(self, "This check needs three heartbeats per timeout, but fewer were sent.",)
+                tr!(self, "This check needs three heartbeats per timeout, but fewer were sent.")
             }
-            Assumption::Unpromised => tr!(self, "Nothing in this run guarantees this property.",),
+            Assumption::Unpromised => tr!(self, "Nothing in this run guarantees this property."),
             _ => "",
         }
     }

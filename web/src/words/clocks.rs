@@ -28,7 +28,7 @@ impl Language {
 
     /// Explains the marks of the space-time diagram.
     pub(crate) fn diagram_key(self) -> &'static str {
-        tr!(self, "Dot: an event, with the clock after it. Arrow: a message.",)
+        tr!(self, "Dot: an event, with the clock after it. Arrow: a message.")
     }
 
     /// Describes an event of the diagram for a screen reader. `send` names the event that sent the
@@ -43,7 +43,7 @@ impl Language {
                 self,
                 "Event {event}: {node} receives the message from event {send}. Clock: {clock}",
             ),
-            None => say!(self, "Event {event}: {node} sends a message. Clock: {clock}",),
+            None => say!(self, "Event {event}: {node} sends a message. Clock: {clock}"),
         }
     }
 }

@@ -13,7 +13,7 @@ impl Language {
             DiskSpeed::Normal => say!(self, "{node}'s disk recovers."),
             DiskSpeed::Slow(sync_us) => {
                 let time = self.duration(sync_us);
-                say!(self, "{node}'s disk now takes {time} per sync.",)
+                say!(self, "{node}'s disk now takes {time} per sync.")
             }
             DiskSpeed::Hung => say!(self, "{node}'s disk hangs."),
         }

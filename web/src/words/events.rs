@@ -25,16 +25,16 @@ impl Language {
                 let what = self.kind_of(message);
                 let from = names.name(id.from);
                 // Translators: {what} is a kind of message, such as "heartbeat".
-                say!(self, "{node} receives from {from}: {what}.",)
+                say!(self, "{node} receives from {from}: {what}.")
             }
             What::Lost { id, message, reason, .. } => {
                 let what = self.kind_of(message);
                 let (from, to) = (names.name(id.from), names.name(id.to));
                 let why = self.loss_reason(*reason);
                 // Translators: {what} is a kind of message. {why} is a clause.
-                say!(self, "A message from {from} to {to} is lost ({what}): {why}.",)
+                say!(self, "A message from {from} to {to} is lost ({what}): {why}.")
             }
-            What::Queued => say!(self, "{node} is paused, so an incoming event has to wait.",),
+            What::Queued => say!(self, "{node} is paused, so an incoming event has to wait."),
             // The node's own trace event follows, with the timer's name.
             What::TimedOut(_) if names.has_named_timers => {
                 say!(self, "A timer of {node} expires.")
@@ -43,7 +43,7 @@ impl Language {
                 let timer = self.timer(*timer);
                 say!(self, "{node}'s {timer} expires.")
             }
-            What::Synced => say!(self, "{node}'s writes have reached its disk.",),
+            What::Synced => say!(self, "{node}'s writes have reached its disk."),
             What::Chosen(choice) => self.choice(names, choice),
             What::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
             What::Sent { .. } | What::Persisted => return None,
@@ -60,19 +60,19 @@ impl Language {
         Some(match &event.what {
             What::Connected { peer, via: Some(via), .. } => {
                 let (peer, via) = (names.name(*peer), names.name(*via));
-                say!(self, "{node} reconnects to {peer} through {via}.",)
+                say!(self, "{node} reconnects to {peer} through {via}.")
             }
             What::Connected { peer, .. } => {
                 let peer = names.name(*peer);
-                say!(self, "{node} reconnects to {peer}.",)
+                say!(self, "{node} reconnects to {peer}.")
             }
             What::Disconnected { peer, .. } => {
                 let peer = names.name(*peer);
-                say!(self, "{node} notices that its connection to {peer} is broken.",)
+                say!(self, "{node} notices that its connection to {peer} is broken.")
             }
             What::Unanswered { peer } => {
                 let peer = names.name(*peer);
-                say!(self, "{node} fails to connect to {peer} and retries.",)
+                say!(self, "{node} fails to connect to {peer} and retries.")
             }
             _ => return None,
         })
@@ -93,7 +93,7 @@ impl Language {
             }
             Choice::Disk { node, speed } => self.disk_change(name(node), *speed),
             Choice::Luck(seed) => {
-                say!(self, "Reseeded: from here on, delays, losses and timers use seed {seed}.",)
+                say!(self, "Reseeded: from here on, delays, losses and timers use seed {seed}.")
             }
             Choice::Restart(node) => {
                 let node = name(node);
@@ -107,8 +107,8 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node} resumes.")
             }
-            Choice::Manual(true) => say!(self, "By hand: messages and timers now wait for a tap.",),
-            Choice::Manual(false) => say!(self, "Messages and timers go on by themselves again.",),
+            Choice::Manual(true) => say!(self, "By hand: messages and timers now wait for a tap."),
+            Choice::Manual(false) => say!(self, "Messages and timers go on by themselves again."),
             Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
                 let node = name(node);
                 say!(self, "{node}'s timer is forced to expire.")
@@ -183,11 +183,11 @@ impl Language {
             None => String::new(),
             Some(Instruction::Transfer(to)) => {
                 let to = names.name(to);
-                say!(self, "{told} is asked to transfer leadership to {to}.",)
+                say!(self, "{told} is asked to transfer leadership to {to}.")
             }
             Some(Instruction::Reconfigure { voters, learners }) if learners.is_empty() => {
                 let voters = list(voters);
-                say!(self, "{told} is asked to change the members to {voters}.",)
+                say!(self, "{told} is asked to change the members to {voters}.")
             }
             Some(Instruction::Reconfigure { voters, learners }) => {
                 let (voters, learners) = (list(voters), list(learners));
@@ -224,7 +224,7 @@ impl Language {
             Choice::Link { from, to, both_ways, .. } => {
                 let (from, to) = (name(from), name(to));
                 let arrow = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {arrow} {to} gets its own settings.",)
+                say!(self, "Link {from} {arrow} {to} gets its own settings.")
             }
             _ => self.message_choice(names, choice),
         }
@@ -432,7 +432,7 @@ impl Language {
                 tr!(self, "not allowed, at least for now")
             }
             Refusal::EmptyPlace => tr!(self, "no node is there"),
-            Refusal::NoRoundTrip => tr!(self, "the round trip to another node's place is unknown",),
+            Refusal::NoRoundTrip => tr!(self, "the round trip to another node's place is unknown"),
             Refusal::AlreadySo => tr!(self, "it is already so"),
             Refusal::Honest => {
                 tr!(self, "the node is not lying")

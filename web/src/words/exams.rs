@@ -39,30 +39,30 @@ impl Language {
 
     fn exam_question(self, story: ExamStory) -> &'static str {
         match story {
-            ExamStory::SafeEntries => tr!(self, "Which log entries are safe to apply?",),
+            ExamStory::SafeEntries => tr!(self, "Which log entries are safe to apply?"),
             ExamStory::PossibleLogs => {
-                tr!(self, "Which logs can a follower have next to its leader's?",)
+                tr!(self, "Which logs can a follower have next to its leader's?")
             }
-            ExamStory::WrongNextIndex => tr!(self, "Can a wrong nextIndex break safety?",),
+            ExamStory::WrongNextIndex => tr!(self, "Can a wrong nextIndex break safety?"),
             ExamStory::AcrossTheWorld => {
-                tr!(self, "What must change when the servers are on different continents?",)
+                tr!(self, "What must change when the servers are on different continents?")
             }
-            ExamStory::VoteLost => tr!(self, "May a server rejoin after losing its vote?",),
+            ExamStory::VoteLost => tr!(self, "May a server rejoin after losing its vote?"),
             ExamStory::LogTailLost => {
-                tr!(self, "May a server rejoin after losing the end of its log?",)
+                tr!(self, "May a server rejoin after losing the end of its log?")
             }
-            ExamStory::DeposedLeader => tr!(self, "Can a replaced leader still commit an entry?",),
+            ExamStory::DeposedLeader => tr!(self, "Can a replaced leader still commit an entry?"),
             ExamStory::EarlyStepDown => {
-                tr!(self, "What if a removed leader steps down too early?",)
+                tr!(self, "What if a removed leader steps down too early?")
             }
             ExamStory::WaitForGraph => {
-                tr!(self, "Four transactions wait. Which one should be aborted?",)
+                tr!(self, "Four transactions wait. Which one should be aborted?")
             }
             ExamStory::NotTwoPhase => {
-                tr!(self, "What goes wrong if a transaction releases a lock early?",)
+                tr!(self, "What goes wrong if a transaction releases a lock early?")
             }
-            ExamStory::MesiTable => tr!(self, "What state is each cache in after each access?",),
-            ExamStory::DetectionTime => tr!(self, "How soon does a timeout detect a crash?",),
+            ExamStory::MesiTable => tr!(self, "What state is each cache in after each access?"),
+            ExamStory::DetectionTime => tr!(self, "How soon does a timeout detect a crash?"),
         }
     }
 

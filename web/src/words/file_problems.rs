@@ -35,39 +35,39 @@ impl Language {
     fn not_text(self, wrong: NotText) -> String {
         match wrong {
             NotText::Utf8 { line } => {
-                say!(self, "line {line} is not UTF-8; save the file as UTF-8",)
+                say!(self, "line {line} is not UTF-8; save the file as UTF-8")
             }
             NotText::Utf16 => {
-                tr!(self, "the file is not valid UTF-16; save it as UTF-8",).to_owned()
+                tr!(self, "the file is not valid UTF-16; save it as UTF-8").to_owned()
             }
         }
     }
 
     fn syntax(self, syntax: Syntax) -> &'static str {
         match syntax {
-            Syntax::Empty => tr!(self, "the file is empty; a scenario begins with {",),
+            Syntax::Empty => tr!(self, "the file is empty; a scenario begins with {"),
             Syntax::OpenObject => {
                 tr!(self, "this { has no closing }")
             }
             Syntax::OpenList => {
                 tr!(self, "this [ has no closing ]")
             }
-            Syntax::OpenText => tr!(self, "this string has no closing quote on its line",),
+            Syntax::OpenText => tr!(self, "this string has no closing quote on its line"),
             Syntax::OpenComment => {
                 tr!(self, "this /* has no closing */")
             }
             Syntax::Comma => tr!(self, "a comma is missing here"),
-            Syntax::Colon => tr!(self, "a field name must be followed by a colon and a value",),
+            Syntax::Colon => tr!(self, "a field name must be followed by a colon and a value"),
             Syntax::Value => tr!(self, "a value is missing here"),
-            Syntax::Unquoted => tr!(self, "a string must be in quotes, such as \"raft\"",),
-            Syntax::Capital => tr!(self, "true, false and null must be lowercase",),
-            Syntax::CurlyQuote => tr!(self, "quotes must be straight: \" or '",),
-            Syntax::Escape => tr!(self, "invalid escape in a string; write \\\\ for a backslash",),
-            Syntax::Number => tr!(self, "invalid number; write it like 5, 0.05 or 1e3",),
+            Syntax::Unquoted => tr!(self, "a string must be in quotes, such as \"raft\""),
+            Syntax::Capital => tr!(self, "true, false and null must be lowercase"),
+            Syntax::CurlyQuote => tr!(self, "quotes must be straight: \" or '"),
+            Syntax::Escape => tr!(self, "invalid escape in a string; write \\\\ for a backslash"),
+            Syntax::Number => tr!(self, "invalid number; write it like 5, 0.05 or 1e3"),
             Syntax::TooDeep => {
                 tr!(self, "brackets are nested too deeply")
             }
-            Syntax::More => tr!(self, "unexpected text after the scenario; a file holds only one",),
+            Syntax::More => tr!(self, "unexpected text after the scenario; a file holds only one"),
             Syntax::Unexpected => {
                 tr!(self, "unexpected text here")
             }
@@ -85,23 +85,23 @@ impl Language {
                 tr!(self, "1, the format version")
             }
             Kind::Milliseconds => {
-                tr!(self, "a whole number of milliseconds, such as 500 or “500ms”",)
+                tr!(self, "a whole number of milliseconds, such as 500 or “500ms”")
             }
-            Kind::Clock => tr!(self, "either rate, such as 1.5, or jump, such as “-20ms”",),
+            Kind::Clock => tr!(self, "either rate, such as 1.5, or jump, such as “-20ms”"),
             Kind::Probability => {
                 tr!(self, "a probability from 0 to 1")
             }
-            Kind::Time => tr!(self, "a time with its unit, such as “150ms” or “1.2s”",),
+            Kind::Time => tr!(self, "a time with its unit, such as “150ms” or “1.2s”"),
             Kind::Moment => tr!(
                 self,
                 "a time with its unit, such as “1.2s”, or “1.2s+3” (after three steps at that \
                  time)",
             ),
-            Kind::TimeRange => tr!(self, "two times such as [“5ms”, “15ms”]",),
+            Kind::TimeRange => tr!(self, "two times such as [“5ms”, “15ms”]"),
             Kind::Node => {
                 tr!(self, "the name of a node, such as “n1”")
             }
-            Kind::Message => tr!(self, "the name of a message, such as “n1>n3#17”",),
+            Kind::Message => tr!(self, "the name of a message, such as “n1>n3#17”"),
             Kind::Link => {
                 tr!(self, "two nodes such as [“n1”, “n3”]")
             }
@@ -110,9 +110,9 @@ impl Language {
                 "a place such as “jakarta”, or a name of at most 24 letters from a to z, digits, - \
                  and _",
             ),
-            Kind::Sides => tr!(self, "two lists of nodes such as [[“n2”], [“n3”, “c1”]]",),
+            Kind::Sides => tr!(self, "two lists of nodes such as [[“n2”], [“n3”, “c1”]]"),
             Kind::Choice => tr!(self, "exactly one action"),
-            Kind::Operation => tr!(self, "one of put, get, append, cas, with its arguments",),
+            Kind::Operation => tr!(self, "one of put, get, append, cas, with its arguments"),
             Kind::Factor => tr!(self, "a factor such as 1.5"),
             Kind::Digest => {
                 tr!(self, "sixteen hexadecimal digits")
@@ -120,13 +120,13 @@ impl Language {
             Kind::Date => {
                 tr!(self, "a date such as “2020-11-02”")
             }
-            Kind::WebPage => tr!(self, "a web address, such as “https://example.org/report”",),
+            Kind::WebPage => tr!(self, "a web address, such as “https://example.org/report”"),
             Kind::Order => tr!(self, "one of run, stop"),
-            Kind::Task => tr!(self, "one of put, leave, join, add, remove",),
-            Kind::Access => tr!(self, "one of read, write, cas, own, evict, flush, invalidate",),
+            Kind::Task => tr!(self, "one of put, leave, join, add, remove"),
+            Kind::Access => tr!(self, "one of read, write, cas, own, evict, flush, invalidate"),
             Kind::Line => tr!(self, "a cache line such as “x”"),
             Kind::Address => {
-                tr!(self, "a word such as “x”, or “x.1” for the second word of line x",)
+                tr!(self, "a word such as “x”, or “x.1” for the second word of line x")
             }
         }
     }

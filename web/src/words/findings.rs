@@ -170,7 +170,7 @@ impl Writer {
             Finding::NotLinearizable { wrong, others } if others.is_empty() => {
                 let wrong = self.clause(wrong);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(language, "{wrong}, which no order of the requests explains.",)
+                say!(language, "{wrong}, which no order of the requests explains.")
             }
             Finding::NotLinearizable { wrong, others } => {
                 let others: Vec<_> = others.iter().map(|other| self.clause(other)).collect();
@@ -184,16 +184,16 @@ impl Writer {
             Finding::TotalTooHigh { wrong, sum } => {
                 let wrong = self.clause(wrong);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(language, "{wrong}, but all requests so far add up to only {sum}.",)
+                say!(language, "{wrong}, but all requests so far add up to only {sum}.")
             }
             Finding::AppliedTwice { read, write } => {
                 let wrong = self.clause(read);
                 // Translators: {wrong} is a clause, such as "c1's get x (5–9 ms) returned 1".
-                say!(language, "{wrong}, but \"{write}\" was written only once.",)
+                say!(language, "{wrong}, but \"{write}\" was written only once.")
             }
             Finding::NotProposed { client, value } => {
                 let client = self.name(*client);
-                say!(language, "{client} was told the decision {value}, which nobody had proposed.",)
+                say!(language, "{client} was told the decision {value}, which nobody had proposed.")
             }
             Finding::TwoDecisions([(first, one), (second, other)]) => {
                 let (first, second) = (self.name(*first), self.name(*second));
@@ -213,11 +213,11 @@ impl Writer {
         match finding {
             Finding::NeverPosted { node, value } => {
                 let node = self.name(*node);
-                say!(language, "{node} delivered {value}, which nobody had posted.",)
+                say!(language, "{node} delivered {value}, which nobody had posted.")
             }
             Finding::DeliveredTwice { node, value } => {
                 let node = self.name(*node);
-                say!(language, "{node} delivered {value} a second time.",)
+                say!(language, "{node} delivered {value} a second time.")
             }
             Finding::OutOfOrder { node, value, origin, earlier } => {
                 let (node, origin) = (self.name(*node), self.name(*origin));
@@ -229,17 +229,17 @@ impl Writer {
             }
             Finding::OwnPostLate { node, value } => {
                 let node = self.name(*node);
-                say!(language, "{node} had not delivered its own post {value} after 100 ms.",)
+                say!(language, "{node} had not delivered its own post {value} after 100 ms.")
             }
             Finding::NotDelivered { node, value, origin, has_crashed, by } => {
                 let (node, origin, others) = (self.name(*node), self.name(*origin), self.list(*by));
                 let posted = if *has_crashed {
-                    say!(language, "{value} was posted at {origin}, which then crashed.",)
+                    say!(language, "{value} was posted at {origin}, which then crashed.")
                 } else {
-                    say!(language, "{value} was posted at {origin}.",)
+                    say!(language, "{value} was posted at {origin}.")
                 };
                 let missed = if by.is_empty() {
-                    say!(language, "{node} had not delivered it 5 s after the last fault.",)
+                    say!(language, "{node} had not delivered it 5 s after the last fault.")
                 } else {
                     say!(
                         language,
@@ -349,7 +349,7 @@ impl Writer {
                     "In term {in_term}, {by} committed entry {index} of term {term}.",
                 );
                 let lacks =
-                    say!(language, "Now {node} lacks it, and could be elected by {voters}.",);
+                    say!(language, "Now {node} lacks it, and could be elected by {voters}.");
                 sentences([committed, loss.map(|loss| self.loss(loss)).unwrap_or_default(), lacks])
             }
             Finding::WriteNotCommitted { client, server, request } => {

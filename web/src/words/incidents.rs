@@ -35,28 +35,28 @@ impl Language {
     pub(crate) fn incident(self, incident: Incident) -> [&'static str; 3] {
         let [headline, question] = match incident {
             Incident::Nats2025 => [
-                tr!(self, "NATS: a power failure test",),
-                tr!(self, "Is a message safe once the queue has acknowledged it?",),
+                tr!(self, "NATS: a power failure test"),
+                tr!(self, "Is a message safe once the queue has acknowledged it?"),
             ],
             Incident::Aws2025 => [
                 tr!(self, "AWS: DynamoDB without an address"),
-                tr!(self, "What if a process stalls between checking and writing?",),
+                tr!(self, "What if a process stalls between checking and writing?"),
             ],
             Incident::IncidentIo2022 => [
                 tr!(self, "incident.io: down again and again"),
-                tr!(self, "How can one message stop a whole app?",),
+                tr!(self, "How can one message stop a whole app?"),
             ],
             Incident::Cloudflare2020 => [
-                tr!(self, "Cloudflare: a partly failed switch",),
-                tr!(self, "What can one broken link do to three servers?",),
+                tr!(self, "Cloudflare: a partly failed switch"),
+                tr!(self, "What can one broken link do to three servers?"),
             ],
             Incident::GitHub2018 => [
                 tr!(self, "GitHub: cut off for 43 seconds"),
-                tr!(self, "Why did a 43-second partition take a day to repair?",),
+                tr!(self, "Why did a 43-second partition take a day to repair?"),
             ],
             Incident::GitHub2012 => [
-                tr!(self, "GitHub: 90 seconds without a network",),
-                tr!(self, "What if two healthy servers can't reach each other?",),
+                tr!(self, "GitHub: 90 seconds without a network"),
+                tr!(self, "What if two healthy servers can't reach each other?"),
             ],
         };
         let guide = tr!(

@@ -115,8 +115,8 @@ impl Language {
         self.translation(&[text.0], None).unwrap_or_else(|| text.english())
     }
 
-    /// Translates a text and fills it in, for `say!`. `values` has one value for each placeholder of
-    /// the English text, in order.
+    /// Translates a text and fills it in, for `say!`. `values` has one value for each placeholder
+    /// of the English text, in order.
     #[inline(never)]
     pub(crate) fn fill(self, text: Text, values: &[&dyn Display]) -> String {
         fill(self.translate(text), [text.english(), ""], values)

@@ -44,7 +44,7 @@ impl Language {
             return say!(self, "“{check}” was violated at {time} s ({concerned})");
         }
         // Translators: {concerned} lists nodes, and may add a term or an entry.
-        say!(self, "Honest servers disagreed at {time} s ({concerned})",)
+        say!(self, "Honest servers disagreed at {time} s ({concerned})")
     }
 
     /// Says what the liars have done, and that the protocol is not to blame.
@@ -83,7 +83,7 @@ impl Language {
         let [a, b] = [0, 1].map(|copy| copy_name(liar, copy));
         let [first, second] = sides.each_ref().map(|side| self.side(side));
         // Translators: {a} and {b} are the copies' names. {first} and {second} list nodes.
-        say!(self, "{liar} lies: its copy {a} talks to {first}, and {b} to {second}.",)
+        say!(self, "{liar} lies: its copy {a} talks to {first}, and {b} to {second}.")
     }
 
     /// Says how a server alters its messages, and to whom.
@@ -93,9 +93,9 @@ impl Language {
         if towards.is_empty() {
             say!(self, "{liar} alters no messages.")
         } else if censors {
-            say!(self, "{liar} ignores the requests of {receivers}.",)
+            say!(self, "{liar} ignores the requests of {receivers}.")
         } else {
-            say!(self, "{liar} alters its messages to {receivers}: {edit}.",)
+            say!(self, "{liar} alters its messages to {receivers}: {edit}.")
         }
     }
 

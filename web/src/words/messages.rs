@@ -213,7 +213,7 @@ impl Language {
     pub(crate) fn answer_received(self, answered: &OperationView) -> String {
         let (client, answer) = (answered.client, self.outcome(answered));
         let operation = &answered.operation;
-        say!(self, "{client} accepts the answer to “{operation}”: {answer}.",)
+        say!(self, "{client} accepts the answer to “{operation}”: {answer}.")
     }
 
     /// What became of an operation: its answer, or a word.

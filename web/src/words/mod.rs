@@ -1,7 +1,7 @@
 //! The texts that the page's features share, and the means to translate any text.
 //!
 //! A feature or a lab keeps its own texts in its folder, and a story its captions in its file. All
-//! are English. The [`macros`] mark a text for the catalogues, and a [`Language`] looks it up there:
+//! are English. The `macros` mark a text for the catalogues, and a [`Language`] looks it up there:
 //! see docs/translating.md. The core's situations, events, checks and problems are matched
 //! exhaustively, so a new variant does not compile until it has a text.
 

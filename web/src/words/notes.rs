@@ -36,7 +36,7 @@ impl Language {
         let node = names.name(node);
         match *note {
             Note::BecameCandidate { term } => {
-                say!(self, "{node} becomes a candidate in term {term} and votes for itself.",)
+                say!(self, "{node} becomes a candidate in term {term} and votes for itself.")
             }
             Note::BecameLeader { term, votes } => plural!(
                 self,
@@ -46,19 +46,19 @@ impl Language {
             ),
             Note::BecameFollower { term, leader: Some(leader) } => {
                 let leader = names.name(leader);
-                say!(self, "{node} follows {leader} in term {term}.",)
+                say!(self, "{node} follows {leader} in term {term}.")
             }
             Note::BecameFollower { term, leader: None } => {
-                say!(self, "{node} becomes a follower in term {term}.",)
+                say!(self, "{node} becomes a follower in term {term}.")
             }
             Note::Voted { term, candidate, .. } => {
                 let candidate = names.name(candidate);
-                say!(self, "{node} votes for {candidate} in term {term}.",)
+                say!(self, "{node} votes for {candidate} in term {term}.")
             }
             Note::RefusedVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
-                say!(self, "{node} refuses to vote for {candidate}: {why}.",)
+                say!(self, "{node} refuses to vote for {candidate}: {why}.")
             }
             _ => self.office_note(names, node, note),
         }
@@ -68,9 +68,9 @@ impl Language {
         let node = names.name(node);
         match *note {
             Note::Proposed { index } => {
-                say!(self, "{node} appends a command to its log as entry {index}.",)
+                say!(self, "{node} appends a command to its log as entry {index}.")
             }
-            Note::Stored { index } => say!(self, "{node} stores entries up to {index}.",),
+            Note::Stored { index } => say!(self, "{node} stores entries up to {index}."),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Note::Truncated { from, .. } => say!(
                 self,
@@ -82,7 +82,7 @@ impl Language {
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Note::Committed { index, .. } => {
-                say!(self, "{node} commits up to entry {index}: a majority stores it.",)
+                say!(self, "{node} commits up to entry {index}: a majority stores it.")
             }
             Note::DidNotCount { index, term } => say!(
                 self,
@@ -90,7 +90,7 @@ impl Language {
                  earlier term ({term}).",
             ),
             Note::Applied { index } => {
-                say!(self, "{node} applies entries up to {index} to its store.",)
+                say!(self, "{node} applies entries up to {index} to its store.")
             }
             _ => self.snapshot_note(names, node, note),
         }
@@ -103,14 +103,14 @@ impl Language {
                 say!(self, "{node} starts operation {request}.")
             }
             Note::Completed { request } => {
-                say!(self, "{node} gets the answer to operation {request}.",)
+                say!(self, "{node} gets the answer to operation {request}.")
             }
             Note::Redirected { request, to } => {
                 let to = names.name(to);
-                say!(self, "{node} is turned away and will send operation {request} to {to}.",)
+                say!(self, "{node} is turned away and will send operation {request} to {to}.")
             }
             Note::GaveUp { request } => {
-                say!(self, "{node} gives up waiting for operation {request}.",)
+                say!(self, "{node} gives up waiting for operation {request}.")
             }
             _ => self.read_note(names, node, note),
         }
@@ -120,33 +120,33 @@ impl Language {
     fn office_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match *note {
             Note::BecamePreCandidate { term } => {
-                say!(self, "{node} asks whether it would be elected in term {term}.",)
+                say!(self, "{node} asks whether it would be elected in term {term}.")
             }
             Note::PreVoted { term, candidate } => {
                 let candidate = names.name(candidate);
-                say!(self, "{node} would vote for {candidate} in term {term}.",)
+                say!(self, "{node} would vote for {candidate} in term {term}.")
             }
             Note::RefusedPreVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
-                say!(self, "{node} would not vote for {candidate}: {why}.",)
+                say!(self, "{node} would not vote for {candidate}: {why}.")
             }
-            Note::LostTouch => say!(self, "{node} has not heard from a majority and steps down.",),
+            Note::LostTouch => say!(self, "{node} has not heard from a majority and steps down."),
             Note::TransferBegan { to } => {
                 let to = names.name(to);
                 say!(self, "{node} starts transferring leadership to {to}.")
             }
             Note::TransferSent { to } => {
                 let to = names.name(to);
-                say!(self, "{to} is up to date: {node} tells it to start an election now.",)
+                say!(self, "{to} is up to date: {node} tells it to start an election now.")
             }
             Note::TransferGivenUp { to } => {
                 let to = names.name(to);
-                say!(self, "{node} stays leader: the transfer to {to} timed out.",)
+                say!(self, "{node} stays leader: the transfer to {to} timed out.")
             }
             Note::TransferDropped { to } => {
                 let to = names.name(to);
-                say!(self, "{node} is no longer leader and cancels the transfer to {to}.",)
+                say!(self, "{node} is no longer leader and cancels the transfer to {to}.")
             }
             _ => String::new(),
         }
@@ -156,24 +156,24 @@ impl Language {
     fn member_note(self, names: Names, node: NodeId, note: &Note) -> String {
         let node = names.name(node);
         match *note {
-            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down.",),
+            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
             Note::Unwilling { reason } => {
                 let why = self.unwillingness(reason);
                 say!(self, "{node} refuses: {why}.")
             }
             Note::ChangeBegan { index } => {
-                say!(self, "{node} starts a membership change with entry {index}.",)
+                say!(self, "{node} starts a membership change with entry {index}.")
             }
             Note::ChangeCommitted { index } => {
-                say!(self, "{node}: the membership change in entry {index} is committed.",)
+                say!(self, "{node}: the membership change in entry {index} is committed.")
             }
             Note::CaughtUp { server } => {
                 let server = names.name(server);
-                say!(self, "{node}: {server} has caught up and may vote.",)
+                say!(self, "{node}: {server} has caught up and may vote.")
             }
             Note::FellBehind { server } => {
                 let server = names.name(server);
-                say!(self, "{node}: {server} is not catching up, so the change is cancelled.",)
+                say!(self, "{node}: {server} is not catching up, so the change is cancelled.")
             }
             Note::ChangeDropped { server } => {
                 let server = names.name(server);
@@ -190,7 +190,7 @@ impl Language {
     fn snapshot_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match *note {
             Note::SnapshotTaken { index } => {
-                say!(self, "{node} takes a snapshot and drops its log up to entry {index}.",)
+                say!(self, "{node} takes a snapshot and drops its log up to entry {index}.")
             }
             Note::SnapshotSent { to, index } => {
                 let to = names.name(to);
@@ -205,10 +205,10 @@ impl Language {
                 "{node} installs the snapshot up to entry {index} and keeps later entries.",
             ),
             Note::SnapshotInstalled { index, kept: false, .. } => {
-                say!(self, "{node} replaces its log with the snapshot up to entry {index}.",)
+                say!(self, "{node} replaces its log with the snapshot up to entry {index}.")
             }
             Note::SnapshotIgnored { index } => {
-                say!(self, "{node} ignores the snapshot up to entry {index}: it is stale.",)
+                say!(self, "{node} ignores the snapshot up to entry {index}: it is stale.")
             }
             Note::StreamBroken { follower } => {
                 let follower = names.name(follower);
@@ -243,19 +243,19 @@ impl Language {
             }
             Note::ReadServed { client, request, index, lease: false, .. } => {
                 let client = names.name(client);
-                say!(self, "{node} answers {client}'s read {request} as of entry {index}.",)
+                say!(self, "{node} answers {client}'s read {request} as of entry {index}.")
             }
             Note::ReadLocally { client, request, index } => {
                 let client = names.name(client);
-                say!(self, "{node} answers {client}'s read {request} locally, as of entry {index}.",)
+                say!(self, "{node} answers {client}'s read {request} locally, as of entry {index}.")
             }
             Note::Skipped { client, request } => {
                 let client = names.name(client);
-                say!(self, "{node} skips {client}'s command {request}: it is already applied.",)
+                say!(self, "{node} skips {client}'s command {request}: it is already applied.")
             }
             Note::Retried { request, to } => {
                 let to = names.name(to);
-                say!(self, "{node} has no answer to operation {request} and retries at {to}.",)
+                say!(self, "{node} has no answer to operation {request} and retries at {to}.")
             }
             _ => String::new(),
         }
@@ -266,9 +266,9 @@ impl Language {
             VoteRefusal::OldTerm => tr!(self, "the candidate's term is stale").to_owned(),
             VoteRefusal::Voted(other) => {
                 let other = names.name(other);
-                say!(self, "it already voted for {other} in this term",)
+                say!(self, "it already voted for {other} in this term")
             }
-            VoteRefusal::StaleLog => tr!(self, "the candidate's log is behind",).to_owned(),
+            VoteRefusal::StaleLog => tr!(self, "the candidate's log is behind").to_owned(),
             VoteRefusal::HearsLeader(None) => tr!(self, "it still hears from a leader").to_owned(),
             VoteRefusal::HearsLeader(Some(leader)) => {
                 let leader = names.name(leader);
@@ -284,7 +284,7 @@ impl Language {
                 tr!(self, "another change is in progress")
             }
             Unwillingness::NothingCommitted => {
-                tr!(self, "it has committed nothing in its term yet",)
+                tr!(self, "it has committed nothing in its term yet")
             }
             Unwillingness::TooMany => {
                 tr!(self, "only one server can change at a time")

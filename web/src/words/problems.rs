@@ -48,7 +48,7 @@ impl Language {
         match wrong {
             Wrong::Missing => tr!(self, "is required").to_owned(),
             Wrong::UnknownVersion(version) => {
-                say!(self, "format version {version} is not supported",)
+                say!(self, "format version {version} is not supported")
             }
             Wrong::NoSuchNode(name) => {
                 say!(self, "there is no node named “{name}”")
@@ -58,7 +58,7 @@ impl Language {
             }
             Wrong::BadScript(error) => self.script_error(*error),
             Wrong::OutOfBounds(must) => self.must(*must),
-            Wrong::OutOfOrder => tr!(self, "must come after the previous item",).to_owned(),
+            Wrong::OutOfOrder => tr!(self, "must come after the previous item").to_owned(),
             Wrong::Repeated => tr!(self, "appears more than once").to_owned(),
             Wrong::TooLong(most, unit) => {
                 let unit = self.unit(*unit);
@@ -69,7 +69,7 @@ impl Language {
                 say!(self, "exceeds the limit of {most} steps")
             }
             Wrong::TooManyMessages(most) => {
-                say!(self, "exceeds the limit of {most} messages in flight at once",)
+                say!(self, "exceeds the limit of {most} messages in flight at once")
             }
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::Newer => {
                 self.broken_link(wrong).to_owned()
@@ -108,9 +108,9 @@ impl Language {
 
     fn broken_link(self, wrong: &Wrong) -> &'static str {
         match wrong {
-            Wrong::Cut => tr!(self, "the link is truncated: its end is missing",),
-            Wrong::Altered => tr!(self, "the link is incomplete or was altered",),
-            Wrong::Newer => tr!(self, "made by a newer version of Lockstep",),
+            Wrong::Cut => tr!(self, "the link is truncated: its end is missing"),
+            Wrong::Altered => tr!(self, "the link is incomplete or was altered"),
+            Wrong::Newer => tr!(self, "made by a newer version of Lockstep"),
             _ => tr!(self, "this is not a Lockstep link"),
         }
     }
@@ -122,14 +122,14 @@ impl Language {
             }
             Must::LastBetween(low_us, high_us) => {
                 let (low, high) = (self.duration(low_us), self.duration(high_us));
-                say!(self, "must last between {low} and {high}",)
+                say!(self, "must last between {low} and {high}")
             }
-            Must::BeShort(most) => say!(self, "each string must be at most {most} bytes long",),
+            Must::BeShort(most) => say!(self, "each string must be at most {most} bytes long"),
             Must::BeFactorBetween(low, high) => {
                 let (low, high) = (unscaled(low, 6), unscaled(high, 6));
                 say!(self, "must be between {low} and {high}")
             }
-            Must::HaveEntries(most) => say!(self, "must have a log of at most {most} entries",),
+            Must::HaveEntries(most) => say!(self, "must have a log of at most {most} entries"),
             Must::HaveTerms(most) => {
                 say!(self, "must have no term above {most}")
             }
@@ -140,24 +140,24 @@ impl Language {
     /// What something must be, where there is no number in it.
     fn must_be(self, must: Must) -> &'static str {
         match must {
-            Must::Ascend => tr!(self, "must have its smaller value first",),
-            Must::NameServers => tr!(self, "must name servers that exist, each once",),
+            Must::Ascend => tr!(self, "must have its smaller value first"),
+            Must::NameServers => tr!(self, "must name servers that exist, each once"),
             Must::HaveRisingTerms => tr!(
                 self,
                 "log terms must be at least 1, never decrease, and not exceed the server's term",
             ),
-            Must::NameEachOnce => tr!(self, "must list each item once, in order",),
+            Must::NameEachOnce => tr!(self, "must list each item once, in order"),
             Must::NameTwoNodes => {
                 tr!(self, "must name two different nodes")
             }
-            Must::HaveNoEmptyGroup => tr!(self, "must have at least one node in every group",),
+            Must::HaveNoEmptyGroup => tr!(self, "must have at least one node in every group"),
             Must::BePlainNames => tr!(
                 self,
                 "names must have at most 32 characters (a–z, digits, - and _) and not be script \
                  keywords",
             ),
-            Must::NameClients => tr!(self, "must name clients that exist, each once",),
-            Must::DivideByGroups => tr!(self, "must be divisible by the number of groups",),
+            Must::NameClients => tr!(self, "must name clients that exist, each once"),
+            Must::DivideByGroups => tr!(self, "must be divisible by the number of groups"),
             Must::PutOrGet => tr!(
                 self,
                 "must be a put or a get: reading and writing in one step needs consensus, as in \
@@ -166,15 +166,15 @@ impl Language {
             Must::BelongToLab => {
                 tr!(self, "is not available in this lab")
             }
-            Must::BeAnswered => tr!(self, "must be followed by a caption that answers it",),
+            Must::BeAnswered => tr!(self, "must be followed by a caption that answers it"),
             Must::LeaveChoice => {
                 tr!(self, "must have at least two answers")
             }
             Must::HaveRoundTrips => {
-                tr!(self, "must be given: every pair of places in use needs a round trip",)
+                tr!(self, "must be given: every pair of places in use needs a round trip")
             }
-            Must::HaveFewPairs => tr!(self, "must have at most 120 pairs of places",),
-            Must::NameOtherBranch => tr!(self, "must name a branch other than the cursor's",),
+            Must::HaveFewPairs => tr!(self, "must have at most 120 pairs of places"),
+            Must::NameOtherBranch => tr!(self, "must name a branch other than the cursor's"),
             Must::LieBetween(..)
             | Must::LastBetween(..)
             | Must::BeShort(_)

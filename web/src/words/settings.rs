@@ -118,7 +118,7 @@ impl Language {
     pub(crate) fn raft_voids(self, setting: Setting, value: u64) -> &'static str {
         match (setting, value) {
             (Setting::Sessions, 0) => {
-                tr!(self, "∅ When off, session exactness is not applicable.",)
+                tr!(self, "∅ When off, session exactness is not applicable.")
             }
             (Setting::Reads, 3) => tr!(
                 self,
@@ -130,7 +130,7 @@ impl Language {
                  applicable.",
             ),
             (Setting::TunedTimeouts, 1) => {
-                tr!(self, "∅ When on, read freshness is not applicable with a lease.",)
+                tr!(self, "∅ When on, read freshness is not applicable with a lease.")
             }
             _ => "",
         }

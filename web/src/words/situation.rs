@@ -49,9 +49,9 @@ impl Language {
             | Remark::Replicating { .. }
             | Remark::Behind { .. } => self.replication(remark),
             Remark::Steady => {
-                tr!(self, "Every running member has the leader's full log.",).to_owned()
+                tr!(self, "Every running member has the leader's full log.").to_owned()
             }
-            Remark::Idle => tr!(self, "No running server can become leader.",).to_owned(),
+            Remark::Idle => tr!(self, "No running server can become leader.").to_owned(),
         }
     }
 
@@ -67,10 +67,10 @@ impl Language {
                  committed.",
             ),
             Remark::SameTerm { one, other, term } => {
-                say!(self, "{one} and {other} both lead term {term}, which must never happen.",)
+                say!(self, "{one} and {other} both lead term {term}, which must never happen.")
             }
             Remark::TwoLeaders { old, new } => {
-                say!(self, "{old} still thinks it is the leader, but {new} leads a newer term.",)
+                say!(self, "{old} still thinks it is the leader, but {new} leads a newer term.")
             }
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::MinorityLeader { leader, reaches, majority } => say!(
@@ -92,13 +92,13 @@ impl Language {
             Remark::SplitVote { candidates } => {
                 let candidates = self.list(candidates);
                 // Translators: Keep the colon. The part after it is left out in a run with a bug.
-                say!(self, "{candidates} are candidates in the same term: the vote may split.",)
+                say!(self, "{candidates} are candidates in the same term: the vote may split.")
             }
             Remark::Electing { candidate, votes, majority } => say!(
                 self,
                 "{candidate} is requesting votes and has {votes} of the {majority} it needs.",
             ),
-            Remark::Waiting { next } => say!(self, "{next}'s election timer will expire first.",),
+            Remark::Waiting { next } => say!(self, "{next}'s election timer will expire first."),
             _ => String::new(),
         }
     }
@@ -124,10 +124,10 @@ impl Language {
                  {majority} copies it needs.",
             ),
             Remark::Behind { follower, lacks: 1 } => {
-                say!(self, "{follower} is missing one committed entry.",)
+                say!(self, "{follower} is missing one committed entry.")
             }
             Remark::Behind { follower, lacks } => {
-                say!(self, "{follower} is missing {lacks} committed entries.",)
+                say!(self, "{follower} is missing {lacks} committed entries.")
             }
             _ => String::new(),
         }
@@ -175,7 +175,7 @@ mod tests {
         ];
         for remark in remarks {
             for language in Language::all() {
-                assert!(language.told(&remark).ends_with('.'), "{remark:?}");
+                assert!(language.told(&remark).ends_with(['.', '。']), "{remark:?}");
             }
         }
     }

@@ -170,23 +170,23 @@ impl Language {
     /// What it asks.
     pub(crate) fn raft_question(self, story: Story) -> &'static str {
         match story {
-            Story::FirstElection => tr!(self, "How does a cluster get its first leader?",),
-            Story::SplitVote => tr!(self, "What if two servers start an election at once?",),
-            Story::LeaderCrash => tr!(self, "What happens to clients when the leader crashes?",),
+            Story::FirstElection => tr!(self, "How does a cluster get its first leader?"),
+            Story::SplitVote => tr!(self, "What if two servers start an election at once?"),
+            Story::LeaderCrash => tr!(self, "What happens to clients when the leader crashes?"),
             Story::MinorityLeader => {
-                tr!(self, "What happens to a write during a network partition?",)
+                tr!(self, "What happens to a write during a network partition?")
             }
-            Story::ConflictingLog => tr!(self, "How is a follower's conflicting log repaired?",),
+            Story::ConflictingLog => tr!(self, "How is a follower's conflicting log repaired?"),
             Story::OldTermEntry => {
-                tr!(self, "Why isn't a majority enough to commit an old entry?",)
+                tr!(self, "Why isn't a majority enough to commit an old entry?")
             }
             Story::OldTermCounted => {
-                tr!(self, "What if a leader commits an old entry by counting copies?",)
+                tr!(self, "What if a leader commits an old entry by counting copies?")
             }
             Story::SmallestCluster => {
-                tr!(self, "How many crashes can a three-server cluster survive?",)
+                tr!(self, "How many crashes can a three-server cluster survive?")
             }
-            Story::LostWrite => tr!(self, "Why must a voter compare logs?",),
+            Story::LostWrite => tr!(self, "Why must a voter compare logs?"),
             Story::DisruptiveServer
             | Story::RemovedServer
             | Story::Membership2015
@@ -197,9 +197,9 @@ impl Language {
             | Story::TunedCrash
             | Story::TunedSlowdown
             | Story::Maintenance => self.settings_question(story),
-            Story::LocalRead => tr!(self, "What can go wrong if any server answers reads?",),
-            Story::HungDisk => tr!(self, "What does a leader with a hung disk do to the cluster?",),
-            Story::LyingLeader => tr!(self, "What if Raft's leader lies to its followers?",),
+            Story::LocalRead => tr!(self, "What can go wrong if any server answers reads?"),
+            Story::HungDisk => tr!(self, "What does a leader with a hung disk do to the cluster?"),
+            Story::LyingLeader => tr!(self, "What if Raft's leader lies to its followers?"),
             Story::WriteJustTooLate
             | Story::WriteInTheMinority
             | Story::FatalRestart
@@ -211,25 +211,25 @@ impl Language {
     fn settings_question(self, story: Story) -> &'static str {
         match story {
             Story::DisruptiveServer => {
-                tr!(self, "What happens when an isolated server rejoins, with and without PreVote?",)
+                tr!(self, "What happens when an isolated server rejoins, with and without PreVote?")
             }
-            Story::RemovedServer => tr!(self, "What if a server doesn't know it was removed?",),
+            Story::RemovedServer => tr!(self, "What if a server doesn't know it was removed?"),
             Story::Membership2015 => {
-                tr!(self, "Why must a new leader commit an entry before changing membership?",)
+                tr!(self, "Why must a new leader commit an entry before changing membership?")
             }
             Story::JointChange => {
-                tr!(self, "How do you replace every server while serving clients?",)
+                tr!(self, "How do you replace every server while serving clients?")
             }
-            Story::SnapshotRace => tr!(self, "What if a snapshot arrives after newer entries?",),
-            Story::AppliedTwice => tr!(self, "What happens when a client retries a command?",),
-            Story::StaleLease => tr!(self, "Is a lease still safe when clocks drift?",),
+            Story::SnapshotRace => tr!(self, "What if a snapshot arrives after newer entries?"),
+            Story::AppliedTwice => tr!(self, "What happens when a client retries a command?"),
+            Story::StaleLease => tr!(self, "Is a lease still safe when clocks drift?"),
             Story::TunedCrash => {
-                tr!(self, "Is a crash noticed sooner if timeouts follow the network?",)
+                tr!(self, "Is a crash noticed sooner if timeouts follow the network?")
             }
             Story::TunedSlowdown => {
-                tr!(self, "What do tuned timeouts cost when the network slows down?",)
+                tr!(self, "What do tuned timeouts cost when the network slows down?")
             }
-            _ => tr!(self, "How do you shut down a leader without clients noticing?",),
+            _ => tr!(self, "How do you shut down a leader without clients noticing?"),
         }
     }
 
@@ -387,7 +387,7 @@ impl Language {
         match story {
             Story::WriteJustTooLate => [
                 tr!(self, "A write and a crash"),
-                tr!(self, "At what point was the write lost?",),
+                tr!(self, "At what point was the write lost?"),
                 tr!(
                     self,
                     "Follow c1's request on the timeline. In a future where it arrives sooner, x = \
@@ -396,7 +396,7 @@ impl Language {
             ],
             Story::WriteInTheMinority => [
                 tr!(self, "A write in the minority"),
-                tr!(self, "What decides whether a write survives a partition?",),
+                tr!(self, "What decides whether a write survives a partition?"),
                 tr!(
                     self,
                     "The partition always cuts off n1 and n2. Go back to the start and make n3 \
@@ -405,7 +405,7 @@ impl Language {
             ],
             Story::FatalRestart => [
                 tr!(self, "A bug, two leaders"),
-                tr!(self, "Which fault led to two leaders in one term?",),
+                tr!(self, "Which fault led to two leaders in one term?"),
                 tr!(
                     self,
                     "The bug: votes are not written to disk. Most crashes and restarts are \
@@ -415,7 +415,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "Five different logs"),
-                tr!(self, "Who can be elected?",),
+                tr!(self, "Who can be elected?"),
                 tr!(
                     self,
                     "Open Logs and compare the last entries (§5.4.1). Then go back to the start, \

@@ -75,16 +75,16 @@ pub(crate) fn goal(challenge: Challenge, language: Language) -> &'static str {
         Challenge::Blank => {
             tr!(language, "Write any protocol, and assert its rules.")
         }
-        Challenge::Echo => tr!(language, "Answer every request, though messages get lost.",),
+        Challenge::Echo => tr!(language, "Answer every request, though messages get lost."),
         Challenge::ExactlyOnce => {
-            tr!(language, "Count each request once, however often it comes.",)
+            tr!(language, "Count each request once, however often it comes.")
         }
-        Challenge::Broadcast => tr!(language, "Deliver every value on every living node.",),
-        Challenge::CausalOrder => tr!(language, "Never deliver an answer before its question.",),
+        Challenge::Broadcast => tr!(language, "Deliver every value on every living node."),
+        Challenge::CausalOrder => tr!(language, "Never deliver an answer before its question."),
         Challenge::Register => {
             tr!(language, "Always read the latest write.")
         }
-        Challenge::Election => tr!(language, "Elect a leader, and never two in one term.",),
+        Challenge::Election => tr!(language, "Elect a leader, and never two in one term."),
         Challenge::Decision => {
             tr!(language, "Agree on one value, for good.")
         }

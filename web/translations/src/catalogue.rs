@@ -31,7 +31,7 @@ impl fmt::Display for Problem {
 pub struct Catalogue {
     /// The language's tag (BCP 47).
     pub tag: String,
-    /// Each [`key`] with its translations, one per plural form. Empty and fuzzy entries are missing.
+    /// Each [`key`] with its translations, one per plural form. Fuzzy entries are left out.
     pub entries: Vec<(String, Vec<String>)>,
     /// The faults of the entries that were left out.
     pub problems: Vec<Problem>,

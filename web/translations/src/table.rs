@@ -20,8 +20,8 @@ const FORM: u8 = 0x1f;
 /// with a probability below 10⁻¹⁰.
 const HASH_DIGITS: usize = 12;
 
-/// The number of counts whose plural form a table lists. Above 100, plural rules depend on a count's
-/// last two digits.
+/// The number of counts whose plural form a table lists. Above 100, plural rules depend on a
+/// count's last two digits.
 pub const LISTED_COUNTS: u64 = 200;
 
 /// Hashes the concatenation of the pieces of a key, with FNV-1a.

@@ -81,7 +81,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
         }
         Open::Visit(state, fragment) => visit(model, state.as_deref(), &fragment),
-        Open::Chosen(files, _) if files.iter().all(|it| languages::is_catalogue(&it.name())) => {
+        Open::Chosen(files, _) if files.iter().any(|it| languages::is_catalogue(&it.name())) => {
             vec![Effect::ReadCatalogues(files)]
         }
         Open::Chosen(files, bytes) if let Some(name) = writing::program_in(&files) => {

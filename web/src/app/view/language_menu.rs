@@ -20,13 +20,16 @@ pub(crate) fn menu(model: &Model, page: &Context) -> Html {
 /// Draws the closed menu, which keeps its room until its chunk has loaded.
 pub(crate) fn awaited(language: Language) -> Html {
     html! {
-        <div class="language"><span class="button">{ label(language) }{ icon(paths::DOWN) }</span></div>
+        <div class="language">
+            <span class="button">{ label(language) }{ icon(paths::DOWN) }</span>
+        </div>
     }
 }
 
 /// Draws the current language. A narrow bar shows its tag in place of its name.
 fn label(language: Language) -> Html {
-    html! { <span class="current" lang={language.tag()}><span>{ language.own_name() }</span></span> }
+    let name = language.own_name();
+    html! { <span class="current" lang={language.tag()}><span>{ name }</span></span> }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -54,7 +54,7 @@ pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
     }
     run.session.names().nodes().find_map(|(node, name)| {
         let label = verbs(run, language, node).into_iter().next()?.label;
-        Some(say!(language, "Select a node such as {name}, and choose “{label}”.",))
+        Some(say!(language, "Select a node such as {name}, and choose “{label}”."))
     })
 }
 

@@ -180,7 +180,7 @@ fn number(
 
 /// Draws the draft's mistake, if it is in this row or, for `None`, in no row.
 fn error(draft: &Draft, row: Option<usize>, language: Language) -> Html {
-    let stale = tr!(language, "The picture shows the last valid faults.",);
+    let stale = tr!(language, "The picture shows the last valid faults.");
     html! {
         if let Some(mistake) = draft.mistake.as_ref().filter(|mistake| mistake.row() == row) {
             <p id={ERROR} class="protocols-error" role="alert">
@@ -202,7 +202,7 @@ fn without_effect(
     let missed = comparison.runs.iter().filter(|run| run.hits[fault].is_empty());
     let names = language.enumerated(missed.map(|run| run.contender.title));
     let text =
-        say!(language, "No effect in {names}: at that time there is nothing for it to act on.",);
+        say!(language, "No effect in {names}: at that time there is nothing for it to act on.");
     html! { if !names.is_empty() { <p class="no-effect" role="status">{ text }</p> } }
 }
 

@@ -11,7 +11,7 @@ use crate::words::{Language, Word, say, sentences, tr};
 
 pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
     let (language, seeds) = (page.language, board.figures.seeds());
-    let heading = say!(language, "The same faults with {DEFAULT_SEEDS} seeds",);
+    let heading = say!(language, "The same faults with {DEFAULT_SEEDS} seeds");
     let about = tr!(
         language,
         "The table counts each verdict, and gives medians over the seeds with their range.",

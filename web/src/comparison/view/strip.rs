@@ -18,7 +18,7 @@ pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
         None => words::summary(language, &board.comparison),
     };
     let is_unmet = board.caption().is_some_and(|it| board.comparison.unmet(it).next().is_some());
-    let unmet = tr!(language, "The runs do not confirm this sentence.",);
+    let unmet = tr!(language, "The runs do not confirm this sentence.");
     let warning = is_unmet.then_some(unmet).or(words::replay(language, board.replay));
     let is_past = board.has_next_step() && board.cursor.destination_us().is_some();
     let is_long = columns(&sentence) > LONG;

@@ -99,8 +99,8 @@ fn result(solving: &Solving, language: Language) -> String {
             say!(language, "Goal reached with {used}.")
         }
         Some(Checked::Judged(_)) => say!(language, "Not reached yet."),
-        Some(Checked::NotAllowed) => say!(language, "The exercise does not allow these moves.",),
-        Some(Checked::TooLarge) => say!(language, "This run has too many steps to be checked.",),
+        Some(Checked::NotAllowed) => say!(language, "The exercise does not allow these moves."),
+        Some(Checked::TooLarge) => say!(language, "This run has too many steps to be checked."),
     };
     let Some(fewest) = solving.assignment.exercise().fewest_moves else { return result };
     let fewest = words::moves(language, fewest.into());
@@ -119,7 +119,7 @@ fn buttons(solving: &Solving, page: &Page<Action>) -> Html {
         [hand_in, as_it_is]
     };
     let (handing_in, tries) = (Action::HandingIn(true), solving.own.tries);
-    let counted = say!(page.language, "Checks: {tries} (stated in your link)",);
+    let counted = say!(page.language, "Checks: {tries} (stated in your link)");
     html! {
         <div class="exercise-buttons">
             if solving.is_reached() {

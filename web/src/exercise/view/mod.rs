@@ -145,8 +145,8 @@ fn note(solving: &Solving, page: &Page<Action>) -> Html {
             "This browser had a different attempt. It is kept under “Other attempts”.",
         ),
         _ if solving.is_reached() => "",
-        Some(Note::Continued) => tr!(language, "You are continuing your last attempt.",),
-        Some(Note::Followed) => tr!(language, "This attempt was changed in another tab.",),
+        Some(Note::Continued) => tr!(language, "You are continuing your last attempt."),
+        Some(Note::Followed) => tr!(language, "This attempt was changed in another tab."),
         None => "",
     };
     let met = solving.is_reached().then(|| {

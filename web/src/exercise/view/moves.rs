@@ -135,15 +135,15 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
 /// Says what a form asks for.
 fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str {
     match form.permission.kind {
-        MoveKind::Partition => tr!(language, "tap a node to change its group.",),
+        MoveKind::Partition => tr!(language, "tap a node to change its group."),
         MoveKind::Twin if form.liar().is_some() => {
-            tr!(language, "tap a node to change which twin it talks to.",)
+            tr!(language, "tap a node to change which twin it talks to.")
         }
         MoveKind::Cut | MoveKind::Heal => {
             tr!(language, "pick the link's two ends.")
         }
         MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay => {
-            tr!(language, "pick a message in flight, or go to a moment that has one.",)
+            tr!(language, "pick a message in flight, or go to a moment that has one.")
         }
         MoveKind::Set(_) => tr!(language, "choose the new value."),
         MoveKind::AtPlace(_) => tr!(language, "pick a place."),

@@ -145,17 +145,17 @@ pub(crate) fn remark(run: &Run, language: Language) -> Option<String> {
     let hint = match copy_without_client(run, liar) {
         Some(copy) if selected(run).is_some_and(|it| it.node == liar.node) => {
             let copy = copy_name(liar.name, copy);
-            say!(language, "{copy} has no client: send it a write.",)
+            say!(language, "{copy} has no client: send it a write.")
         }
         Some(copy) => {
             let (copy, liar) = (copy_name(liar.name, copy), liar.name);
-            say!(language, "{copy} has no client: select {liar} to send it a write.",)
+            say!(language, "{copy} has no client: select {liar} to send it a write.")
         }
         None if liar.sides.is_none() || !view.clients.is_empty() => String::new(),
         None if run.session.config().asks_store() => {
-            say!(language, "Without clients, the copies get no commands to disagree on.",)
+            say!(language, "Without clients, the copies get no commands to disagree on.")
         }
-        None => say!(language, "Send each side a different request.",),
+        None => say!(language, "Send each side a different request."),
     };
     Some(sentences([language.lies(&view.liars), hint]))
 }

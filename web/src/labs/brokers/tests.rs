@@ -181,7 +181,7 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
 #[test]
 fn defaults_of_real_queues_name_the_kind_of_queue_that_has_them() {
     use lockstep_core::labs::brokers::protocol::setting::Setting;
-    for language in Language::all() {
+    for language in Language::complete() {
         let help = |setting| language.queue_setting(setting)[1].to_lowercase();
         assert!(help(Setting::DedupWindow).contains("fifo"), "{language:?}");
         assert!(help(Setting::MostDeliveries).contains("quorum queue"), "{language:?}");

@@ -50,7 +50,7 @@ impl Sentences for CodeSentences {
             }
             "field_changed" => {
                 let [name, old, new] = ["field", "old", "new"].map(field);
-                say!(language, "{node} changes {name} from {old} to {new}.",)
+                say!(language, "{node} changes {name} from {old} to {new}.")
             }
             "saved" => {
                 let key = field("key");
@@ -72,10 +72,10 @@ impl Sentences for CodeSentences {
             }
             "client_answered" => {
                 let answer = field("answer");
-                say!(language, "{node} gets the answer to {request}: {answer}.",)
+                say!(language, "{node} gets the answer to {request}: {answer}.")
             }
             "client_gives_up" => {
-                say!(language, "{node} stops waiting for an answer to {request}.",)
+                say!(language, "{node} stops waiting for an answer to {request}.")
             }
             _ => return None,
         })

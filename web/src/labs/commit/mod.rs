@@ -135,7 +135,7 @@ impl Drawing for Accounts {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "T1, T2, … are transactions. A clock shows the time in doubt.",)
+        tr!(language, "T1, T2, … are transactions. A clock shows the time in doubt.")
     }
 
     fn details(&self, shown: &Shown<'_>, _: &Page<Action>, node: NodeId) -> Html {

@@ -97,25 +97,25 @@ impl<'a> Situation<'a> {
         let [committed, aborted, names] =
             [focus.committed, focus.aborted, doubters].map(|nodes| self.names(nodes));
         if !committed.is_empty() && !aborted.is_empty() {
-            return say!(language, "{id} has committed at {committed} but aborted at {aborted}",);
+            return say!(language, "{id} has committed at {committed} but aborted at {aborted}");
         }
         match (doubters.is_empty(), focus.decision.map(|it| decision(language, it))) {
             (true, _) if !committed.is_empty() => {
                 say!(language, "{id} has committed")
             }
             (true, _) if !aborted.is_empty() => say!(language, "{id} has aborted"),
-            (true, Some(decision)) => say!(language, "The decision on {id} is {decision}",),
+            (true, Some(decision)) => say!(language, "The decision on {id} is {decision}"),
             (true, None) => say!(language, "{id} holds no lock"),
             (false, Some(decision)) => {
-                say!(language, "The decision on {id} is {decision}, and has not reached {names}",)
+                say!(language, "The decision on {id} is {decision}, and has not reached {names}")
             }
             (false, None) if self.is_blocked(focus) => {
-                say!(language, "{id} is blocked at {names} until the coordinator returns",)
+                say!(language, "{id} is blocked at {names} until the coordinator returns")
             }
             (false, None) if self.overdue(focus).next().is_some() => {
-                say!(language, "The decision on {id} is overdue at {names}",)
+                say!(language, "The decision on {id} is overdue at {names}")
             }
-            (false, None) => say!(language, "{id} is undecided, and holds locks at {names}",),
+            (false, None) => say!(language, "{id} is undecided, and holds locks at {names}"),
         }
     }
 
@@ -125,7 +125,7 @@ impl<'a> Situation<'a> {
         let Some(Focus { transaction, .. }) = self.scene.focus else { return protocol.to_owned() };
         let (id, amount) = (transaction.id, transaction.amount);
         let (payer, payees) = (self.node(transaction.payer).name, self.names(transaction.payees));
-        say!(self.language, "{protocol} · {id}: {payer} pays {amount} to {payees}",)
+        say!(self.language, "{protocol} · {id}: {payer} pays {amount} to {payees}")
     }
 
     /// Explains what keeps participants in doubt, once their wait has timed out.
@@ -168,9 +168,9 @@ impl<'a> Situation<'a> {
             }
             Some(name) => say!(language, "Unknown to them, {name} has aborted."),
             None if focus.decision == Some(other) => {
-                say!(language, "Unknown to them, the decision was {decision}.",)
+                say!(language, "Unknown to them, the decision was {decision}.")
             }
-            None => say!(language, "The decision may have been {decision}.",),
+            None => say!(language, "The decision may have been {decision}."),
         };
         let question = match outcome {
             Outcome::Committed => say!(language, "Why not commit?"),
@@ -184,11 +184,11 @@ impl<'a> Situation<'a> {
         let language = self.language;
         let commit = Explanation {
             question: say!(language, "When do they commit?"),
-            answer: say!(language, "If any of them within reach has pre-commit.",),
+            answer: say!(language, "If any of them within reach has pre-commit."),
         };
         let abort = Explanation {
             question: say!(language, "When do they abort?"),
-            answer: say!(language, "If all within reach are only prepared.",),
+            answer: say!(language, "If all within reach are only prepared."),
         };
         [commit, abort]
     }
@@ -233,7 +233,7 @@ impl<'a> Situation<'a> {
         if self.scene.money.adds_up() {
             say!(language, "money: {terms} = {sum} ✓")
         } else {
-            say!(language, "✕ {terms} = {sum}, but there was {initial}",)
+            say!(language, "✕ {terms} = {sum}, but there was {initial}")
         }
     }
 

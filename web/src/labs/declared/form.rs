@@ -144,8 +144,8 @@ impl LabForm for DeclaredUi {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         match field {
-            Field::DelayMax => Some(tr!(language, "The longest time that a message takes.",)),
-            Field::Loss => Some(tr!(language, "The share of messages that never arrive.",)),
+            Field::DelayMax => Some(tr!(language, "The longest time that a message takes.")),
+            Field::Loss => Some(tr!(language, "The share of messages that never arrive.")),
             _ => None,
         }
     }

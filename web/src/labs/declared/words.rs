@@ -67,7 +67,7 @@ impl DeclaredUi {
         } else if subject.parse::<NodeName>().is_ok() {
             [
                 say!(language, "What is {subject}'s “{field}”?"),
-                say!(language, "{subject}'s “{field}”: {answer}",),
+                say!(language, "{subject}'s “{field}”: {answer}"),
             ]
         } else {
             let name = format!("{field} {subject}");
@@ -242,7 +242,7 @@ impl LabWords for DeclaredUi {
     }
 
     fn hint(&self, language: Language) -> &'static str {
-        tr!(language, "Select a node or a message to inspect it, or to inject a fault.",)
+        tr!(language, "Select a node or a message to inspect it, or to inject a fault.")
     }
 
     fn lists_history(&self) -> bool {

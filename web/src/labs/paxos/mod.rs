@@ -127,7 +127,7 @@ impl Drawing for PaxosDrawing {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned",)
+        tr!(language, "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned")
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

@@ -93,12 +93,12 @@ pub(super) fn ballot(language: Language, decree: &Decree, row: &BallotRow) -> No
         return Note::new("good", say!(language, "{value} is chosen"), detail);
     }
     if let (Some((reporter, _)), Some(wanted)) = (row.forced_by(), row.wanted.map(Letter::name)) {
-        let title = say!(language, "{proposer} must propose {value}, not {wanted}",);
+        let title = say!(language, "{proposer} must propose {value}, not {wanted}");
         let detail = match server(reporter) {
             reporter if reporter == proposer => {
                 say!(language, "Its own vote was for {value}.")
             }
-            reporter => say!(language, "{reporter} reported a vote for {value}.",),
+            reporter => say!(language, "{reporter} reported a vote for {value}."),
         };
         return Note::new("forced", title, detail);
     }
@@ -223,7 +223,7 @@ pub(super) fn log_head(language: Language, view: &LabView, log: &Log) -> (String
     let (prefix, next) = (log.prefix, log.prefix + 1);
     let has_gap = log.slots.iter().any(|column| column.slot > next && !column.chosen.is_empty());
     let remark = match prefix {
-        _ if has_gap => say!(language, "Slot {next} is a gap: later commands must wait.",),
+        _ if has_gap => say!(language, "Slot {next} is a gap: later commands must wait."),
         0 => say!(language, "No slot is chosen yet."),
         1 => say!(language, "Slot 1 is chosen."),
         _ => say!(language, "Slots 1 to {prefix} are chosen."),

@@ -36,7 +36,7 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
                 }
                 (OutcomeView::Unknown, it) => ("strong bad start", it),
                 (OutcomeView::Pending, _) => {
-                    ("quiet start", say!(language, "matching replies: {matching}/{needed}",))
+                    ("quiet start", say!(language, "matching replies: {matching}/{needed}"))
                 }
             };
             let letter = Area::new(INSET + 21.0, 3.5, 16.0, 16.0);

@@ -115,7 +115,7 @@ impl Drawing for Seats {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "A, B: requests · solid: matching vote · hollow: other vote",)
+        tr!(language, "A, B: requests · solid: matching vote · hollow: other vote")
     }
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {

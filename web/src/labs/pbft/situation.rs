@@ -70,7 +70,7 @@ impl<'a> Situation<'a> {
         let [first, second] = sides.map(|(_, tag)| name(language, tag));
         let number = fork.number;
         // Translators: {first} and {second} are requests, such as "A" or "a forgery".
-        Some(say!(language, "Number {number} is {first} at {one}, but {second} at {other}",))
+        Some(say!(language, "Number {number} is {first} at {one}, but {second} at {other}"))
     }
 
     /// Says who leads, or who wants another view.
@@ -83,7 +83,7 @@ impl<'a> Situation<'a> {
         } else if changing().count() == self.honest().count() && changing().count() > 0 {
             tr!(language, "The view is changing").to_owned()
         } else {
-            say!(language, "{primary} is the primary of view {view}",)
+            say!(language, "{primary} is the primary of view {view}")
         }
     }
 
@@ -101,9 +101,9 @@ impl<'a> Situation<'a> {
         let done: Vec<_> = done.map(|card| self.replica(card.node)).collect();
         match language.list(&done) {
             _ if done.is_empty() => {
-                say!(language, "No honest replica has executed number {number} yet.",)
+                say!(language, "No honest replica has executed number {number} yet.")
             }
-            done => say!(language, "{done} executed number {number}.",),
+            done => say!(language, "{done} executed number {number}."),
         }
     }
 
@@ -138,7 +138,7 @@ impl<'a> Situation<'a> {
         let (language, state, quorum) = (self.language, &card.own, self.board.quorum);
         if state.is_changing {
             let (view, count) = (state.view, state.view_changes.len());
-            let text = say!(language, "wants view {view}: {count}/{quorum}",);
+            let text = say!(language, "wants view {view}: {count}/{quorum}");
             return ("waits", text);
         }
         let Some(round) = self.round(state) else {

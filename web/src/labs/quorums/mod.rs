@@ -127,7 +127,7 @@ impl Drawing for Replicas {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "Outline: a quorum · tint: the last write",)
+        tr!(language, "Outline: a quorum · tint: the last write")
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

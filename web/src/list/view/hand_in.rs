@@ -79,7 +79,7 @@ fn contents(following: &Following, gathered: &Gathered, language: Language) -> H
 
 fn sentence(language: Language, work: Work) -> String {
     match work {
-        Work::NotStarted => say!(language, "You have not started this, so it is not in the link.",),
+        Work::NotStarted => say!(language, "You have not started this, so it is not in the link."),
         Work::Moves { is_reached, is_explained } => {
             let result = if is_reached {
                 tr!(language, "The link has your moves, which reach the goal.")
@@ -101,7 +101,7 @@ fn sentence(language: Language, work: Work) -> String {
                 "The link has your code as it is now, {lines} lines."
             )
         }
-        Work::LongCode => say!(language, "Your code is too long, so it is not in the link.",),
+        Work::LongCode => say!(language, "Your code is too long, so it is not in the link."),
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) const CORRECT: Text = text!("Change", context = "verb");
 pub(super) const NONE: Text = text!("none");
 pub(super) const AUTOMATIC: Text = text!("Automatic");
 pub(super) const NO_COLUMN: Text = text!("No column");
-pub(super) const PASTE: Text = text!("Or paste links, one student a line, with or without names",);
+pub(super) const PASTE: Text = text!("Or paste links, one student a line, with or without names");
 pub(super) const ADD_PASTED: Text = text!("Add these links");
 pub(super) const ADD_MORE: Text = text!("Add hand-ins");
 pub(super) const CLEAR: Text = text!("Remove all hand-ins");
@@ -46,9 +46,9 @@ pub(super) const SAVE: Text = text!("Save as CSV");
 pub(super) const STOP: Text = text!("Stop");
 pub(super) const CONTINUE: Text = text!("Continue");
 pub(super) const FAILED: Text =
-    text!("The part of Lockstep that marks could not run. Check your connection and try again.",);
+    text!("The part of Lockstep that marks could not run. Check your connection and try again.");
 pub(super) const PRIVATE: Text =
-    text!("Nothing leaves this device, and nothing is kept when you close or reload the page.",);
+    text!("Nothing leaves this device, and nothing is kept when you close or reload the page.");
 pub(super) const CHECKED: Text = text!("Checked by running each link again");
 pub(super) const CLAIMED: Text = text!("Reported by the student, not checked");
 pub(super) const NAME: Text = text!("Name");
@@ -274,7 +274,7 @@ pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
     let problem = match rejection {
         Rejection::Refused(refused) => refusal(language, refused),
         Rejection::List(ListRefusal::NoTask) => {
-            return say!(language, "This list has no exercise or challenge to mark.",);
+            return say!(language, "This list has no exercise or challenge to mark.");
         }
         Rejection::List(ListRefusal::Item(number, refused)) => {
             let problem = refusal(language, refused);
@@ -296,7 +296,7 @@ pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
 fn refusal(language: Language, refusal: &Refusal) -> String {
     match refusal {
         Refusal::HandIn => {
-            say!(language, "it is a student's hand-in. Use the one that you handed out",)
+            say!(language, "it is a student's hand-in. Use the one that you handed out")
         }
         Refusal::NoExercise => {
             say!(language, "it has no task and goal")

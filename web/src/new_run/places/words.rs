@@ -34,7 +34,7 @@ impl Language {
 
     /// Asks for a round trip that is not built in.
     pub(super) fn round_trip_needed(self) -> &'static str {
-        tr!(self, "Enter the round trip between these two places.",)
+        tr!(self, "Enter the round trip between these two places.")
     }
 
     /// Says that a timeout of the lab is too short for the longest round trip.

@@ -188,6 +188,6 @@ impl Language {
     pub(super) fn plain_headline(self, excerpt: &Excerpt) -> String {
         let [events, messages] =
             [excerpt.events.len(), excerpt.messages.len()].map(|it| grouped(it as u64));
-        say!(self, "No line here tells of a leader. Events: {events}. Messages: {messages}.",)
+        say!(self, "No line here tells of a leader. Events: {events}. Messages: {messages}.")
     }
 }

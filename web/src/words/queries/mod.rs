@@ -61,12 +61,12 @@ impl Language {
     }
 
     fn asked_misled(self, answer: &str) -> [String; 2] {
-        let question = say!(self, "Which honest servers disagree after a lie?",);
+        let question = say!(self, "Which honest servers disagree after a lie?");
         let statement = match self.named(answer) {
             Some(honest) => {
                 say!(self, "the honest servers {honest} disagree")
             }
-            None => say!(self, "no lie has made honest servers disagree",),
+            None => say!(self, "no lie has made honest servers disagree"),
         };
         [question, statement]
     }

@@ -52,10 +52,10 @@ impl Asked<'_> {
                 },
             ],
             "snapshot" => [
-                say!(language, "Where does {of}'s snapshot end?",),
+                say!(language, "Where does {of}'s snapshot end?"),
                 match nothing {
                     true => say!(language, "{of} has no snapshot"),
-                    false => say!(language, "{of} has a snapshot up to entry {answer}",),
+                    false => say!(language, "{of} has a snapshot up to entry {answer}"),
                 },
             ],
             "tuned" => [
@@ -134,11 +134,11 @@ impl Asked<'_> {
         let Self { language, word, about: [of, ..], answer } = *self;
         match word {
             "kept" => [
-                say!(language, "Is {of}'s last request committed?",),
+                say!(language, "Is {of}'s last request committed?"),
                 language.either(
                     answer,
                     say!(language, "{of}'s request is committed"),
-                    say!(language, "{of}'s request is not committed",),
+                    say!(language, "{of}'s request is not committed"),
                 ),
             ],
             "told" => [
@@ -147,7 +147,7 @@ impl Asked<'_> {
                     NOTHING | "nothing yet" => {
                         say!(language, "{of} is waiting for an answer")
                     }
-                    "unknown" => say!(language, "{of} does not know its request's outcome",),
+                    "unknown" => say!(language, "{of} does not know its request's outcome"),
                     _ => {
                         say!(language, "{of} got the answer: {answer}")
                     }
@@ -166,11 +166,11 @@ impl Asked<'_> {
                 say!(language, "How long did {of} wait, in ms?"),
                 match answer {
                     NOTHING => say!(language, "{of} has no answer"),
-                    _ => say!(language, "{of}'s request took {answer} ms",),
+                    _ => say!(language, "{of}'s request took {answer} ms"),
                 },
             ],
             "survivors" => [
-                say!(language, "How many servers are outside the largest place?",),
+                say!(language, "How many servers are outside the largest place?"),
                 match answer {
                     NOTHING => say!(language, "no server has a place"),
                     _ => plural!(

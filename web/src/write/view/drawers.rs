@@ -123,7 +123,7 @@ fn console(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
         }
     };
     let nothing =
-        tr!(language, "Nothing has been printed up to this moment. Use `console.log(…)`.",);
+        tr!(language, "Nothing has been printed up to this moment. Use `console.log(…)`.");
     html! {
         <div class="console">
             <div>{ choice(None) }{ for servers.iter().map(|it| choice(Some(it.node))) }</div>

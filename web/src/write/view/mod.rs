@@ -200,7 +200,7 @@ fn editor(writing: &Writing, run: &Run, timeline: &Timeline, page: &Page<Action>
             dispatch.emit(Action::Edit(text));
         }
     };
-    let label = tr!(language, "Your node's code. Press Escape and then Tab to leave the editor.",);
+    let label = tr!(language, "Your node's code. Press Escape and then Tab to leave the editor.");
     html! {
         <code-editor
             key={writing.edition}

@@ -34,14 +34,14 @@ pub(super) fn problem(language: Language, problem: Problem) -> String {
             sentences([refusal, too_long(language, bytes)])
         }
         Problem::NotText => {
-            say!(language, "The file was not opened, because it is not text in UTF-8.",)
+            say!(language, "The file was not opened, because it is not text in UTF-8.")
         }
     }
 }
 
 pub(super) fn too_long(language: Language, bytes: usize) -> String {
     let [bytes, max] = [bytes, Program::MAX_BYTES].map(|count| grouped(count as u64));
-    say!(language, "The code has {bytes} bytes, and at most {max} can run.",)
+    say!(language, "The code has {bytes} bytes, and at most {max} can run.")
 }
 
 /// Says what a test is doing.
@@ -88,7 +88,7 @@ pub(super) fn shortened(language: Language, before: usize, left: usize) -> Strin
             language,
             "Shortened from {before} faults and repairs to {left}, pinned on the timeline.",
         ),
-        _ => say!(language, "Its faults and repairs are pinned on the timeline.",),
+        _ => say!(language, "Its faults and repairs are pinned on the timeline."),
     };
     let next = say!(language, "Your next test tries it first.");
     sentences([moves, next])

@@ -53,7 +53,7 @@ pub(in crate::write) fn task(challenge: Challenge, language: Language) -> Task {
 fn faults(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
         Challenge::Echo => {
-            tr!(language, "Messages between n1 and n2 are lost, delayed, duplicated and reordered.",)
+            tr!(language, "Messages between n1 and n2 are lost, delayed, duplicated and reordered.")
         }
         Challenge::CausalOrder => tr!(
             language,

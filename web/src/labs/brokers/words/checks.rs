@@ -122,7 +122,7 @@ impl Language {
             ],
             BrokerCheck::ClientsAnswered => [
                 tr!(self, "Clients are answered"),
-                tr!(self, "In a fault-free period, every put and every ack gets a reply.",),
+                tr!(self, "In a fault-free period, every put and every ack gets a reply."),
             ],
             BrokerCheck::PutInOrder => [
                 tr!(self, "First in, first out", context = "a check of the queue"),
@@ -176,7 +176,7 @@ impl Language {
                 ),
             ],
             BrokerCheck::SyncedInTime => [
-                tr!(self, "Writes reach the disk in time",),
+                tr!(self, "Writes reach the disk in time"),
                 tr!(
                     self,
                     "If disk writes are delayed, they still reach the disk within the configured \

@@ -111,7 +111,7 @@ impl Language {
     pub fn queue(self, word: QueueWord) -> &'static str {
         match word {
             QueueWord::Signs => {
-                tr!(self, "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.",)
+                tr!(self, "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.")
             }
             QueueWord::Messages => tr!(self, "List", context = "noun"),
             QueueWord::Promises => tr!(self, "Terms", context = "glossary"),
@@ -130,7 +130,7 @@ impl Language {
             QueueWord::State => tr!(self, "State"),
             QueueWord::Where => tr!(self, "Where"),
             QueueWord::NoMessages => {
-                tr!(self, "No messages yet. Select a producer and choose Send.",)
+                tr!(self, "No messages yet. Select a producer and choose Send.")
             }
             QueueWord::Owner => tr!(self, "owner"),
             QueueWord::OnDisk => tr!(self, "on disk at"),
@@ -165,7 +165,7 @@ impl Language {
             QueueWord::Times => tr!(self, "Times", context = "number of repetitions"),
             QueueWord::WorkTime => tr!(self, "Work, ms"),
             QueueWord::NotAPut => {
-                tr!(self, "Times: 1 to 1000. Work: 1 to 600000 ms, or empty for the default",)
+                tr!(self, "Times: 1 to 1000. Work: 1 to 600000 ms, or empty for the default")
             }
             QueueWord::Hint => tr!(
                 self,

@@ -26,7 +26,7 @@ impl Language {
         match number {
             QueueBlank::Brokers => [
                 tr!(self, "brokers"),
-                tr!(self, "Brokers store and deliver messages. Each owns a part of the hash ring.",),
+                tr!(self, "Brokers store and deliver messages. Each owns a part of the hash ring."),
             ],
             QueueBlank::Members => [
                 tr!(self, "initially on the ring"),
@@ -38,7 +38,7 @@ impl Language {
             ],
             QueueBlank::Consumers => [
                 tr!(self, "consumers"),
-                tr!(self, "Each consumer processes one message at a time.",),
+                tr!(self, "Each consumer processes one message at a time."),
             ],
             QueueBlank::Producers => [
                 tr!(self, "producers"),
@@ -58,7 +58,7 @@ impl Language {
             ],
             QueueBlank::WorkMin => [
                 tr!(self, "shortest job"),
-                tr!(self, "The shortest time a consumer takes to process a message.",),
+                tr!(self, "The shortest time a consumer takes to process a message."),
             ],
             QueueBlank::WorkMax => [
                 tr!(self, "longest job"),
@@ -91,7 +91,7 @@ impl Language {
                 "The longest network delay. A timeout shorter than this causes needless retries.",
             ),
             Field::RequestTimeout => {
-                tr!(self, "How long a producer waits for a reply before it resends a message.",)
+                tr!(self, "How long a producer waits for a reply before it resends a message.")
             }
             _ => return None,
         })

@@ -28,7 +28,7 @@ impl Language {
             ),
             Note::PassedOn(_, to) => {
                 let to = names.name(*to);
-                say!(self, "{node} is at its load limit and forwards {message} to {to}.",)
+                say!(self, "{node} is at its load limit and forwards {message} to {to}.")
             }
             Note::Delivered(_, to, 1) => {
                 let to = names.name(*to);
@@ -36,20 +36,20 @@ impl Language {
             }
             Note::Delivered(_, to, delivery) => {
                 let to = names.name(*to);
-                say!(self, "{node} redelivers {message} to {to} (delivery {delivery}).",)
+                say!(self, "{node} redelivers {message} to {to} (delivery {delivery}).")
             }
             Note::TimedOut(_) => {
-                say!(self, "{message}'s visibility timeout expires, so it can be redelivered.",)
+                say!(self, "{message}'s visibility timeout expires, so it can be redelivered.")
             }
             Note::Requeued(_) => {
                 say!(self, "{node} requeues {message}.")
             }
             Note::DeadLettered(_) => {
-                say!(self, "{message} reaches the delivery limit and becomes a dead letter.",)
+                say!(self, "{message} reaches the delivery limit and becomes a dead letter.")
             }
-            Note::Done(_) => say!(self, "{node} learns that {message} is done.",),
+            Note::Done(_) => say!(self, "{node} learns that {message} is done."),
             Note::TooLate(_) => {
-                say!(self, "The ack for {message} arrives too late, so {node} rejects it.",)
+                say!(self, "The ack for {message} arrives too late, so {node} rejects it.")
             }
             Note::RingChanged(_)
             | Note::Settled
@@ -66,12 +66,12 @@ impl Language {
                 let members: Vec<String> =
                     members.iter().map(|node| names.name(node).to_string()).collect();
                 let members = self.enumerated(&members);
-                say!(self, "{node} switches to ring {epoch}: {members}.",)
+                say!(self, "{node} switches to ring {epoch}: {members}.")
             }
-            Note::Settled => say!(self, "{node} now has all the messages it owns.",),
+            Note::Settled => say!(self, "{node} now has all the messages it owns."),
             Note::Missed(broker) => {
                 let broker = names.name(*broker);
-                say!(self, "{broker} has been silent for too long and is removed from the ring.",)
+                say!(self, "{broker} has been silent for too long and is removed from the ring.")
             }
             Note::Joined(broker) => {
                 let broker = names.name(*broker);
@@ -79,7 +79,7 @@ impl Language {
             }
             Note::Removed(broker) => {
                 let broker = names.name(*broker);
-                say!(self, "{node} removes {broker} from the ring.",)
+                say!(self, "{node} removes {broker} from the ring.")
             }
             _ => String::new(),
         }
@@ -93,17 +93,17 @@ impl Language {
             Note::Worked(_) => {
                 say!(self, "{node} finishes processing {message}.")
             }
-            Note::Failed(_) => say!(self, "{node} fails to process {message} and rejects it.",),
+            Note::Failed(_) => say!(self, "{node} fails to process {message} and rejects it."),
             Note::Killed(_) => {
-                say!(self, "{node} crashes on {message} and restarts with an empty buffer.",)
+                say!(self, "{node} crashes on {message} and restarts with an empty buffer.")
             }
             Note::Put(_) => say!(self, "{node} sends {message}."),
-            Note::Stored(_) => say!(self, "{node} is told that {message} is stored.",),
+            Note::Stored(_) => say!(self, "{node} is told that {message} is stored."),
             Note::Booked(_) => {
                 say!(self, "The ledger records {message}.")
             }
             Note::BookedBefore(_) => {
-                say!(self, "The ledger has already recorded {message} and ignores the duplicate.",)
+                say!(self, "The ledger has already recorded {message} and ignores the duplicate.")
             }
             _ => String::new(),
         }
@@ -126,11 +126,11 @@ impl Language {
             Order::Join => say!(self, "{node} is told to rejoin."),
             Order::Add(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
-                say!(self, "{node} is told to add {broker} to the ring.",)
+                say!(self, "{node} is told to add {broker} to the ring.")
             }
             Order::Remove(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
-                say!(self, "{node} is told to remove {broker} from the ring.",)
+                say!(self, "{node} is told to remove {broker} from the ring.")
             }
         }
     }

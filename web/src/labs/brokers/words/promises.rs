@@ -21,7 +21,7 @@ impl Language {
             ],
             [
                 tr!(self, "Delivered at least once"),
-                tr!(self, "The message is redelivered until a consumer acknowledges it.",),
+                tr!(self, "The message is redelivered until a consumer acknowledges it."),
                 tr!(
                     self,
                     "It may be processed twice if a consumer is slow, or crashes just before its \
@@ -48,7 +48,7 @@ impl Language {
                     "The required number of brokers know that the message is done. It is not \
                      redelivered.",
                 ),
-                tr!(self, "An unconfirmed ack may have been lost.",),
+                tr!(self, "An unconfirmed ack may have been lost."),
             ],
             [
                 tr!(self, "Order in a group"),

@@ -14,10 +14,10 @@ impl Language {
         match &view.situation {
             QueueSituation::Lost { message } => say!(self, "{message} is lost"),
             QueueSituation::OwnerDown { broker, waiting: 1 } => {
-                say!(self, "{broker} is down: one of its messages waits",)
+                say!(self, "{broker} is down: one of its messages waits")
             }
             QueueSituation::OwnerDown { broker, waiting } => {
-                say!(self, "{broker} is down: {waiting} of its messages wait",)
+                say!(self, "{broker} is down: {waiting} of its messages wait")
             }
             QueueSituation::Awaiting { brokers, awaited } => {
                 let (brokers, awaited) = (self.enumerated(brokers), self.enumerated(awaited));
@@ -33,7 +33,7 @@ impl Language {
                 say!(self, "{consumers} both hold {message}")
             }
             QueueSituation::Again { message, delivery, consumer } => {
-                say!(self, "{consumer} holds {message}: delivery {delivery}",)
+                say!(self, "{consumer} holds {message}: delivery {delivery}")
             }
             QueueSituation::NobodyWorks { waiting } => {
                 say!(self, "{waiting} waiting, no consumer available")
@@ -50,7 +50,7 @@ impl Language {
         let metrics = &view.metrics;
         match &view.situation {
             QueueSituation::Lost { .. } => {
-                tr!(self, "The producer was told it was stored, but no broker has it",).to_owned()
+                tr!(self, "The producer was told it was stored, but no broker has it").to_owned()
             }
             QueueSituation::OwnerDown { broker, .. } if !has_copies(view, *broker) => say!(
                 self,
@@ -67,7 +67,7 @@ impl Language {
             )
             .to_owned(),
             QueueSituation::Awaiting { .. } => {
-                tr!(self, "It may still have messages that the new ring assigns to other brokers",)
+                tr!(self, "It may still have messages that the new ring assigns to other brokers")
                     .to_owned()
             }
             QueueSituation::Moving { .. } => {
@@ -80,14 +80,14 @@ impl Language {
                 )
             }
             QueueSituation::Twice { .. } => {
-                tr!(self, "The visibility timeout expired before processing finished",).to_owned()
+                tr!(self, "The visibility timeout expired before processing finished").to_owned()
             }
             QueueSituation::Again { .. } => {
-                tr!(self, "The previous delivery was not acknowledged",).to_owned()
+                tr!(self, "The previous delivery was not acknowledged").to_owned()
             }
             _ => {
                 let (done, works) = (metrics.done, metrics.works);
-                say!(self, "Messages done: {done}. Times processed: {works}",)
+                say!(self, "Messages done: {done}. Times processed: {works}")
             }
         }
     }

@@ -29,7 +29,7 @@ impl Language {
         match story {
             BrokerStory::FiftyRuns => [
                 tr!(self, "10 messages, processed 50 times"),
-                tr!(self, "Why were 10 messages processed 50 times?",),
+                tr!(self, "Why were 10 messages processed 50 times?"),
                 tr!(
                     self,
                     "Look at c1's prefetch buffer: the timeouts of all its messages run at the \
@@ -39,7 +39,7 @@ impl Language {
             ],
             BrokerStory::EveryHour => [
                 tr!(self, "A job that keeps restarting"),
-                tr!(self, "Why does a long job keep starting over?",),
+                tr!(self, "Why does a long job keep starting over?"),
                 tr!(
                     self,
                     "With a one-hour timeout, a longer job starts over every hour. In the other \
@@ -48,7 +48,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "Finished too late"),
-                tr!(self, "What happens when an ack arrives too late?",),
+                tr!(self, "What happens when an ack arrives too late?"),
                 tr!(
                     self,
                     "The two branches differ only in whether a late ack counts. Then start a new \
@@ -63,7 +63,7 @@ impl Language {
         match story {
             BrokerStory::Poison => [
                 tr!(self, "A poison message"),
-                tr!(self, "How does a poison message harm other messages?",),
+                tr!(self, "How does a poison message harm other messages?"),
                 tr!(
                     self,
                     "Every message that c1 holds when it crashes uses up one delivery. Start a new \
@@ -72,7 +72,7 @@ impl Language {
             ],
             BrokerStory::HeadOfLine => [
                 tr!(self, "Head-of-line blocking"),
-                tr!(self, "What waits behind a message that always fails?",),
+                tr!(self, "What waits behind a message that always fails?"),
                 tr!(
                     self,
                     "Only messages in the same group wait. Then start a new run with no delivery \
@@ -81,7 +81,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "Exactly once"),
-                tr!(self, "Can a message be delivered exactly once?",),
+                tr!(self, "Can a message be delivered exactly once?"),
                 tr!(
                     self,
                     "A queue cannot guarantee exactly-once delivery, but the effect can happen \
@@ -97,7 +97,7 @@ impl Language {
         match story {
             BrokerStory::AcknowledgedGone => [
                 tr!(self, "Acknowledged, then lost"),
-                tr!(self, "How can an acknowledged message be lost?",),
+                tr!(self, "How can an acknowledged message be lost?"),
                 tr!(
                     self,
                     "Look at what is on disk when the power fails. Then crash only one of the two \
@@ -106,7 +106,7 @@ impl Language {
             ],
             BrokerStory::OwnerDown => [
                 tr!(self, "The owner is down"),
-                tr!(self, "Where do messages wait while their broker is down?",),
+                tr!(self, "Where do messages wait while their broker is down?"),
                 tr!(
                     self,
                     "Compare how long message 1 waits in the two branches. Then destroy n1's disk: \
@@ -115,7 +115,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "Down for a second"),
-                tr!(self, "What does it cost to give up on a broker too soon?",),
+                tr!(self, "What does it cost to give up on a broker too soon?"),
                 tr!(
                     self,
                     "Compare how many copies are sent in the two branches. Then keep n1 down for \
@@ -130,7 +130,7 @@ impl Language {
         match story {
             BrokerStory::OneLeaves => [
                 tr!(self, "One broker leaves"),
-                tr!(self, "Which messages move when a broker leaves?",),
+                tr!(self, "Which messages move when a broker leaves?"),
                 tr!(
                     self,
                     "Compare how many messages move in the two branches. Then add n4 to the ring \
@@ -139,7 +139,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "One big customer"),
-                tr!(self, "What if one customer sends half of all messages?",),
+                tr!(self, "What if one customer sends half of all messages?"),
                 tr!(
                     self,
                     "Compare each broker's load in the two branches. Then start a new run with a \
@@ -153,7 +153,7 @@ impl Language {
     fn queue_futures_story(self) -> [&'static str; 3] {
         [
             tr!(self, "Delivered twice"),
-            tr!(self, "Why is a message delivered twice when nothing crashes?",),
+            tr!(self, "Why is a message delivered twice when nothing crashes?"),
             tr!(
                 self,
                 "Look for the lost packets on the timeline. Copies and acks are resent quickly, \

@@ -16,49 +16,49 @@ impl Language {
     pub fn cache_bug_rule(self, bug: Bug) -> &'static str {
         match bug {
             Bug::InvalidationsNotAwaited => {
-                tr!(self, "Write as soon as the data arrives, without waiting for Inv-Acks",)
+                tr!(self, "Write as soon as the data arrives, without waiting for Inv-Acks")
             }
             Bug::InvalidationIgnored => {
-                tr!(self, "Acknowledge an Inv that overtook the data, but keep the data",)
+                tr!(self, "Acknowledge an Inv that overtook the data, but keep the data")
             }
             Bug::StaleWriteBack => {
-                tr!(self, "Accept a write-back from a node that is no longer the owner",)
+                tr!(self, "Accept a write-back from a node that is no longer the owner")
             }
-            Bug::AckCountShort => tr!(self, "Tell the writer to wait for one Inv-Ack too few",),
-            Bug::OwnerKeepsExclusive => tr!(self, "Keep write permission after sharing a copy",),
-            Bug::SharerForgotten => tr!(self, "The directory does not record new sharers",),
-            Bug::SharedWritten => tr!(self, "Write to a shared copy without asking",),
+            Bug::AckCountShort => tr!(self, "Tell the writer to wait for one Inv-Ack too few"),
+            Bug::OwnerKeepsExclusive => tr!(self, "Keep write permission after sharing a copy"),
+            Bug::SharerForgotten => tr!(self, "The directory does not record new sharers"),
+            Bug::SharedWritten => tr!(self, "Write to a shared copy without asking"),
             Bug::WriteBackWithoutData => {
-                tr!(self, "Acknowledge a write-back without updating memory",)
+                tr!(self, "Acknowledge a write-back without updating memory")
             }
             Bug::EvictionNotAwaited => {
-                tr!(self, "Forget an evicted line before the Put-Ack arrives",)
+                tr!(self, "Forget an evicted line before the Put-Ack arrives")
             }
             Bug::ForwardUnanswered => {
-                tr!(self, "Ignore a forwarded request while evicting the line",)
+                tr!(self, "Ignore a forwarded request while evicting the line")
             }
             Bug::OwnerNotChanged => {
-                tr!(self, "Forward a GetM but keep the old owner in the directory",)
+                tr!(self, "Forward a GetM but keep the old owner in the directory")
             }
-            Bug::AckSentHome => tr!(self, "Send the Inv-Ack to the home instead of to the writer",),
+            Bug::AckSentHome => tr!(self, "Send the Inv-Ack to the home instead of to the writer"),
             Bug::MemoryReadWhileOwned => {
-                tr!(self, "Answer a read from memory although a cache owns the line",)
+                tr!(self, "Answer a read from memory although a cache owns the line")
             }
-            Bug::StalledForgotten => tr!(self, "A cache never resumes a stalled request",),
+            Bug::StalledForgotten => tr!(self, "A cache never resumes a stalled request"),
             Bug::SwapOnShared => {
-                tr!(self, "In a compare-and-swap, compare before getting write permission",)
+                tr!(self, "In a compare-and-swap, compare before getting write permission")
             }
-            Bug::LeaseIgnored => tr!(self, "Keep using copies after the lease has expired",),
-            Bug::ReclaimTooEarly => tr!(self, "Reclaim a node's lines before its lease expires",),
+            Bug::LeaseIgnored => tr!(self, "Keep using copies after the lease has expired"),
+            Bug::ReclaimTooEarly => tr!(self, "Reclaim a node's lines before its lease expires"),
             Bug::LossNotReported => {
-                tr!(self, "The possible loss of a failed owner's writes is not reported",)
+                tr!(self, "The possible loss of a failed owner's writes is not reported")
             }
-            Bug::WriteBackPostponed => tr!(self, "Restart the write-back timer on every write",),
-            Bug::FlushNotAwaited => tr!(self, "Report a flush as done as soon as it is sent",),
+            Bug::WriteBackPostponed => tr!(self, "Restart the write-back timer on every write"),
+            Bug::FlushNotAwaited => tr!(self, "Report a flush as done as soon as it is sent"),
             Bug::CapacityIgnored => {
-                tr!(self, "Load a line into a full cache without evicting one",)
+                tr!(self, "Load a line into a full cache without evicting one")
             }
-            Bug::LeaseNeverOver => tr!(self, "Wait forever for a silent cache",),
+            Bug::LeaseNeverOver => tr!(self, "Wait forever for a silent cache"),
         }
     }
 
@@ -71,19 +71,19 @@ impl Language {
                 "Until the last Inv-Ack arrives, another cache may still read the old value.",
             ),
             Bug::InvalidationIgnored => {
-                tr!(self, "The writer thinks the copy is gone, but it has not even arrived yet.",)
+                tr!(self, "The writer thinks the copy is gone, but it has not even arrived yet.")
             }
             Bug::StaleWriteBack => {
-                tr!(self, "A late PutM restores a value that was already overwritten.",)
+                tr!(self, "A late PutM restores a value that was already overwritten.")
             }
             Bug::AckCountShort => {
-                tr!(self, "One copy is still valid when the writer starts writing.",)
+                tr!(self, "One copy is still valid when the writer starts writing.")
             }
             Bug::OwnerKeepsExclusive => {
-                tr!(self, "A write in E or M sends no message, so the sharers keep the old value.",)
+                tr!(self, "A write in E or M sends no message, so the sharers keep the old value.")
             }
             Bug::SharerForgotten => {
-                tr!(self, "The directory cannot invalidate a copy that it does not know about.",)
+                tr!(self, "The directory cannot invalidate a copy that it does not know about.")
             }
             Bug::SharedWritten => tr!(
                 self,
@@ -94,28 +94,28 @@ impl Language {
                 "Put-Ack promises that memory has the value, so the cache drops the only copy.",
             ),
             Bug::EvictionNotAwaited => {
-                tr!(self, "A forwarded request may be in flight, and only the owner has the data.",)
+                tr!(self, "A forwarded request may be in flight, and only the owner has the data.")
             }
             Bug::ForwardUnanswered => tr!(
                 self,
                 "The home thinks the request was served, but the requester waits forever.",
             ),
             Bug::OwnerNotChanged => {
-                tr!(self, "The next request goes to a cache that no longer has the line.",)
+                tr!(self, "The next request goes to a cache that no longer has the line.")
             }
             Bug::AckSentHome => tr!(
                 self,
                 "The writer counts the acks, not the home, so it waits for one that never arrives.",
             ),
             Bug::MemoryReadWhileOwned => {
-                tr!(self, "While a cache owns a line, memory may be stale.",)
+                tr!(self, "While a cache owns a line, memory may be stale.")
             }
             Bug::StalledForgotten => tr!(
                 self,
                 "A stalled request must be answered later, or the requester waits forever.",
             ),
             Bug::SwapOnShared => {
-                tr!(self, "Another cache may write between the compare and the swap.",)
+                tr!(self, "Another cache may write between the compare and the swap.")
             }
             Bug::LeaseIgnored => tr!(
                 self,
@@ -126,7 +126,7 @@ impl Language {
                 self,
                 "Until its lease expires, a silent node may still read and write its copies.",
             ),
-            Bug::LossNotReported => tr!(self, "Losing data is bad; losing it silently is worse.",),
+            Bug::LossNotReported => tr!(self, "Losing data is bad; losing it silently is worse."),
             Bug::WriteBackPostponed => tr!(
                 self,
                 "A cache that keeps writing never writes back, so a crash can lose any amount of \
@@ -137,9 +137,9 @@ impl Language {
                 "The processor assumes that the data is in memory while it is still in flight.",
             ),
             Bug::CapacityIgnored => {
-                tr!(self, "Nothing is ever evicted, so the hit rate is that of an infinite cache.",)
+                tr!(self, "Nothing is ever evicted, so the hit rate is that of an infinite cache.")
             }
-            Bug::LeaseNeverOver => tr!(self, "One dead cache blocks all access to its lines.",),
+            Bug::LeaseNeverOver => tr!(self, "One dead cache blocks all access to its lines."),
         }
     }
 }

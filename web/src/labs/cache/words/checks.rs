@@ -10,7 +10,7 @@ impl Language {
         match check {
             CacheCheck::SingleWriter => [
                 tr!(self, "Single writer or many readers"),
-                tr!(self, "While one cache may write a line, no other cache may read or write it.",),
+                tr!(self, "While one cache may write a line, no other cache may read or write it."),
             ],
             CacheCheck::DataValue => [
                 tr!(self, "Data value"),
@@ -38,7 +38,7 @@ impl Language {
             ],
             CacheCheck::NoUnexpected => [
                 tr!(self, "No unexpected message"),
-                tr!(self, "Every message that arrives has an entry in the transition tables.",),
+                tr!(self, "Every message that arrives has an entry in the transition tables."),
             ],
             CacheCheck::LeaseRespected => [
                 tr!(self, "Leases respected", context = "check of caches"),
@@ -50,7 +50,7 @@ impl Language {
             ],
             CacheCheck::LossReported => [
                 tr!(self, "Losses are reported"),
-                tr!(self, "If a failed node's writes may have been lost, the home reports it.",),
+                tr!(self, "If a failed node's writes may have been lost, the home reports it."),
             ],
             CacheCheck::LossBounded => [
                 tr!(self, "Losses are bounded"),
@@ -78,7 +78,7 @@ impl Language {
             ],
             CacheCheck::CapacityKept => [
                 tr!(self, "Capacity respected"),
-                tr!(self, "No cache holds more lines than its capacity.",),
+                tr!(self, "No cache holds more lines than its capacity."),
             ],
             CacheCheck::DeadGivenUp => [
                 tr!(self, "Dead caches don't block"),

@@ -32,7 +32,7 @@ impl Language {
                     known.push('–');
                 }
                 // Translators: {known} is like "M, owner n1", and {copies} like "S in n2".
-                say!(self, "{home} lists {line} as {known}, but it is {copies}",)
+                say!(self, "{home} lists {line} as {known}, but it is {copies}")
             }
             Evidence::Waits { node, since_us } => {
                 let (node, since) = (name(*node), self.seconds(*since_us));

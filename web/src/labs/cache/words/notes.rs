@@ -17,10 +17,10 @@ impl Language {
             | Note::Unexpected { .. } => self.transition_note(names, node, note),
             Note::Began { .. } | Note::Finished { .. } => self.processor_note(node, note),
             Note::Replaced { line } => {
-                say!(self, "{node} is full and evicts {line}, its least recently used line.",)
+                say!(self, "{node} is full and evicts {line}, its least recently used line.")
             }
             Note::WriteBackDue { line } => {
-                say!(self, "{node} writes {line} back: its write-back timer has expired.",)
+                say!(self, "{node} writes {line} back: its write-back timer has expired.")
             }
             Note::LeaseOver { .. }
             | Note::GivenUp { .. }
@@ -34,11 +34,11 @@ impl Language {
         match note {
             Note::Moved { line, from, event, to } if from == to => {
                 let (from, event) = (from.name(), event.name());
-                say!(self, "{node}: {line} stays in {from} on {event}.",)
+                say!(self, "{node}: {line} stays in {from} on {event}.")
             }
             Note::Moved { line, from, event, to } => {
                 let (from, event, to) = (from.name(), event.name(), to.name());
-                say!(self, "{node}: {line} goes {from} → {to} on {event}.",)
+                say!(self, "{node}: {line} goes {from} → {to} on {event}.")
             }
             Note::DirectoryMoved { line, from, event, to, transaction } => {
                 let (from, event, to) = (from.name(), event.name(), to.name());
@@ -63,10 +63,10 @@ impl Language {
             }
             Note::Stalled { line, cell: Some(cell) } => {
                 let cell = crate::labs::cache::words::cell_name(*cell);
-                say!(self, "{node} cannot handle {line} yet: {cell} stalls.",)
+                say!(self, "{node} cannot handle {line} yet: {cell} stalls.")
             }
             Note::Stalled { line, cell: None } => {
-                say!(self, "{node} cannot handle {line} yet: the message stalls.",)
+                say!(self, "{node} cannot handle {line} yet: the message stalls.")
             }
             Note::Unexpected { line } => say!(
                 self,
@@ -79,17 +79,17 @@ impl Language {
     fn processor_note(self, node: NodeName, note: &Note) -> String {
         match note {
             Note::Began { operation: operation @ Operation::Evict(_), hit: true } => {
-                say!(self, "{node} begins {operation}: it has no copy, so there is nothing to do.",)
+                say!(self, "{node} begins {operation}: it has no copy, so there is nothing to do.")
             }
             Note::Began { operation: operation @ Operation::Flush(_), hit: true } => say!(
                 self,
                 "{node} begins {operation}: the line is not modified, so there is nothing to do.",
             ),
             Note::Began { operation, hit: true } => {
-                say!(self, "{node} begins {operation}: a hit, served from its own copy.",)
+                say!(self, "{node} begins {operation}: a hit, served from its own copy.")
             }
             Note::Began { operation, hit: false } => match operation.address() {
-                Some(_) => say!(self, "{node} begins {operation}: a miss.",),
+                Some(_) => say!(self, "{node} begins {operation}: a miss."),
                 None => say!(self, "{node} begins {operation}."),
             },
             Note::Finished { operation, outcome } => self.finished(node, *operation, *outcome),
@@ -100,7 +100,7 @@ impl Language {
     fn finished(self, node: NodeName, operation: Operation, outcome: Outcome) -> String {
         match outcome {
             Outcome::Read(value) => {
-                say!(self, "{node}: {operation} returns {value}.",)
+                say!(self, "{node}: {operation} returns {value}.")
             }
             Outcome::Done => {
                 say!(self, "{node}: {operation} is done.")
@@ -109,13 +109,13 @@ impl Language {
                 say!(self, "{node}: {operation} succeeds.")
             }
             Outcome::Differed(value) => {
-                say!(self, "{node}: {operation} finds {value} and changes nothing.",)
+                say!(self, "{node}: {operation} finds {value} and changes nothing.")
             }
             Outcome::Unknown => {
-                say!(self, "{node} failed during {operation}: the outcome is unknown.",)
+                say!(self, "{node} failed during {operation}: the outcome is unknown.")
             }
             Outcome::Pending => {
-                say!(self, "{node}: {operation} is in progress.",)
+                say!(self, "{node}: {operation} is in progress.")
             }
         }
     }
@@ -125,7 +125,7 @@ impl Language {
             Note::LeaseOver { home, lines } => self.session_ended(node, names.name(*home), *lines),
             Note::GivenUp { node: given_up } => {
                 let given_up = names.name(*given_up);
-                say!(self, "{node} gives up on {given_up} and reclaims its lines.",)
+                say!(self, "{node} gives up on {given_up} and reclaims its lines.")
             }
             Note::PossiblyLost { line, node: owner } => {
                 let owner = names.name(*owner);
@@ -144,7 +144,7 @@ impl Language {
             }
             Note::SessionBegan { with, session } => {
                 let with = names.name(*with);
-                say!(self, "{node} and {with} start session {session}.",)
+                say!(self, "{node} and {with} start session {session}.")
             }
             _ => String::new(),
         }

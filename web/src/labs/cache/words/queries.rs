@@ -13,11 +13,11 @@ impl Asked<'_> {
         let count = answer.rsplit(' ').next().and_then(|it| it.parse().ok()).unwrap_or(0_u64);
         match word {
             "state" => [
-                say!(language, "What is the state of {line} in {of}?",),
+                say!(language, "What is the state of {line} in {of}?"),
                 say!(language, "{line} is {answer} in {of}"),
             ],
             "copy" => [
-                say!(language, "What value of {line} does {of} have?",),
+                say!(language, "What value of {line} does {of} have?"),
                 match answer {
                     NOTHING => say!(language, "{of} has no copy of {line}"),
                     _ => {
@@ -26,7 +26,7 @@ impl Asked<'_> {
                 },
             ],
             "memory" => [
-                say!(language, "What is the value of {of} in memory?",),
+                say!(language, "What is the value of {of} in memory?"),
                 say!(language, "memory has {of} = {answer}"),
             ],
             "hit_rate" => [
@@ -37,7 +37,7 @@ impl Asked<'_> {
                 },
             ],
             "accesses" => [
-                say!(language, "How many reads and writes have begun?",),
+                say!(language, "How many reads and writes have begun?"),
                 match answer {
                     NOTHING => {
                         say!(language, "no accesses have begun")
@@ -51,7 +51,7 @@ impl Asked<'_> {
                 },
             ],
             _ => [
-                tr!(language, "How many messages are in flight?",).to_owned(),
+                tr!(language, "How many messages are in flight?").to_owned(),
                 match answer {
                     NOTHING => say!(language, "no messages are in flight"),
                     _ => plural!(

@@ -32,7 +32,7 @@ impl Language {
     pub fn cache_number(self, blank: CacheBlank) -> [&'static str; 2] {
         match blank {
             CacheBlank::Caches => {
-                [tr!(self, "caches"), tr!(self, "Nodes with a processor and a cache: n1, n2, …",)]
+                [tr!(self, "caches"), tr!(self, "Nodes with a processor and a cache: n1, n2, …")]
             }
             CacheBlank::Homes => [
                 tr!(self, "homes"),
@@ -43,7 +43,7 @@ impl Language {
             ],
             CacheBlank::Lines => [
                 tr!(self, "lines", context = "cache lines"),
-                tr!(self, "Number of lines in memory: x, y, z, w, a, b, …",),
+                tr!(self, "Number of lines in memory: x, y, z, w, a, b, …"),
             ],
             CacheBlank::Words => [
                 tr!(self, "words per line"),
@@ -63,11 +63,11 @@ impl Language {
         match blank {
             CacheBlank::Writes => [
                 tr!(self, "writes", context = "number of writes"),
-                tr!(self, "The share of accesses that are writes. The rest are reads.",),
+                tr!(self, "The share of accesses that are writes. The rest are reads."),
             ],
             CacheBlank::Think => [
                 tr!(self, "an access every"),
-                tr!(self, "Mean time between a processor's accesses.",),
+                tr!(self, "Mean time between a processor's accesses."),
             ],
             _ => [
                 tr!(self, "skew"),
@@ -85,7 +85,7 @@ impl Language {
     pub fn cache_effect(self, field: Field) -> Option<&'static str> {
         match field {
             Field::DelayMax => {
-                Some(tr!(self, "The longest delay. The node that is asked first may answer last.",))
+                Some(tr!(self, "The longest delay. The node that is asked first may answer last."))
             }
             _ => None,
         }
@@ -169,16 +169,16 @@ impl Language {
                 "A few lines are used often, most rarely: the k-th in proportion to 1/k^s.",
             ),
             Pattern::ReadMostly => {
-                tr!(self, "Zipf's law, with at most 3 writes per 100 accesses.",)
+                tr!(self, "Zipf's law, with at most 3 writes per 100 accesses.")
             }
             Pattern::ProducerConsumer => {
-                tr!(self, "One node writes, and the others read what it wrote.",)
+                tr!(self, "One node writes, and the others read what it wrote.")
             }
-            Pattern::Migratory => tr!(self, "Each node in turn reads a line and then writes it.",),
+            Pattern::Migratory => tr!(self, "Each node in turn reads a line and then writes it."),
             Pattern::FalseSharing => {
-                tr!(self, "Each node writes its own word, but the words share a line.",)
+                tr!(self, "Each node writes its own word, but the words share a line.")
             }
-            Pattern::Padded => tr!(self, "Each node writes its own word, in a separate line.",),
+            Pattern::Padded => tr!(self, "Each node writes its own word, in a separate line."),
         }
     }
 

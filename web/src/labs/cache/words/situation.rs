@@ -11,15 +11,15 @@ impl Language {
     #[must_use]
     pub fn cache_headline(self, view: &CacheView) -> String {
         match &view.situation.going {
-            Going::Lost { line, node, .. } => say!(self, "{line} may have been lost with {node}",),
+            Going::Lost { line, node, .. } => say!(self, "{line} may have been lost with {node}"),
             Going::WaitingOut { node, home, .. } => {
                 say!(self, "{home} is still waiting for {node}")
             }
             Going::Invalidating { writer, line, left, .. } => {
-                say!(self, "{writer} needs {left} more Inv-Ack to write {line}",)
+                say!(self, "{writer} needs {left} more Inv-Ack to write {line}")
             }
             Going::Handing { from, to, line, .. } => {
-                say!(self, "{line} moves from {from} to {to}",)
+                say!(self, "{line} moves from {from} to {to}")
             }
             Going::Fetching { node, line, .. } => {
                 say!(self, "{node} waits for {line}")
@@ -32,7 +32,7 @@ impl Language {
             }
             // Translators: {says} is the name of a message, such as GetM.
             Going::Travelling { says, line, from, to } => {
-                say!(self, "{says} {line} is in flight from {from} to {to}",)
+                say!(self, "{says} {line} is in flight from {from} to {to}")
             }
             Going::Quiet => tr!(self, "Nothing in progress").to_owned(),
         }
@@ -43,10 +43,10 @@ impl Language {
     pub fn cache_remark(self, view: &CacheView) -> String {
         match &view.situation.going {
             Going::Lost { node, kept: true, .. } => {
-                say!(self, "But {node} is up and still has its copy.",)
+                say!(self, "But {node} is up and still has its copy.")
             }
             Going::Lost { .. } => {
-                tr!(self, "That node was the owner, and memory has only what it wrote back.",)
+                tr!(self, "That node was the owner, and memory has only what it wrote back.")
                     .to_owned()
             }
             Going::WaitingOut { node, line, .. } => say!(
@@ -55,21 +55,21 @@ impl Language {
                  expired.",
             ),
             Going::Invalidating { readers, .. } if readers.is_empty() => {
-                tr!(self, "No other cache has a copy now.",).to_owned()
+                tr!(self, "No other cache has a copy now.").to_owned()
             }
             Going::Invalidating { readers, .. } => {
                 let readers = self.list(readers);
-                say!(self, "The old value can still be read from copies in {readers}.",)
+                say!(self, "The old value can still be read from copies in {readers}.")
             }
             Going::Handing { from, to, to_write, keeps, .. } => {
                 let asked = self.asked(*to, *to_write);
                 match keeps {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some(state) => {
-                        say!(self, "{asked}: {from} sends the data and keeps a copy in {state}.",)
+                        say!(self, "{asked}: {from} sends the data and keeps a copy in {state}.")
                     }
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
-                    None => say!(self, "{asked}: {from} sends the data and drops its copy.",),
+                    None => say!(self, "{asked}: {from} sends the data and drops its copy."),
                 }
             }
             Going::Fetching { node, to_write, message, .. } => {
@@ -77,15 +77,13 @@ impl Language {
                 match message {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some((says, from, to)) => {
-                        say!(self, "{asked}: {says} is in flight from {from} to {to}.",)
+                        say!(self, "{asked}: {says} is in flight from {from} to {to}.")
                     }
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
-                    None => say!(self, "{asked}: no message is in flight for it.",),
+                    None => say!(self, "{asked}: no message is in flight for it."),
                 }
             }
-            Going::GivingUp { .. } => {
-                tr!(self, "The home has not acknowledged it yet.",).to_owned()
-            }
+            Going::GivingUp { .. } => tr!(self, "The home has not acknowledged it yet.").to_owned(),
             Going::Pending { .. } => tr!(
                 self,
                 "Its processor is waiting, but its cache has not requested the line yet.",
@@ -107,7 +105,7 @@ impl Language {
     fn memory_behind(self, view: &CacheView) -> String {
         let CacheSituation { modified, kept, outdated, .. } = &view.situation;
         if let Some((node, line)) = outdated {
-            return say!(self, "{node}'s copy of {line} is stale.",);
+            return say!(self, "{node}'s copy of {line} is stale.");
         }
         if *modified == 0 {
             return tr!(self, "Every copy matches memory.").to_owned();
@@ -116,9 +114,9 @@ impl Language {
         let late = self.listed(&late.map(|line| line.name.clone()).collect::<Vec<_>>());
         match kept {
             // Translators: {late} lists cache lines.
-            true => say!(self, "Memory lacks the last write to {late}: only a cache has it.",),
+            true => say!(self, "Memory lacks the last write to {late}: only a cache has it."),
             // Translators: {late} lists cache lines.
-            false => say!(self, "Memory lacks the last write to {late}.",),
+            false => say!(self, "Memory lacks the last write to {late}."),
         }
     }
 }

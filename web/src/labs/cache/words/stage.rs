@@ -278,7 +278,7 @@ impl Language {
     /// How much of a table has been seen: in this run, and in all.
     #[must_use]
     pub fn cells_seen(self, here: usize, seen: usize, all: usize) -> String {
-        say!(self, "You have seen {seen} of {all} transitions, {here} of them in this run.",)
+        say!(self, "You have seen {seen} of {all} transitions, {here} of them in this run.")
     }
 
     /// That a card leaves so many lines out, with where they are and without.
@@ -299,7 +299,7 @@ impl Language {
     /// How a cell looks that was seen where it does not count.
     #[must_use]
     pub fn seen_astray(self) -> &'static str {
-        tr!(self, "seen with a planted bug or another protocol: does not count",)
+        tr!(self, "seen with a planted bug or another protocol: does not count")
     }
 
     /// What other runs have shown is to be forgotten.
@@ -311,7 +311,7 @@ impl Language {
     /// No story shows a cell.
     #[must_use]
     pub fn no_story(self) -> &'static str {
-        tr!(self, "No story reaches this transition. Other runs may.",)
+        tr!(self, "No story reaches this transition. Other runs may.")
     }
 
     /// The way to a moment of another story.

@@ -42,28 +42,28 @@ impl Language {
     /// What a scenario asks.
     pub(crate) fn cache_question(self, story: CacheStory) -> &'static str {
         match story {
-            CacheStory::SilentUpgrade => tr!(self, "How does MESI keep caches coherent?",),
+            CacheStory::SilentUpgrade => tr!(self, "How does MESI keep caches coherent?"),
             CacheStory::ReadModified => {
-                tr!(self, "Where does a reader get a value that memory does not have?",)
+                tr!(self, "Where does a reader get a value that memory does not have?")
             }
             CacheStory::UpgradeRace => {
-                tr!(self, "What if two caches write a shared line at once?",)
+                tr!(self, "What if two caches write a shared line at once?")
             }
             CacheStory::InvalidationRace => {
-                tr!(self, "What if an invalidation overtakes the data?",)
+                tr!(self, "What if an invalidation overtakes the data?")
             }
             CacheStory::EvictionRace => {
-                tr!(self, "What if a line is requested while its owner evicts it?",)
+                tr!(self, "What if a line is requested while its owner evicts it?")
             }
             CacheStory::FalseSharing => {
-                tr!(self, "Why can threads that share nothing slow each other down?",)
+                tr!(self, "Why can threads that share nothing slow each other down?")
             }
-            CacheStory::Padding => tr!(self, "Why can a little padding speed up a program?",),
+            CacheStory::Padding => tr!(self, "Why can a little padding speed up a program?"),
             CacheStory::PrivateData => {
-                tr!(self, "What does it cost to write data that is not shared?",)
+                tr!(self, "What does it cost to write data that is not shared?")
             }
             CacheStory::ReadMostly => {
-                tr!(self, "How often does a cache hit, and why does it miss?",)
+                tr!(self, "How often does a cache hit, and why does it miss?")
             }
             _ => self.failure_question(story),
         }
@@ -72,14 +72,14 @@ impl Language {
     /// What a scenario asks in which something fails, or is another network.
     fn failure_question(self, story: CacheStory) -> &'static str {
         match story {
-            CacheStory::OwnerCrash => tr!(self, "What is lost when a line's owner crashes?",),
+            CacheStory::OwnerCrash => tr!(self, "What is lost when a line's owner crashes?"),
             CacheStory::PartitionedSharer => {
-                tr!(self, "How long may a cache keep reading after it is cut off?",)
+                tr!(self, "How long may a cache keep reading after it is cut off?")
             }
             CacheStory::Bus => {
                 tr!(self, "How does a snooping bus work?")
             }
-            CacheStory::Datagrams => tr!(self, "What does the protocol need from its network?",),
+            CacheStory::Datagrams => tr!(self, "What does the protocol need from its network?"),
             _ => "",
         }
     }

@@ -38,7 +38,7 @@ impl Language {
                 ),
             ],
             DetectorCheck::OwnNumber => [
-                tr!(self, "No invented incarnations",),
+                tr!(self, "No invented incarnations"),
                 tr!(
                     self,
                     "Only a node itself may raise its incarnation number. No other node records a \
@@ -97,7 +97,7 @@ impl Language {
                 ),
             ],
             DetectorCheck::NewerRevives => [
-                tr!(self, "Only newer heartbeats count",),
+                tr!(self, "Only newer heartbeats count"),
                 tr!(
                     self,
                     "A heartbeat counts as a new sign of life if, and only if, it was sent after \

@@ -105,7 +105,7 @@ impl Language {
             DetectorWord::Doubted => tr!(self, "suspect, or detectors disagree"),
             DetectorWord::GivenUp => tr!(self, "failed"),
             DetectorWord::HowMany => {
-                tr!(self, "A fraction shows how many of the active detectors distrust the node.",)
+                tr!(self, "A fraction shows how many of the active detectors distrust the node.")
             }
             DetectorWord::Work => tr!(self, "worker"),
             DetectorWord::GoesOn => tr!(self, "running"),
@@ -131,7 +131,7 @@ impl Language {
             DetectorWord::Slowest => tr!(self, "slowest"),
             DetectorWord::Settings => tr!(self, "Nodes and detectors"),
             DetectorWord::TradeOff => {
-                tr!(self, "How do other settings compare?",)
+                tr!(self, "How do other settings compare?")
             }
             DetectorWord::TradeOffAbout => tr!(
                 self,
@@ -144,7 +144,7 @@ impl Language {
                 tr!(self, "Stop", context = "stop trying settings")
             }
             DetectorWord::NotTried => {
-                tr!(self, "That did not work. Try again.",)
+                tr!(self, "That did not work. Try again.")
             }
             DetectorWord::HoursMistakes => {
                 tr!(self, "false positives per hour")
@@ -153,7 +153,7 @@ impl Language {
                 tr!(self, "time to detect a crash")
             }
             DetectorWord::Nodes => tr!(self, "nodes"),
-            DetectorWord::NodesEffect => tr!(self, "Each node monitors all the others.",),
+            DetectorWord::NodesEffect => tr!(self, "Each node monitors all the others."),
             DetectorWord::DelayEffect => tr!(
                 self,
                 "The longest message delay. A detector that waits less than this mistakes live \

@@ -21,34 +21,34 @@ impl Language {
         let why = |evidence| self.detector_evidence(names, node, evidence);
         match *note {
             Note::Failed(.., Evidence::Connection) => {
-                say!(self, "{node} declares {about} failed: the connection is broken.",)
+                say!(self, "{node} declares {about} failed: the connection is broken.")
             }
             Note::Failed(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(self, "{node} declares {about} failed: {why} ({by}).",)
+                say!(self, "{node} declares {about} failed: {why} ({by}).")
             }
             Note::Recovered(.., Evidence::Connection) => {
-                say!(self, "{node} trusts {about} again: the connection is restored.",)
+                say!(self, "{node} trusts {about} again: the connection is restored.")
             }
             Note::Recovered(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(self, "{node} trusts {about} again: {why} ({by}).",)
+                say!(self, "{node} trusts {about} again: {why} ({by}).")
             }
             Note::Suspected(.., accuser) => {
                 let why = why(Evidence::Told(accuser));
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(self, "{node} suspects {about}: {why} ({by}).",)
+                say!(self, "{node} suspects {about}: {why} ({by}).")
             }
             Note::Cleared(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
-                say!(self, "{node} no longer suspects {about}: {why} ({by}).",)
+                say!(self, "{node} no longer suspects {about}: {why} ({by}).")
             }
             Note::Forgotten(..) => say!(
                 self,
@@ -66,7 +66,7 @@ impl Language {
     fn detector_own_note(self, node: NodeName, by: &str, note: &Note) -> String {
         match *note {
             Note::Objected(_, incarnation) => {
-                say!(self, "{node} refutes a suspicion with incarnation {incarnation} ({by}).",)
+                say!(self, "{node} refutes a suspicion with incarnation {incarnation} ({by}).")
             }
             Note::ScoreChanged(0) => say!(
                 self,
@@ -95,15 +95,15 @@ impl Language {
         match evidence {
             Evidence::Silence { silent_us, allowed_us } => {
                 let (silent, allowed) = (self.duration(silent_us), self.duration(allowed_us));
-                say!(self, "no heartbeat for {silent}, and the limit is {allowed}",)
+                say!(self, "no heartbeat for {silent}, and the limit is {allowed}")
             }
             Evidence::Heartbeat { number, silent_us } => {
                 let silent = self.duration(silent_us);
-                say!(self, "heartbeat {number} arrived after {silent} of silence",)
+                say!(self, "heartbeat {number} arrived after {silent} of silence")
             }
             Evidence::Traffic(silent_us) => {
                 let silent = self.duration(silent_us);
-                say!(self, "a message arrived after {silent} of silence",)
+                say!(self, "a message arrived after {silent} of silence")
             }
             Evidence::NoObjection(waited_us) => {
                 let waited = self.duration(waited_us);
@@ -118,7 +118,7 @@ impl Language {
                 say!(self, "reported by {teller}")
             }
             Evidence::OwnWord(incarnation) => {
-                say!(self, "it reports itself alive with incarnation {incarnation}",)
+                say!(self, "it reports itself alive with incarnation {incarnation}")
             }
             // What is said of connections needs no further reason.
             Evidence::Connection => String::new(),
@@ -159,7 +159,7 @@ impl Language {
             }
             Order::Ask(other) => {
                 let other = NodeName::Server(other.0 + 1);
-                say!(self, "{node} is told to send {other} a job.",)
+                say!(self, "{node} is told to send {other} a job.")
             }
         }
     }

@@ -46,7 +46,7 @@ impl Language {
             ],
             [
                 tr!(self, "Heartbeat"),
-                tr!(self, "The sender's heartbeat timer was running when this heartbeat was sent.",),
+                tr!(self, "The sender's heartbeat timer was running when this heartbeat was sent."),
                 tr!(
                     self,
                     "The node may not be doing any work: its worker can be stuck while heartbeats \
@@ -74,7 +74,7 @@ impl Language {
                     "There is no sign of failure so far: the node has not been silent for too long \
                      and is not a suspect.",
                 ),
-                tr!(self, "The node may have crashed a moment ago: detection always takes time.",),
+                tr!(self, "The node may have crashed a moment ago: detection always takes time."),
             ],
         ]
     }

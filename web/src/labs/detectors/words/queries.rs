@@ -15,21 +15,21 @@ impl Asked<'_> {
                 let by = self.detector(by);
                 let answer = language.told_answer(answer);
                 [
-                    say!(language, "What does {of} think of {other} ({by})?",),
+                    say!(language, "What does {of} think of {other} ({by})?"),
                     // Translators: {answer} is "alive", "suspect" or "failed"; {by} is a detector.
-                    say!(language, "{of} considers {other} {answer} ({by})",),
+                    say!(language, "{of} considers {other} {answer} ({by})"),
                 ]
             }
             "silence" => [
-                say!(language, "How long has {of} heard nothing from {other}?",),
-                say!(language, "{of} has heard nothing from {other} for {answer}",),
+                say!(language, "How long has {of} heard nothing from {other}?"),
+                say!(language, "{of} has heard nothing from {other} for {answer}"),
             ],
             "score" => [
-                say!(language, "What is {of}'s local health penalty (0–7)?",),
-                say!(language, "{of}'s local health penalty is {answer} of 7",),
+                say!(language, "What is {of}'s local health penalty (0–7)?"),
+                say!(language, "{of}'s local health penalty is {answer} of 7"),
             ],
             "done" => [
-                say!(language, "How many jobs has {of} done?",),
+                say!(language, "How many jobs has {of} done?"),
                 plural!(
                     language,
                     count(answer),
@@ -48,7 +48,7 @@ impl Asked<'_> {
         let by = self.detector(by);
         match word {
             "trusted" => [
-                say!(language, "Do all nodes trust {of} ({by})?",),
+                say!(language, "Do all nodes trust {of} ({by})?"),
                 if answer == "yes" {
                     say!(language, "all nodes trust {of} ({by})")
                 } else {
@@ -56,7 +56,7 @@ impl Asked<'_> {
                 },
             ],
             "accusers" => [
-                say!(language, "Which nodes distrust {of} ({by})?",),
+                say!(language, "Which nodes distrust {of} ({by})?"),
                 match language.named(answer) {
                     Some(who) => plural!(
                         language,
@@ -68,8 +68,8 @@ impl Asked<'_> {
                 },
             ],
             _ => [
-                say!(language, "What is {of}'s incarnation number ({by})?",),
-                say!(language, "{of}'s incarnation number is {answer} ({by})",),
+                say!(language, "What is {of}'s incarnation number ({by})?"),
+                say!(language, "{of}'s incarnation number is {answer} ({by})"),
             ],
         }
     }
@@ -81,7 +81,7 @@ impl Asked<'_> {
         let count = count(answer);
         if self.word == "mistakes" {
             return [
-                say!(language, "How many false positives has {by} produced?",),
+                say!(language, "How many false positives has {by} produced?"),
                 plural!(
                     language,
                     count,
@@ -91,7 +91,7 @@ impl Asked<'_> {
             ];
         }
         [
-            say!(language, "How many crashes has {by} detected?",),
+            say!(language, "How many crashes has {by} detected?"),
             plural!(
                 language,
                 count,

@@ -16,7 +16,7 @@ impl Language {
             DetectorSituation::Mistaken { node, by, detectors } => {
                 let (by, detectors) = (self.enumerated(by), self.detector_names(detectors));
                 (
-                    say!(self, "{node} is up, but distrusted by {by}",),
+                    say!(self, "{node} is up, but distrusted by {by}"),
                     say!(self, "According to {detectors}"),
                 )
             }
@@ -31,15 +31,15 @@ impl Language {
             }
             DetectorSituation::Frozen { node } => (
                 say!(self, "{node} is paused"),
-                plain(tr!(self, "To the other nodes it looks like a crash",)),
+                plain(tr!(self, "To the other nodes it looks like a crash")),
             ),
             DetectorSituation::Stuck { node } => (
                 say!(self, "{node}'s worker is stuck"),
-                plain(tr!(self, "It still answers pings, so no detector notices",)),
+                plain(tr!(self, "It still answers pings, so no detector notices")),
             ),
             DetectorSituation::Found { node } => (
                 say!(self, "{node} is down, detected by all"),
-                plain(tr!(self, "All active detectors agree",)),
+                plain(tr!(self, "All active detectors agree")),
             ),
             DetectorSituation::Quiet => {
                 (plain(tr!(self, "All nodes are alive")), plain(tr!(self, "No node is suspected")))

@@ -46,7 +46,7 @@ impl Language {
         stored: Option<u32>,
     ) -> Option<String> {
         Some(match (current, stored) {
-            (Some(current), Some(stored)) => say!(self, "incarnation #{current}, disk #{stored}",),
+            (Some(current), Some(stored)) => say!(self, "incarnation #{current}, disk #{stored}"),
             (Some(current), None) => {
                 say!(self, "own incarnation: #{current}")
             }

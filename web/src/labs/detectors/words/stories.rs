@@ -32,7 +32,7 @@ impl Language {
         match story {
             DetectorStory::DeadSlowCut => [
                 tr!(self, "Dead, slow, or cut off?"),
-                tr!(self, "Is a silent node dead, slow, or cut off?",),
+                tr!(self, "Is a silent node dead, slow, or cut off?"),
                 tr!(
                     self,
                     "Compare the three branches between 1 s and 2 s: n2 sees the same silence in \
@@ -42,7 +42,7 @@ impl Language {
             ],
             DetectorStory::ThreeEights => [
                 tr!(self, "Three meanings of φ = 8"),
-                tr!(self, "Does φ = 8 mean the same in every detector?",),
+                tr!(self, "Does φ = 8 mean the same in every detector?"),
                 tr!(
                     self,
                     "Watch the three φ curves after the crash. Then start a new run with an \
@@ -51,7 +51,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "A link gets worse"),
-                tr!(self, "Does a worse link mean more false positives?",),
+                tr!(self, "Does a worse link mean more false positives?"),
                 tr!(
                     self,
                     "Compare how long n1 may stay silent before and after the link gets worse. \
@@ -67,7 +67,7 @@ impl Language {
         match story {
             DetectorStory::SickAccuser => [
                 tr!(self, "The accuser is the slow one"),
-                tr!(self, "What if a slow node suspects healthy ones?",),
+                tr!(self, "What if a slow node suspects healthy ones?"),
                 tr!(
                     self,
                     "Compare what SWIM and Lifeguard on n4 think of the other nodes. Then crash n1 \
@@ -76,7 +76,7 @@ impl Language {
             ],
             DetectorStory::Ghost => [
                 tr!(self, "Gone for good"),
-                tr!(self, "Can a dead node reappear in the member list?",),
+                tr!(self, "Can a dead node reappear in the member list?"),
                 tr!(
                     self,
                     "Compare what n1 thinks of n3 in the two branches after n4 restarts. Then \
@@ -85,7 +85,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "One way only"),
-                tr!(self, "Which node is suspected when a link fails in one direction?",),
+                tr!(self, "Which node is suspected when a link fails in one direction?"),
                 tr!(
                     self,
                     "Compare the two branches. Then crash n3 in branch “Helpers”: with no node \
@@ -100,7 +100,7 @@ impl Language {
         match story {
             DetectorStory::BehindParcel => [
                 tr!(self, "One late message"),
-                tr!(self, "Can one delayed message look like a crash?",),
+                tr!(self, "Can one delayed message look like a crash?"),
                 tr!(
                     self,
                     "Watch the messages queue up on the link to n1. Then switch to branch “Two \
@@ -109,7 +109,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "Heartbeats and work"),
-                tr!(self, "Does a heartbeat prove that a node is working?",),
+                tr!(self, "Does a heartbeat prove that a node is working?"),
                 tr!(
                     self,
                     "Compare what n1 thinks of n2 in the two branches. Then, in branch “Worker”, \
@@ -124,7 +124,7 @@ impl Language {
     fn detector_futures_story(self) -> [&'static str; 3] {
         [
             tr!(self, "Unlucky heartbeats"),
-            tr!(self, "Which lost heartbeat caused the false positive?",),
+            tr!(self, "Which lost heartbeat caused the false positive?"),
             tr!(
                 self,
                 "Follow the heartbeats from n3 to n1 after 1 s and compare the detectors: the \

@@ -75,7 +75,7 @@ pub(crate) fn table(
 fn caption(page: &Page<Action>, table: &TableView, alone: bool) -> String {
     let TableView { server, applied, agree, servers, .. } = table;
     if let Some((other, resource)) = &table.diverged {
-        say!(page.language, "{server}'s table · but {resource} is free in {other}'s table",)
+        say!(page.language, "{server}'s table · but {resource} is free in {other}'s table")
     } else if alone {
         page.language.table_of(*server, *applied, *agree, servers.len())
     } else {

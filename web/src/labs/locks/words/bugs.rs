@@ -16,46 +16,46 @@ impl Language {
     pub fn lock_bug_rule(self, bug: Bug) -> &'static str {
         match bug {
             Bug::GrantBesideHolders => {
-                tr!(self, "Grant to the next waiter while the lock is still held",)
+                tr!(self, "Grant to the next waiter while the lock is still held")
             }
-            Bug::TokenPerTerm => tr!(self, "Restart the token counter in each term",),
-            Bug::LeaseByOwnClock => tr!(self, "Each server expires sessions by its own clock",),
-            Bug::VictimKeepsLocks => tr!(self, "A victim's locks are not released",),
+            Bug::TokenPerTerm => tr!(self, "Restart the token counter in each term"),
+            Bug::LeaseByOwnClock => tr!(self, "Each server expires sessions by its own clock"),
+            Bug::VictimKeepsLocks => tr!(self, "A victim's locks are not released"),
             Bug::LostWakeUp => {
-                tr!(self, "A release wakes no waiter",)
+                tr!(self, "A release wakes no waiter")
             }
-            Bug::WakeOnlyOne => tr!(self, "A release wakes only one of several waiting readers",),
-            Bug::ReadersOvertake => tr!(self, "Readers overtake a waiting writer",),
-            Bug::ExpireUnchecked => tr!(self, "Expire a session that was just renewed",),
-            Bug::BlindToQueues => tr!(self, "Ignore queue order when detecting deadlocks",),
-            Bug::WrongVictim => tr!(self, "Abort a client outside the deadlock cycle",),
-            Bug::GrantTwice => tr!(self, "Grant a repeated request again, with a new token",),
-            Bug::UpgradeKeepsToken => tr!(self, "An upgrade keeps the token of the shared lock",),
-            Bug::VaultForgetsReads => tr!(self, "The store ignores the tokens of reads",),
+            Bug::WakeOnlyOne => tr!(self, "A release wakes only one of several waiting readers"),
+            Bug::ReadersOvertake => tr!(self, "Readers overtake a waiting writer"),
+            Bug::ExpireUnchecked => tr!(self, "Expire a session that was just renewed"),
+            Bug::BlindToQueues => tr!(self, "Ignore queue order when detecting deadlocks"),
+            Bug::WrongVictim => tr!(self, "Abort a client outside the deadlock cycle"),
+            Bug::GrantTwice => tr!(self, "Grant a repeated request again, with a new token"),
+            Bug::UpgradeKeepsToken => tr!(self, "An upgrade keeps the token of the shared lock"),
+            Bug::VaultForgetsReads => tr!(self, "The store ignores the tokens of reads"),
             Bug::TimeOutWakesNobody => {
-                tr!(self, "A waiter times out, and those behind it are not woken",)
+                tr!(self, "A waiter times out, and those behind it are not woken")
             }
-            Bug::ReleaseUnchecked => tr!(self, "Let a client release a lock it does not hold",),
-            Bug::RetryForgetsAge => tr!(self, "A retried transaction loses its age",),
-            Bug::DieForYounger => tr!(self, "Under wait-die, abort the older transaction",),
+            Bug::ReleaseUnchecked => tr!(self, "Let a client release a lock it does not hold"),
+            Bug::RetryForgetsAge => tr!(self, "A retried transaction loses its age"),
+            Bug::DieForYounger => tr!(self, "Under wait-die, abort the older transaction"),
             Bug::OldestGivesWay => {
-                tr!(self, "In a deadlock, abort the oldest instead of the youngest",)
+                tr!(self, "In a deadlock, abort the oldest instead of the youngest")
             }
             Bug::GrantToldOnce => {
-                tr!(self, "Announce a grant only once, then keep answering “wait”",)
+                tr!(self, "Announce a grant only once, then keep answering “wait”")
             }
-            Bug::OfficeWithoutLeases => tr!(self, "A new leader does not time existing leases",),
-            Bug::RenewTooLate => tr!(self, "A client renews its lease only as it expires",),
-            Bug::LimitOutlivesWait => tr!(self, "Apply an old timeout to the next wait",),
+            Bug::OfficeWithoutLeases => tr!(self, "A new leader does not time existing leases"),
+            Bug::RenewTooLate => tr!(self, "A client renews its lease only as it expires"),
+            Bug::LimitOutlivesWait => tr!(self, "Apply an old timeout to the next wait"),
             Bug::AgesOfHoldersOnly => {
-                tr!(self, "Compare ages with holders only, not with waiters",)
+                tr!(self, "Compare ages with holders only, not with waiters")
             }
             Bug::EndedSessionReopens => {
-                tr!(self, "Reopen an expired session",)
+                tr!(self, "Reopen an expired session")
             }
-            Bug::LostSessionIgnored => tr!(self, "Keep working after the session expires",),
-            Bug::StaleReadKept => tr!(self, "Write using a value read under an earlier lock",),
-            Bug::ReadersShutOut => tr!(self, "Refuse a reader because of a later reader",),
+            Bug::LostSessionIgnored => tr!(self, "Keep working after the session expires"),
+            Bug::StaleReadKept => tr!(self, "Write using a value read under an earlier lock"),
+            Bug::ReadersShutOut => tr!(self, "Refuse a reader because of a later reader"),
         }
     }
 
@@ -64,7 +64,7 @@ impl Language {
     pub fn lock_bug_lesson(self, bug: Bug) -> &'static str {
         match bug {
             Bug::GrantBesideHolders => {
-                tr!(self, "An exclusive lock protects nothing if another client also holds it.",)
+                tr!(self, "An exclusive lock protects nothing if another client also holds it.")
             }
             Bug::TokenPerTerm => tr!(
                 self,
@@ -80,13 +80,13 @@ impl Language {
                 "Telling the victim is not enough. Only releasing its locks breaks the deadlock.",
             ),
             Bug::LostWakeUp => {
-                tr!(self, "A queued client must be woken, or it keeps waiting for a free lock.",)
+                tr!(self, "A queued client must be woken, or it keeps waiting for a free lock.")
             }
             Bug::WakeOnlyOne => {
-                tr!(self, "Readers that could share the lock take turns for no reason.",)
+                tr!(self, "Readers that could share the lock take turns for no reason.")
             }
             Bug::ReadersOvertake => {
-                tr!(self, "While readers keep coming, a writer never gets its turn.",)
+                tr!(self, "While readers keep coming, a writer never gets its turn.")
             }
             Bug::ExpireUnchecked => tr!(
                 self,
@@ -94,26 +94,26 @@ impl Language {
                  applying.",
             ),
             Bug::BlindToQueues => {
-                tr!(self, "In a fair queue, a client also waits for the clients ahead of it.",)
+                tr!(self, "In a fair queue, a client also waits for the clients ahead of it.")
             }
             Bug::WrongVictim => {
-                tr!(self, "The deadlock remains, and a client outside it loses its work.",)
+                tr!(self, "The deadlock remains, and a client outside it loses its work.")
             }
             Bug::GrantTwice => {
-                tr!(self, "A repeated request must get the same answer as the original.",)
+                tr!(self, "A repeated request must get the same answer as the original.")
             }
             Bug::UpgradeKeepsToken => tr!(
                 self,
                 "Another client may have read with a higher token, so the writer needs a new one.",
             ),
             Bug::VaultForgetsReads => {
-                tr!(self, "A late write changes a value that a reader still relies on.",)
+                tr!(self, "A late write changes a value that a reader still relies on.")
             }
             Bug::TimeOutWakesNobody => {
-                tr!(self, "Leaving the queue can unblock other clients, just as a release does.",)
+                tr!(self, "Leaving the queue can unblock other clients, just as a release does.")
             }
             Bug::ReleaseUnchecked => {
-                tr!(self, "A late release takes the lock away from its next holder.",)
+                tr!(self, "A late release takes the lock away from its next holder.")
             }
             Bug::RetryForgetsAge => tr!(
                 self,
@@ -143,7 +143,7 @@ impl Language {
                  lost messages.",
             ),
             Bug::LimitOutlivesWait => {
-                tr!(self, "A client that set no time limit gets a timeout anyway.",)
+                tr!(self, "A client that set no time limit gets a timeout anyway.")
             }
             Bug::AgesOfHoldersOnly => tr!(
                 self,
@@ -151,10 +151,10 @@ impl Language {
                  deadlock.",
             ),
             Bug::EndedSessionReopens => {
-                tr!(self, "The client never learns that its locks are gone.",)
+                tr!(self, "The client never learns that its locks are gone.")
             }
             Bug::LostSessionIgnored => {
-                tr!(self, "The client relies on a lock that another client now holds.",)
+                tr!(self, "The client relies on a lock that another client now holds.")
             }
             Bug::StaleReadKept => tr!(
                 self,
@@ -162,7 +162,7 @@ impl Language {
                  fencing.",
             ),
             Bug::ReadersShutOut => {
-                tr!(self, "Readers share the lock, so the refused reader is still a valid holder.",)
+                tr!(self, "Readers share the lock, so the refused reader is still a valid holder.")
             }
         }
     }

@@ -18,15 +18,15 @@ impl Language {
             ],
             LockCheck::Compatibility => [
                 tr!(self, "Compatible holders"),
-                tr!(self, "No lock table shows another holder alongside an exclusive holder.",),
+                tr!(self, "No lock table shows another holder alongside an exclusive holder."),
             ],
             LockCheck::TokensGrow => [
                 tr!(self, "Tokens increase"),
-                tr!(self, "Each grant has a higher token than all earlier grants.",),
+                tr!(self, "Each grant has a higher token than all earlier grants."),
             ],
             LockCheck::TablesAgree => [
                 tr!(self, "Tables agree"),
-                tr!(self, "Servers that have applied the same entries have the same table.",),
+                tr!(self, "Servers that have applied the same entries have the same table."),
             ],
             LockCheck::GrantsStand => [
                 tr!(self, "Grants persist"),
@@ -45,7 +45,7 @@ impl Language {
             ],
             LockCheck::NoLostWakeUp => [
                 tr!(self, "No lost wake-up"),
-                tr!(self, "No client waits for a lock that could be granted.",),
+                tr!(self, "No client waits for a lock that could be granted."),
             ],
             LockCheck::Fairness => [
                 tr!(self, "Fairness"),
@@ -57,7 +57,7 @@ impl Language {
             ],
             LockCheck::AgeKept => [
                 tr!(self, "Age is kept"),
-                tr!(self, "A transaction keeps its age when it retries after an abort.",),
+                tr!(self, "A transaction keeps its age when it retries after an abort."),
             ],
             LockCheck::DeadlockBroken => [
                 tr!(self, "Deadlocks are broken"),
@@ -76,7 +76,7 @@ impl Language {
             ],
             LockCheck::LeaseRespected => [
                 tr!(self, "Leases respected"),
-                tr!(self, "No session expires while its client renews the lease in time.",),
+                tr!(self, "No session expires while its client renews the lease in time."),
             ],
             LockCheck::LockHistory => [
                 tr!(self, "Linearizable locks"),
@@ -96,7 +96,7 @@ impl Language {
             ],
             LockCheck::OldestGetsThrough => [
                 tr!(self, "The oldest gets through"),
-                tr!(self, "Under an age-based policy, the oldest transaction is never aborted.",),
+                tr!(self, "Under an age-based policy, the oldest transaction is never aborted."),
             ],
             LockCheck::ClientsAgree => [
                 tr!(self, "Clients and tables agree"),
@@ -116,7 +116,7 @@ impl Language {
             ],
             LockCheck::SessionKept => [
                 tr!(self, "Live clients keep sessions"),
-                tr!(self, "During a fault-free period, a running client keeps its session.",),
+                tr!(self, "During a fault-free period, a running client keeps its session."),
             ],
             LockCheck::WaitsAsAsked => [
                 tr!(self, "Waits time out on time"),

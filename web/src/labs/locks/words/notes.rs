@@ -49,12 +49,12 @@ impl Language {
         match note {
             Note::Granted { owner, resource, mode, token } => {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
-                say!(self, "{node} grants {resource} ({mode}) to {owner}, with token {token}.",)
+                say!(self, "{node} grants {resource} ({mode}) to {owner}, with token {token}.")
             }
             Note::Queued { owner, resource, mode, ahead } => {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
                 match ahead {
-                    0 => say!(self, "{owner} waits for {resource} ({mode}), first in the queue.",),
+                    0 => say!(self, "{owner} waits for {resource} ({mode}), first in the queue."),
                     _ => say!(
                         self,
                         "{owner} waits for {resource} ({mode}), with {ahead} ahead in the queue.",
@@ -63,11 +63,11 @@ impl Language {
             }
             Note::Released { owner, resource } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "{owner} no longer holds {resource}.",)
+                say!(self, "{owner} no longer holds {resource}.")
             }
             Note::Downgraded { owner, resource } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "{owner}'s lock on {resource} is downgraded to shared.",)
+                say!(self, "{owner}'s lock on {resource} is downgraded to shared.")
             }
             Note::Refused { owner, refusal } => {
                 let (owner, why) = (owner_name(*owner, names), self.lock_refusal(*refusal));
@@ -82,16 +82,16 @@ impl Language {
         match note {
             Note::TimedOut { owner } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "{owner}'s lock request times out.",)
+                say!(self, "{owner}'s lock request times out.")
             }
             Note::Aborted { owner, cause } => {
                 let (owner, why) = (owner_name(*owner, names), self.abort_cause(*cause));
                 // Translators: {why} is a few words, such as "deadlock".
-                say!(self, "{owner}'s transaction is aborted: {why}.",)
+                say!(self, "{owner}'s transaction is aborted: {why}.")
             }
             Note::Expired { owner } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "{owner}'s lease is declared expired, so its session ends.",)
+                say!(self, "{owner}'s lease is declared expired, so its session ends.")
             }
             Note::DeadlockFound { length, victim: Some(victim) } => {
                 let victim = owner_name(*victim, names);
@@ -106,11 +106,11 @@ impl Language {
             ),
             Note::Overtook { owner, before } => {
                 let (owner, before) = (owner_name(*owner, names), owner_name(*before, names));
-                say!(self, "{owner} moves ahead of {before} in the queue, so no abort is needed.",)
+                say!(self, "{owner} moves ahead of {before} in the queue, so no abort is needed.")
             }
             Note::Void { owner } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "The proposal about {owner} is out of date and is skipped.",)
+                say!(self, "The proposal about {owner} is out of date and is skipped.")
             }
             Note::CycleGathered { length, victim } => {
                 let victim = owner_name(*victim, names);
@@ -127,16 +127,16 @@ impl Language {
     fn locker_note(self, node: NodeName, note: &Note) -> String {
         match note {
             Note::Began { transaction, attempt: 1 } => {
-                say!(self, "{node} begins transaction {transaction}.",)
+                say!(self, "{node} begins transaction {transaction}.")
             }
             Note::Began { transaction, attempt } => {
-                say!(self, "{node} retries transaction {transaction}: attempt {attempt}.",)
+                say!(self, "{node} retries transaction {transaction}: attempt {attempt}.")
             }
             Note::Ended { transaction } => {
-                say!(self, "{node}'s transaction {transaction} is done.",)
+                say!(self, "{node}'s transaction {transaction} is done.")
             }
             Note::GaveUp { transaction } => {
-                say!(self, "{node} gives up on transaction {transaction}.",)
+                say!(self, "{node} gives up on transaction {transaction}.")
             }
             Note::BackedOff { transaction, delay_us } => {
                 let delay = self.duration(*delay_us);
@@ -146,10 +146,10 @@ impl Language {
                 )
             }
             Note::Holds { resource, token } => {
-                say!(self, "{node} now holds {resource}, with token {token}.",)
+                say!(self, "{node} now holds {resource}, with token {token}.")
             }
             Note::LostSession => {
-                say!(self, "{node} learns that its session has ended and its locks are gone.",)
+                say!(self, "{node} learns that its session has ended and its locks are gone.")
             }
             _ => String::new(),
         }
@@ -159,11 +159,11 @@ impl Language {
         match note {
             Note::Wrote { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "The store accepts {owner}'s write to {resource}, token {token}.",)
+                say!(self, "The store accepts {owner}'s write to {resource}, token {token}.")
             }
             Note::Read { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
-                say!(self, "The store lets {owner} read {resource}, token {token}.",)
+                say!(self, "The store lets {owner} read {resource}, token {token}.")
             }
             Note::Stale { owner, resource, token, seen } => {
                 let owner = owner_name(*owner, names);

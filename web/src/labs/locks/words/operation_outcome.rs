@@ -17,20 +17,20 @@ impl Language {
     pub fn lock_became(self, became: &Became) -> String {
         match became {
             Became::Granted { resource, token } => {
-                say!(self, "It gets {resource} (token #{token}).",)
+                say!(self, "It gets {resource} (token #{token}).")
             }
             Became::Queued { resource, holders } if holders.is_empty() => {
-                say!(self, "It waits for {resource}, behind others.",)
+                say!(self, "It waits for {resource}, behind others.")
             }
             Became::Queued { resource, holders } => {
                 let holders = self.list(holders);
-                say!(self, "It waits for {resource}: held by {holders}.",)
+                say!(self, "It waits for {resource}: held by {holders}.")
             }
             Became::Refused { resource, refusal } => {
                 let why = self.lock_refusal(*refusal);
-                say!(self, "Its request for {resource} is refused: {why}.",)
+                say!(self, "Its request for {resource} is refused: {why}.")
             }
-            Became::TimedOut { resource } => say!(self, "Its wait for {resource} times out.",),
+            Became::TimedOut { resource } => say!(self, "Its wait for {resource} times out."),
             Became::Aborted { cause, waits } => self.lock_aborted(*cause, waits),
         }
     }
@@ -39,25 +39,25 @@ impl Language {
         match (cause, waits) {
             (Cause::Deadlock, [_, ..]) => {
                 let wait = |Wait { client, resource, holder }: &Wait| {
-                    say!(self, "{client} waited for {resource}, which {holder} held",)
+                    say!(self, "{client} waited for {resource}, which {holder} held")
                 };
                 let circle: Vec<String> = waits.iter().map(wait).collect();
                 let circle = self.clauses(&circle);
                 // Translators: {circle} lists clauses such as "c1 waited for x, which c2 held".
-                say!(self, "Aborted to break a deadlock: {circle}.",)
+                say!(self, "Aborted to break a deadlock: {circle}.")
             }
             (Cause::Died, [Wait { resource, holder, .. }, ..]) => say!(
                 self,
                 "Aborted: {holder} holds {resource} and is older, so wait-die forbids waiting.",
             ),
             (Cause::Wounded, [Wait { client, resource, .. }, ..]) => {
-                say!(self, "Aborted: {client} is older and needs {resource}.",)
+                say!(self, "Aborted: {client} is older and needs {resource}.")
             }
             (Cause::NoWait, [Wait { resource, holder, .. }, ..]) => {
-                say!(self, "Aborted: {holder} holds {resource}, and the policy forbids waiting.",)
+                say!(self, "Aborted: {holder} holds {resource}, and the policy forbids waiting.")
             }
             (Cause::WaitedTooLong, [Wait { resource, holder, .. }, ..]) => {
-                say!(self, "Aborted: it waited too long for {resource}, which {holder} held.",)
+                say!(self, "Aborted: it waited too long for {resource}, which {holder} held.")
             }
             (cause, []) => {
                 let cause = self.abort_cause(cause);

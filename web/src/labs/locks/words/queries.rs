@@ -30,10 +30,10 @@ impl Asked<'_> {
                 },
             ],
             "token" => [
-                say!(language, "Which token does the holder of {of} have?",),
+                say!(language, "Which token does the holder of {of} have?"),
                 match answer {
-                    NOTHING => say!(language, "nobody has a token for {of}",),
-                    _ => say!(language, "the holder of {of} has token {answer}",),
+                    NOTHING => say!(language, "nobody has a token for {of}"),
+                    _ => say!(language, "the holder of {of} has token {answer}"),
                 },
             ],
             "victim" => [
@@ -44,11 +44,11 @@ impl Asked<'_> {
                 },
             ],
             "refused" => [
-                tr!(language, "Has the store refused a write?",).to_owned(),
+                tr!(language, "Has the store refused a write?").to_owned(),
                 language.either(
                     answer,
-                    say!(language, "the store has refused a write",),
-                    say!(language, "the store has not refused a write",),
+                    say!(language, "the store has refused a write"),
+                    say!(language, "the store has not refused a write"),
                 ),
             ],
             "waits" => [
@@ -61,7 +61,7 @@ impl Asked<'_> {
                 },
             ],
             "lost" => [
-                say!(language, "How many updates of {of} are lost?",),
+                say!(language, "How many updates of {of} are lost?"),
                 match answer {
                     NOTHING => say!(language, "no updates of {of} are lost"),
                     _ => plural!(
@@ -73,7 +73,7 @@ impl Asked<'_> {
                 },
             ],
             "cycle" => [
-                say!(language, "How many clients were in the longest deadlock?",),
+                say!(language, "How many clients were in the longest deadlock?"),
                 match answer {
                     "0" => say!(language, "there has been no deadlock"),
                     NOTHING => say!(language, "the longest deadlock involved no clients"),

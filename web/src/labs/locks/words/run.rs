@@ -66,7 +66,7 @@ impl Language {
     pub fn collect_every(self) -> [&'static str; 2] {
         [
             tr!(self, "collect graphs every"),
-            tr!(self, "A longer interval costs less, but cycles are detected on older data.",),
+            tr!(self, "A longer interval costs less, but cycles are detected on older data."),
         ]
     }
 
@@ -88,10 +88,10 @@ impl Language {
     pub fn lock_effect(self, field: Field) -> Option<&'static str> {
         Some(match field {
             Field::Clients => {
-                tr!(self, "Clients lock resources, then read and write them in the store.",)
+                tr!(self, "Clients lock resources, then read and write them in the store.")
             }
             Field::RequestTimeout => {
-                tr!(self, "After this time a client retries, with another server if needed.",)
+                tr!(self, "After this time a client retries, with another server if needed.")
             }
             Field::Load => tr!(
                 self,
@@ -122,7 +122,7 @@ impl Language {
     /// A script that is written names what there is not.
     #[must_use]
     pub fn no_such_resource(self, resource: &str) -> String {
-        say!(self, "There is no resource “{resource}”, so the request will be refused.",)
+        say!(self, "There is no resource “{resource}”, so the request will be refused.")
     }
 
     /// The script of a client, as the name of where it is written.

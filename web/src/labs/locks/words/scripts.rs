@@ -16,7 +16,7 @@ impl Language {
 
     /// Why an order is refused.
     pub(crate) fn only_shops(self) -> &'static str {
-        tr!(self, "“ask” and “write below” work only in the System lab's shop",)
+        tr!(self, "“ask” and “write below” work only in the System lab's shop")
     }
 
     /// What the steps of an order do.
@@ -33,15 +33,15 @@ impl Language {
             Problem::Expected(expected) => self.expected(expected).to_owned(),
             Problem::TimeOutOfBounds => {
                 let most_s = LONGEST_TIME_US / 1_000_000;
-                say!(self, "a duration must be from 1us to {most_s}s",)
+                say!(self, "a duration must be from 1us to {most_s}s")
             }
             Problem::TokenTooGreat => tr!(self, "this token is too large").to_owned(),
             Problem::NothingLocked => {
-                tr!(self, "no earlier step takes a lock, so name a resource",).to_owned()
+                tr!(self, "no earlier step takes a lock, so name a resource").to_owned()
             }
             Problem::RepeatNotLast => tr!(self, "“repeat” must be the last step").to_owned(),
             Problem::NothingToRepeat => tr!(self, "there is nothing to repeat").to_owned(),
-            Problem::SecondSale => tr!(self, "an order can sell only one item",).to_owned(),
+            Problem::SecondSale => tr!(self, "an order can sell only one item").to_owned(),
             Problem::TooManySteps => {
                 say!(self, "more than {MAX_STEPS} steps")
             }
@@ -57,23 +57,23 @@ impl Language {
             Expected::Resource => {
                 tr!(self, "expected a resource name")
             }
-            Expected::ResourceOrAll => tr!(self, "expected a resource name or “all”",),
-            Expected::Mode => tr!(self, "expected s (shared) or x (exclusive)",),
-            Expected::Time => tr!(self, "expected a duration, such as 20ms",),
+            Expected::ResourceOrAll => tr!(self, "expected a resource name or “all”"),
+            Expected::Mode => tr!(self, "expected s (shared) or x (exclusive)"),
+            Expected::Time => tr!(self, "expected a duration, such as 20ms"),
             Expected::Pieces => {
-                tr!(self, "expected a number of items",)
+                tr!(self, "expected a number of items")
             }
-            Expected::Errand => tr!(self, "expected “price” or “send”",),
+            Expected::Errand => tr!(self, "expected “price” or “send”"),
             Expected::Token => {
                 tr!(self, "expected a token")
             }
             Expected::End => {
-                tr!(self, "expected the end of the step",)
+                tr!(self, "expected the end of the step")
             }
-            Expected::Within => tr!(self, "expected “within” or the end of the step",),
-            Expected::As => tr!(self, "expected “as” or the end of the step",),
-            Expected::ResourceOrAs => tr!(self, "expected a resource name or “as”",),
-            Expected::After => tr!(self, "expected “after” or the end of the step",),
+            Expected::Within => tr!(self, "expected “within” or the end of the step"),
+            Expected::As => tr!(self, "expected “as” or the end of the step"),
+            Expected::ResourceOrAs => tr!(self, "expected a resource name or “as”"),
+            Expected::After => tr!(self, "expected “after” or the end of the step"),
         }
     }
 }

@@ -51,7 +51,7 @@ impl Language {
                  frees locks sooner, but mistakes slow clients for dead ones.",
             ),
             Setting::LongestWait => {
-                tr!(self, "Under “timeout only”, a client that waits this long is aborted.",)
+                tr!(self, "Under “timeout only”, a client that waits this long is aborted.")
             }
         }
     }
@@ -102,10 +102,10 @@ impl Language {
     pub(crate) fn lock_voids(self, setting: Setting, value: u64) -> &'static str {
         match (setting, value) {
             (Setting::Fencing, 0) => {
-                tr!(self, "∅ With fencing off, “Mutual exclusion” is not applicable.",)
+                tr!(self, "∅ With fencing off, “Mutual exclusion” is not applicable.")
             }
             (Setting::Policy, 1..) => {
-                tr!(self, "∅ Without detection, “Deadlocks are broken” is not applicable.",)
+                tr!(self, "∅ Without detection, “Deadlocks are broken” is not applicable.")
             }
             _ => "",
         }

@@ -19,10 +19,10 @@ impl Language {
         let LockSituation { held, waiting, lost, going, .. } = &view.situation;
         match going {
             Going::Undecided { .. } if view.tables.len() > 1 => {
-                tr!(self, "One group has no leader with a majority",).to_owned()
+                tr!(self, "One group has no leader with a majority").to_owned()
             }
             Going::Undecided { .. } => {
-                tr!(self, "No leader with a majority: no new locks",).to_owned()
+                tr!(self, "No leader with a majority: no new locks").to_owned()
             }
             Going::Deadlock { cycle, .. } => {
                 let way = circle(cycle);
@@ -30,20 +30,20 @@ impl Language {
                 say!(self, "Deadlock: {way}")
             }
             Going::Aborted { client, phantom: true, claimed: true, .. } => {
-                say!(self, "Phantom deadlock: {client} aborted",)
+                say!(self, "Phantom deadlock: {client} aborted")
             }
             Going::Aborted { client, phantom: true, .. } => {
-                say!(self, "{client} aborted, but not deadlocked",)
+                say!(self, "{client} aborted, but not deadlocked")
             }
             Going::Aborted { client, cause, .. } => self.aborted_headline(*client, *cause),
-            Going::Stale { client, .. } => say!(self, "{client} relies on a lock it has lost",),
+            Going::Stale { client, .. } => say!(self, "{client} relies on a lock it has lost"),
             Going::Asleep { client, resource } => {
-                say!(self, "{client} is paused and holds {resource}",)
+                say!(self, "{client} is paused and holds {resource}")
             }
             Going::Waiting { client, resource, holders } => match holders.as_slice() {
-                [holder] => say!(self, "{client} waits for {holder}: {resource}",),
-                [] => say!(self, "{client} waits for {resource}, but nothing blocks it",),
-                _ => say!(self, "{client} waits for {resource}",),
+                [holder] => say!(self, "{client} waits for {holder}: {resource}"),
+                [] => say!(self, "{client} waits for {resource}, but nothing blocks it"),
+                _ => say!(self, "{client} waits for {resource}"),
             },
             Going::Queueing => {
                 let held = self.locks_held(*held);
@@ -56,7 +56,7 @@ impl Language {
                 // Translators: {held} is a phrase such as "2 locks held".
                 say!(self, "{held}, none waiting")
             }
-            Going::Idle => tr!(self, "No locks held, no clients waiting",).to_owned(),
+            Going::Idle => tr!(self, "No locks held, no clients waiting").to_owned(),
         }
     }
 
@@ -79,11 +79,11 @@ impl Language {
 
     fn aborted_headline(self, client: NodeName, cause: Cause) -> String {
         match cause {
-            Cause::Deadlock => say!(self, "Deadlock found, {client} aborted",),
-            Cause::Died => say!(self, "Wait-die: {client} is younger, so it aborts",),
-            Cause::Wounded => say!(self, "Wound-wait: an older client aborts {client}",),
-            Cause::NoWait => say!(self, "No-wait: {client} is aborted at once",),
-            Cause::WaitedTooLong => say!(self, "{client} waited too long and is aborted",),
+            Cause::Deadlock => say!(self, "Deadlock found, {client} aborted"),
+            Cause::Died => say!(self, "Wait-die: {client} is younger, so it aborts"),
+            Cause::Wounded => say!(self, "Wound-wait: an older client aborts {client}"),
+            Cause::NoWait => say!(self, "No-wait: {client} is aborted at once"),
+            Cause::WaitedTooLong => say!(self, "{client} waited too long and is aborted"),
         }
     }
 
@@ -102,21 +102,21 @@ impl Language {
                     (Some(victim), _) => {
                         let victim = self.yielder(*victim, features.victim, *by_rule);
                         // Translators: {victim} is "c2" or "c2, the youngest,".
-                        say!(self, "{victim} will be aborted once the decision is committed.",)
+                        say!(self, "{victim} will be aborted once the decision is committed.")
                     }
                     (None, Some(Assumption::NoDetection)) => {
-                        tr!(self, "Detection is off, so only a timeout can end it.",).to_owned()
+                        tr!(self, "Detection is off, so only a timeout can end it.").to_owned()
                     }
                     (None, Some(missing)) => self.assumption(*missing).to_owned(),
                     (None, None) if *soft => {
-                        tr!(self, "One of them is blocked only by queue order.",).to_owned()
+                        tr!(self, "One of them is blocked only by queue order.").to_owned()
                     }
                     (None, None) => String::new(),
                 };
                 sentences([waits, end])
             }
             Going::Aborted { client, keeps: Some(resource), .. } => {
-                say!(self, "{client} still holds {resource}, so no other client can get it.",)
+                say!(self, "{client} still holds {resource}, so no other client can get it.")
             }
             Going::Aborted { client, cause, phantom, claimed, .. } => {
                 let by_rule = !phantom && !claimed;
@@ -142,7 +142,7 @@ impl Language {
                 )
             }
             Going::LostUpdates => {
-                tr!(self, "Clients overwrote values that they had not read.",).to_owned()
+                tr!(self, "Clients overwrote values that they had not read.").to_owned()
             }
             Going::Waiting { .. } | Going::Queueing | Going::Held | Going::Idle => {
                 let raft = view.tables.first().map(|table| &table.raft);
@@ -198,22 +198,22 @@ impl Language {
             .to_owned(),
             // Translators: {victim} is "c2" or "c2, the youngest,".
             Cause::Deadlock => {
-                say!(self, "{victim} is the victim. It loses its locks and must start over.",)
+                say!(self, "{victim} is the victim. It loses its locks and must start over.")
             }
             Cause::Died => {
-                tr!(self, "Only an older transaction may wait. This one must start over.",)
+                tr!(self, "Only an older transaction may wait. This one must start over.")
                     .to_owned()
             }
             Cause::Wounded => {
-                tr!(self, "The older transaction takes the lock. The younger must start over.",)
+                tr!(self, "The older transaction takes the lock. The younger must start over.")
                     .to_owned()
             }
             Cause::NoWait => {
-                tr!(self, "No client ever waits, so no cycle can form. This one will retry.",)
+                tr!(self, "No client ever waits, so no cycle can form. This one will retry.")
                     .to_owned()
             }
             Cause::WaitedTooLong => {
-                tr!(self, "A timeout cannot tell a deadlock from a long wait.",).to_owned()
+                tr!(self, "A timeout cannot tell a deadlock from a long wait.").to_owned()
             }
         }
     }
@@ -317,7 +317,7 @@ impl Language {
     /// The same as [`table_of`](Self::table_of), in fewer words.
     #[must_use]
     pub fn table_shortly(self, server: NodeName, applied: u64, agree: u8, all: usize) -> String {
-        say!(self, "{server}: entry {applied} ({agree} of {all})",)
+        say!(self, "{server}: entry {applied} ({agree} of {all})")
     }
 
     /// Whose table is shown, and how many have the same.

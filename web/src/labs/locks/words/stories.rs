@@ -42,30 +42,30 @@ impl Language {
     /// What a scenario asks.
     pub(crate) fn lock_question(self, story: LockStory) -> &'static str {
         match story {
-            LockStory::OppositeOrder => tr!(self, "Two clients deadlock. Which one is aborted?",),
+            LockStory::OppositeOrder => tr!(self, "Two clients deadlock. Which one is aborted?"),
             LockStory::Ring => {
-                tr!(self, "How many aborts does it take to break a three-way deadlock?",)
+                tr!(self, "How many aborts does it take to break a three-way deadlock?")
             }
-            LockStory::BothUpgrade => tr!(self, "Can two clients deadlock on a single resource?",),
-            LockStory::SoftCycle => tr!(self, "Does breaking a deadlock always take an abort?",),
+            LockStory::BothUpgrade => tr!(self, "Can two clients deadlock on a single resource?"),
+            LockStory::SoftCycle => tr!(self, "Does breaking a deadlock always take an abort?"),
             LockStory::ReaderStream => {
-                tr!(self, "Does a writer ever get its turn when readers keep coming?",)
+                tr!(self, "Does a writer ever get its turn when readers keep coming?")
             }
             LockStory::LeaderCrash => {
-                tr!(self, "What happens to a lock's queue when the leader crashes?",)
+                tr!(self, "What happens to a lock's queue when the leader crashes?")
             }
             LockStory::PausedClient => {
-                tr!(self, "What if a client's lease expires while it is paused?",)
+                tr!(self, "What if a client's lease expires while it is paused?")
             }
-            LockStory::Prevention => tr!(self, "How can deadlock be prevented, and at what cost?",),
+            LockStory::Prevention => tr!(self, "How can deadlock be prevented, and at what cost?"),
             LockStory::NoDeadlock => {
-                tr!(self, "Can a client be aborted when there is no deadlock?",)
+                tr!(self, "Can a client be aborted when there is no deadlock?")
             }
-            LockStory::Free => tr!(self, "How long does it take to get a free lock?",),
+            LockStory::Free => tr!(self, "How long does it take to get a free lock?"),
             LockStory::Phantom => {
-                tr!(self, "How do you detect a deadlock across two groups of servers?",)
+                tr!(self, "How do you detect a deadlock across two groups of servers?")
             }
-            LockStory::BusyShop => tr!(self, "What does a lock manager do all day?",),
+            LockStory::BusyShop => tr!(self, "What does a lock manager do all day?"),
             LockStory::DeadlockDecided | LockStory::NearMiss => self.lock_futures_story(story)[1],
             LockStory::Broken(_) => "",
         }
@@ -167,7 +167,7 @@ impl Language {
         match story {
             LockStory::DeadlockDecided => [
                 tr!(self, "A deadlock by chance"),
-                tr!(self, "When did the deadlock become inevitable?",),
+                tr!(self, "When did the deadlock become inevitable?"),
                 tr!(
                     self,
                     "Find the two requests for stock on the timeline and delay c2's. Then c1 gets \
@@ -176,7 +176,7 @@ impl Language {
             ],
             _ => [
                 tr!(self, "A near miss"),
-                tr!(self, "How close did a passing run come to a deadlock?",),
+                tr!(self, "How close did a passing run come to a deadlock?"),
                 tr!(
                     self,
                     "Find the two requests for stock that reach n3 and delay c1's. Then each \

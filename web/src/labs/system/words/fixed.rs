@@ -50,20 +50,20 @@ impl Language {
             SystemWord::Workers => tr!(self, "workers"),
             SystemWord::Shops => tr!(self, "shops"),
             SystemWord::WorkersEffect => {
-                tr!(self, "Workers take orders from the queue and pack them.",)
+                tr!(self, "Workers take orders from the queue and pack them.")
             }
             SystemWord::ShopsEffect => {
-                tr!(self, "Shops place orders. At most eight machines, workers and shops in total.",)
+                tr!(self, "Shops place orders. At most eight machines, workers and shops in total.")
             }
             SystemWord::MachinesEffect => {
-                tr!(self, "Each machine runs Raft, locks, a cache, a queue and failure detectors.",)
+                tr!(self, "Each machine runs Raft, locks, a cache, a queue and failure detectors.")
             }
             SystemWord::LoadEffect => tr!(
                 self,
                 "Time between a shop's automatic orders. Leave empty for manual orders only.",
             ),
             SystemWord::Signs => {
-                tr!(self, "M\u{a0}modified · E\u{a0}exclusive · S\u{a0}shared · I\u{a0}invalid",)
+                tr!(self, "M\u{a0}modified · E\u{a0}exclusive · S\u{a0}shared · I\u{a0}invalid")
             }
             SystemWord::HowToOrder => tr!(
                 self,

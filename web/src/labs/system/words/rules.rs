@@ -10,19 +10,19 @@ impl Language {
     pub(crate) fn shop_check(self, check: ShopCheck) -> [&'static str; 2] {
         match check {
             ShopCheck::StockKept => {
-                [tr!(self, "No overselling"), tr!(self, "Sales never exceed the initial stock.",)]
+                [tr!(self, "No overselling"), tr!(self, "Sales never exceed the initial stock.")]
             }
             ShopCheck::SoldOnce => [
                 tr!(self, "Sold once"),
-                tr!(self, "An order is sold at most once, however often it is retried.",),
+                tr!(self, "An order is sold at most once, however often it is retried."),
             ],
             ShopCheck::ShippedWasSold => [
                 tr!(self, "Only sold orders ship"),
-                tr!(self, "The post office ships only orders that the store has recorded as sold.",),
+                tr!(self, "The post office ships only orders that the store has recorded as sold."),
             ],
             ShopCheck::ShippedOnce => [
                 tr!(self, "Shipped once"),
-                tr!(self, "The post office never ships an order twice.",),
+                tr!(self, "The post office never ships an order twice."),
             ],
             ShopCheck::PriceWasTrue => [
                 tr!(self, "The price is correct"),
@@ -34,7 +34,7 @@ impl Language {
             ],
             ShopCheck::SoldIsShipped => [
                 tr!(self, "Every sold order ships"),
-                tr!(self, "In a long enough fault-free period, every sold order is shipped.",),
+                tr!(self, "In a long enough fault-free period, every sold order is shipped."),
             ],
             ShopCheck::ShippedInTime => [
                 tr!(self, "Shipped within 5 s"),
@@ -46,7 +46,7 @@ impl Language {
             ],
             ShopCheck::SoldOutWasTrue => [
                 tr!(self, "Sold out means sold out"),
-                tr!(self, "An order is refused as sold out only if the item is out of stock.",),
+                tr!(self, "An order is refused as sold out only if the item is out of stock."),
             ],
             ShopCheck::ErrandUnderWay => [
                 tr!(self, "No order is stuck"),
@@ -79,14 +79,14 @@ impl Language {
             ],
             Bug::NumberPerAttempt => [
                 tr!(self, "Each retry gets a new order number"),
-                tr!(self, "The store needs the order number to tell a retry from a new order.",),
+                tr!(self, "The store needs the order number to tell a retry from a new order."),
             ],
             Bug::SentFirst => [
-                tr!(self, "An order is queued before it is sold",),
-                tr!(self, "The sale may fail, and a message cannot be taken back.",),
+                tr!(self, "An order is queued before it is sold"),
+                tr!(self, "The sale may fail, and a message cannot be taken back."),
             ],
             Bug::PostForgets => [
-                tr!(self, "The post office forgets what it shipped",),
+                tr!(self, "The post office forgets what it shipped"),
                 tr!(
                     self,
                     "The queue may redeliver a message, so the list of shipped orders must survive \
@@ -95,17 +95,17 @@ impl Language {
             ],
             Bug::OldPrice => [
                 tr!(self, "The checkout reuses an old price"),
-                tr!(self, "The cache cannot invalidate a copy that it does not know about.",),
+                tr!(self, "The cache cannot invalidate a copy that it does not know about."),
             ],
             Bug::SendNotAwaited => [
-                tr!(self, "The checkout does not wait for the queue",),
+                tr!(self, "The checkout does not wait for the queue"),
                 tr!(
                     self,
                     "Until a broker has stored the message, a crash of the shop can lose it.",
                 ),
             ],
             Bug::HomeNeverMoves => [
-                tr!(self, "A cache line stays on a crashed machine",),
+                tr!(self, "A cache line stays on a crashed machine"),
                 tr!(
                     self,
                     "If only one machine can serve a line, that machine is a single point of \
@@ -113,11 +113,11 @@ impl Language {
                 ),
             ],
             Bug::LastPieceRefused => [
-                tr!(self, "A shop refuses to sell the last item",),
-                tr!(self, "A refusal is an answer too, so it must be correct.",),
+                tr!(self, "A shop refuses to sell the last item"),
+                tr!(self, "A refusal is an answer too, so it must be correct."),
             ],
             Bug::TillNotRestarted => [
-                tr!(self, "The checkout does not restart with its shop",),
+                tr!(self, "The checkout does not restart with its shop"),
                 tr!(
                     self,
                     "Recovering each layer is not enough: the code that connects them must recover \
@@ -125,11 +125,11 @@ impl Language {
                 ),
             ],
             Bug::RemovalsForgotten => [
-                tr!(self, "The store forgets why it removed a broker",),
-                tr!(self, "The removal survives a crash, so the reason for it must survive too.",),
+                tr!(self, "The store forgets why it removed a broker"),
+                tr!(self, "The removal survives a crash, so the reason for it must survive too."),
             ],
             Bug::HomeMovesEarly => [
-                tr!(self, "A cache line moves before its leases expire",),
+                tr!(self, "A cache line moves before its leases expire"),
                 tr!(
                     self,
                     "Caches may use their copies from the old home until their leases expire.",
