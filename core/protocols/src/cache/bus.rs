@@ -6,9 +6,9 @@
 //! a textbook bus, this one uses messages, which have delays.
 //!
 //! In the Primer (the textbook cited in the `cache` module), memory keeps one bit per line, which
-//! says that a cache owns the line and that memory need not answer (§7.2.1). This memory also
-//! records which cache it is, because a delayed write-back may come from a former owner. The bus
-//! tolerates no failures: one cache that does not answer blocks it.
+//! says that a cache owns the line and that memory need not answer (§7.2.1). Here, memory also
+//! records which cache owns the line. It needs this to recognize a delayed write-back from a former
+//! owner. The bus tolerates no failures: one cache that does not answer blocks it.
 
 use std::collections::VecDeque;
 
@@ -183,7 +183,8 @@ impl Bus {
         }
     }
 
-    /// Takes a write-back from the owner. One from a former owner is out of date and ignored.
+    /// Handles an eviction by `from`. Ignores it unless `from` is the owner, because a former
+    /// owner's data is out of date.
     fn accept_write_back(&mut self, from: NodeId, line: Line, request: Request) {
         let is_owner = self.line(line).owner == Some(from);
         let (stale, dropped) = (

@@ -48,12 +48,13 @@ pub struct CachedLine {
     pub words: Words,
     /// The transaction number of the latest request for this line.
     pub transaction: u32,
-    /// The number of outstanding acknowledgements. Negative if some have overtaken the data, which
-    /// carries the expected count.
+    /// The number of outstanding acknowledgements. The data message says how many to expect, so the
+    /// number is negative if acknowledgements arrive before the data.
     pub acks: i8,
     /// The sharers that have acknowledged. Tracked only with leases.
     pub acknowledged: NodeSet,
-    /// The write-back deadline, in microseconds of the node's clock.
+    /// The time by which this modified line must be written back, in microseconds of the node's
+    /// clock.
     pub due_us: Option<u64>,
 }
 
@@ -62,13 +63,16 @@ pub struct CachedLine {
 pub struct Asked {
     /// The operation.
     pub operation: Operation,
-    /// Whether the eviction has begun, for an operation that ends with one.
+    /// Whether the operation has begun to evict its line. Only `Evict`, `Flush` and `Invalidate` do
+    /// that.
     pub given_up: bool,
     /// The start of the current wait, in microseconds of the node's clock; 0 without leases.
     pub since_us: u64,
-    /// The number of retries, capped where the backoff stops growing.
+    /// The number of retries. Each one doubles the timeout, up to a limit at which this count
+    /// stops.
     pub again: u8,
-    /// The result of the comparison, for a compare-and-swap that a planted bug makes non-atomic.
+    /// `Some(true)` once a compare-and-swap has found the expected value and has yet to write. Only
+    /// the planted bug `SwapOnShared` separates those two steps.
     pub compared: Option<bool>,
 }
 
@@ -90,11 +94,12 @@ pub struct CacheController {
     unexpected: u32,
     /// The bit set of lines touched since the last `take_touched`.
     touched: u64,
-    /// Whether leases were on at the last `attend`.
+    /// Whether leases were on at the last call of [`Self::attend`], which applies changed settings.
     leasing: bool,
-    /// How long a line may stay modified, as of the last `attend`, in microseconds; 0: no bound.
+    /// How long a line may stay modified, in microseconds; 0 means no bound. [`Self::attend`]
+    /// copies it from the settings.
     bound_us: u64,
-    /// One session per home.
+    /// The session with each home: see [`lease`](super::lease).
     sessions: [Session; MAX_HOMES],
     /// The lease duration at the last settings change, in microseconds.
     lease_us: u64,
@@ -189,8 +194,8 @@ impl CacheController {
         std::mem::replace(&mut self.touched, 0)
     }
 
-    /// Resets the transaction counter to `count`. The exhaustive search uses this to merge states
-    /// that differ only in transaction numbers.
+    /// Resets the transaction counter to `count`. The exhaustive search, which visits every state
+    /// of a small system, uses this to merge states that differ only in transaction numbers.
     pub const fn number_from(&mut self, count: u32) {
         self.transactions = count;
     }

@@ -1,11 +1,13 @@
 //! The home of a line: its directory and the memory behind it.
 //!
 //! The directory records each line's owner or sharers, and executes the cells of the
-//! [table](super::table) for the caches' requests. It orders the requests for a line: the cache
-//! whose `GetM` it takes first writes first. It need not follow a transaction to its end: it
-//! forwards the request, and the caches finish among themselves (Primer §8.2). Without leases it
-//! blocks a line only in `S_D`, while it waits for the previous owner's data. With leases it blocks
-//! the line until each transaction is complete (see `recovery`).
+//! [table](super::table) for the caches' requests. The directory also orders the requests for a
+//! line: if it handles A's `GetM` before B's, then A writes first.
+//!
+//! Without leases, the home does not follow a transaction to its end. It forwards the request, and
+//! the caches finish among themselves (Primer §8.2). The home blocks a line only in `S_D`, while it
+//! waits for the previous owner's data. With leases, it blocks the line until each transaction is
+//! complete (see `recovery`).
 //!
 //! Every home has an entry for each line of memory, but uses only those assigned to it.
 
@@ -60,13 +62,14 @@ pub struct Home {
     stalled: Vec<(NodeId, Message)>,
     unexpected: u32,
     touched: u64,
-    /// Whether leases were on at the last `attend`.
+    /// Whether leases were on at the last call of [`Self::attend`], which applies that setting.
     leasing: bool,
     /// Whether leases have ever been on.
     has_leased: bool,
     /// The session with each cache, indexed by cache.
     tenancies: Vec<Tenancy>,
-    /// The timeout for a silent cache at the last settings change, in microseconds.
+    /// How long the home waits before it gives up on a silent cache, in microseconds.
+    /// [`Self::adjust`] compares it with the new value after a settings change.
     patience_us: u64,
     /// The latest report of possibly lost writes for each line that has one, oldest first.
     losses: Vec<Loss>,
@@ -160,7 +163,8 @@ impl Home {
         if !leases {
             self.adopt_session(from, session);
         } else {
-            // Not from the cache's current session: drop it, as that session's copies are void.
+            // Drop a message of a session that has ended, because the home has already reclaimed
+            // that session's lines.
             if !self.is_of_session(from, session) {
                 return;
             }
@@ -169,7 +173,8 @@ impl Home {
                 What::Done { .. } => return self.handle_done(line, transaction, what, outlet),
                 // Duplicate data, or data of a finished transaction: drop it.
                 What::Data { .. } if !self.record_owner_data(line, transaction) => return,
-                // A repeated acknowledgement: relay it, as the direct one may have been lost.
+                // A sharer has repeated its acknowledgement. Relay it to the requester, because the
+                // one sent directly may have been lost.
                 What::InvalidateAck => return self.relay(from, line, transaction, outlet),
                 // The request may be a retry, which replaces the cache's earlier request.
                 What::Request(Request::GetS | Request::GetM) => {
@@ -197,8 +202,8 @@ impl Home {
             (_, Cell::Stall) => {
                 self.touched |= line.bit();
                 self.stalled.insert(turn.unwrap_or(self.stalled.len()), (from, message));
-                // An unfinished transaction (`open`) can stall a request that the table would
-                // allow. The trace event then names no cell.
+                // The trace event names a cell only if the table caused the stall. With leases, the
+                // cause may instead be an unfinished transaction (`open`).
                 let by_table =
                     |event: &DirectoryEvent| self.cell(before.state, *event) == Cell::Stall;
                 let cell = event.filter(by_table);

@@ -5,10 +5,12 @@
 //! because the cache may only be cut off and still be using its copy. So a cache uses lines from a
 //! home only while it holds a *lease* from that home, which it renews periodically (Gray and
 //! Cheriton, "Leases: an efficient fault-tolerant mechanism for distributed file cache
-//! consistency", SOSP 1989). The cache always stops first: it counts from when it *sent* the
-//! renewal, while the home counts from when it *received* it, and adds a margin for clock drift. If
-//! the cache's clock is 5% slow and the home's 5% fast, the home must wait 1.05/0.95 of the lease,
-//! a little less than ten ninths.
+//! consistency", SOSP 1989).
+//!
+//! The lease always expires at the cache before it expires at the home. The cache counts from when
+//! it *sent* the renewal, and the home from when it *received* the renewal. The home also adds a
+//! margin for clock drift. If the cache's clock is 5% slow and the home's 5% fast, the home must
+//! wait 1.05/0.95 times the lease: about 111 ms for a lease of 100 ms.
 //!
 //! A cache talks to a home within a *session*. An expired lease, a crash or a broken connection
 //! ends the session, and the next one has a higher number. Each message between the two carries its
@@ -53,8 +55,8 @@ pub struct Session {
     pub in_vain: u8,
 }
 
-/// The number of unanswered requests for a first lease after which a cache assumes that the home
-/// has given up on the session.
+/// The limit on unanswered requests for a session's first lease. Beyond it, the cache assumes that
+/// the home has given up on the session, and begins a new one.
 pub(super) const MAX_UNANSWERED_REQUESTS: u8 = 4;
 
 impl Default for Session {

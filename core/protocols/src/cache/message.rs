@@ -1,8 +1,9 @@
 //! The messages of the coherence protocol.
 //!
-//! A line's *home* tracks its copies: those of the *sharers*, or the single one of the *owner*. All
-//! messages caused by one request carry the same [`Transaction`]. It lets a user trace a write from
-//! its request to the last acknowledgement, and lets nodes recognize stale replies after a failure.
+//! A line's *home* tracks which caches have a copy: either any number of *sharers*, or one *owner*.
+//! All messages caused by one request carry the same [`Transaction`]. It lets a user trace a write
+//! from its request to the last acknowledgement, and lets nodes recognize stale replies after a
+//! failure.
 
 use lockstep_kernel::digest::{Digest, Encode};
 use lockstep_kernel::process::NodeId;
@@ -107,7 +108,7 @@ pub enum Message {
         /// The time at which the cache sent its request, in microseconds of its own clock.
         sent_us: u64,
     },
-    /// Home to cache: the lines of this shard have moved to me.
+    /// Home to cache: this shard (a group of lines) has moved to me.
     Assigned {
         /// The shard.
         shard: u8,

@@ -1,9 +1,9 @@
 //! A cache coherence protocol whose nodes communicate over a network.
 //!
 //! Each node caches lines of a shared memory for its processor. A write must not leave a stale copy
-//! behind. *Coherence* makes the copies invisible: at any time a line has either one writer or any
-//! number of readers, and a read returns the latest write (Nagarajan, Sorin, Hill and Wood, "A
-//! Primer on Memory Consistency and Cache Coherence", 2nd edition, 2020, §2.3; cited as "Primer").
+//! behind. *Coherence* means two things. At any time, a line has either one writer or any number of
+//! readers. And a read returns the latest write (Nagarajan, Sorin, Hill and Wood, "A Primer on
+//! Memory Consistency and Cache Coherence", 2nd edition, 2020, §2.3; cited as "Primer").
 //!
 //! The stable states are those of Papamarcos and Patel (1984). A copy is *modified* (the only copy;
 //! memory is stale), *exclusive* (the only copy; memory is up to date), *shared* or *invalid*.
@@ -15,10 +15,11 @@
 //! home. A cache with a shared copy is a *sharer*; a cache with the only copy is the *owner*.
 //!
 //! **Assumptions.** Messages between two nodes arrive in order and exactly once. Messages between
-//! different pairs may be reordered, and any delay is allowed. The simulation kernel's TCP-like
-//! streams guarantee this while no connection breaks, and its reliable links, which retransmit,
-//! even when one does. Datagrams do not, and the checks show what goes wrong. The protocol
-//! tolerates crashes only with leases ([`Setting::Lease`](setting::Setting::Lease)).
+//! different pairs may be reordered, and any delay is allowed. The simulation kernel offers three
+//! ways to send messages. TCP-like streams meet these assumptions as long as no connection breaks.
+//! Reliable links retransmit, so they meet them even after a break. Datagrams do not meet them, and
+//! the checks show what goes wrong. The protocol tolerates crashes only with leases
+//! ([`Setting::Lease`](setting::Setting::Lease)).
 //!
 //! - [`address`]: lines, words, and the mapping from lines to homes.
 //! - [`state`]: the states of a copy and of a directory entry.

@@ -1,9 +1,9 @@
 //! The processes that the kernel runs: a cache with its processor, a home, the bus, or the store.
 //!
 //! A *home* keeps the memory and directory of some lines. The optional *store* makes that memory
-//! durable. Nodes communicate over the simulation kernel's datagrams or streams, through a
-//! [link layer](LinkLayer) that adds the guarantees that these lack. This module handles that layer
-//! for every kind of node.
+//! durable. Nodes communicate over the simulation kernel's datagrams or streams, which can lose
+//! messages. A [link layer](LinkLayer) on top of them delivers messages in order and exactly once.
+//! This module handles that layer for every kind of node.
 
 mod cache;
 mod context;
@@ -182,8 +182,8 @@ impl Node {
         }
     }
 
-    /// Returns the table cells that this node has reached: one bit set of events per state, both
-    /// indexed by number. A bus has no table.
+    /// Returns the table cells that this node has reached. Bit `e` of entry `s` stands for the cell
+    /// of state number `s` and event number `e`. A bus has no table.
     #[must_use]
     pub const fn seen(&self) -> &[u32] {
         &self.common().seen

@@ -19,7 +19,7 @@ pub enum Operation {
     Read(Address),
     /// Write a word.
     Write(Address, Word),
-    /// Atomically write the second value if the word equals the first.
+    /// `CompareAndSwap(address, old, new)`: atomically write `new` if the word equals `old`.
     CompareAndSwap(Address, Word, Word),
     /// Get the only copy, to write it later: a read for ownership.
     Own(Line),
@@ -117,8 +117,8 @@ pub enum Outcome {
     Swapped,
     /// A compare-and-swap found this other value.
     Differed(Word),
-    /// The node crashed first, or lost its session during an eviction. The operation may have taken
-    /// effect.
+    /// The node crashed before the operation completed, or lost its session during an eviction. The
+    /// operation may have taken effect.
     Unknown,
 }
 

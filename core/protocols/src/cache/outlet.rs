@@ -2,7 +2,8 @@
 //!
 //! The controllers of caches, homes and the bus do no I/O: they take an input, update their state,
 //! and pass their outputs to an outlet. In a run, the outlet passes them to the simulation kernel.
-//! In tests and the exhaustive search, it is a list ([`Effects`]).
+//! In tests and in the exhaustive search of the protocol's states, the outlet is a list
+//! ([`Effects`]).
 
 use lockstep_kernel::process::NodeId;
 

@@ -30,7 +30,8 @@ impl Placement {
         }
     }
 
-    /// Returns the node that runs `home`. If there is a gap, homes run on the first caches' nodes.
+    /// Returns the node that runs `home`. If `gap` is 0, each home is a node of its own. Otherwise
+    /// homes share nodes with caches: the first home runs on the first cache's node, and so on.
     #[must_use]
     pub const fn node_of(&self, home: NodeId) -> NodeId {
         if self.gap == 0 { home } else { NodeId(home.0 - self.caches - self.gap) }

@@ -1,8 +1,8 @@
 //! The replacement order of a cache's lines.
 //!
 //! A full cache evicts the *least recently used* (LRU) line, since recently used lines are likely
-//! to be used again. Only the order is kept, without times, so caches that would behave alike
-//! compare equal.
+//! to be used again. Only the order is kept, not the times of use. So two caches with the same
+//! order compare equal, even if they used their lines at different times.
 
 use super::address::Line;
 

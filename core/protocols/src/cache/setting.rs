@@ -30,9 +30,9 @@ pub enum Setting {
     /// milliseconds. With 0 there are no leases, and a home never gives up on a cache.
     #[strum(serialize = "cache_lease")]
     Lease,
-    /// The time within which a modified line is written back, in milliseconds; 0 means no bound. It
-    /// counts from when the cache first holds data that memory may lack, even data that another
-    /// cache wrote.
+    /// The time within which a modified line is written back, in milliseconds; 0 means no bound.
+    /// The time starts when the cache writes the line. It starts earlier if the cache takes the
+    /// line over from another owner, whose writes may not be in memory yet.
     WriteBackWithin,
 }
 

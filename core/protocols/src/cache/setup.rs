@@ -19,9 +19,9 @@ pub struct Setup {
     pub features: Features,
     /// The planted bugs.
     pub bugs: Bugs,
-    /// The shortest lease duration since the node last checked its leases, in microseconds. If
-    /// leases get shorter and then longer during a pause, the node must not resume with a lease
-    /// that expired in between.
+    /// The shortest lease duration since the node last checked its leases, in microseconds. Suppose
+    /// that leases get shorter and then longer again while the node is paused. Its lease may have
+    /// expired in between, so the node must judge it by the shorter duration.
     pub(super) shortest_lease_us: u64,
 }
 

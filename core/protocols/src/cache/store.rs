@@ -5,20 +5,24 @@
 //! combines leases (Gray and Cheriton, SOSP 1989) with output commit (Strom and Yemini, "Optimistic
 //! recovery in distributed systems", 1985), and has five rules:
 //!
-//! 1. **Output commit.** A home sends nothing to a cache before the store has saved the state
-//!    that the message follows from. So a write-back counts once the store has it.
-//! 2. **Home lease.** A home holds a lease from the store, of the same length as a cache's, and
-//!    sends nothing to a cache without it.
-//! 3. **Takeover.** The store moves the [shard](super::assignment) of a silent home only after
-//!    that home's lease has expired, and then every lease that the home can have granted. No copy
-//!    is in use by then, so the successor starts with an empty directory.
-//! 4. **Return.** A cache whose session ends writes its modified lines back to the home, and
-//!    sends its copies to the store. The successor gets the copy of a cache that held the line.
-//! 5. **Loss.** If no holder has returned a copy, the successor reports the line as possibly lost.
+//! 1. **Output commit.** A home holds back each message to a cache until the store has saved the
+//!    state that the message depends on. So a write-back is acknowledged only once the store has
+//!    it.
+//! 2. **Home lease.** A home holds a lease from the store, of the same length as a cache's lease.
+//!    Without that lease, the home sends nothing to a cache.
+//! 3. **Takeover.** Before it moves the [shard](super::assignment) of a silent home, the store
+//!    waits twice. First, that home's own lease must expire. Then every lease that the home may
+//!    have granted to a cache must expire. No copy is in use by then, so the successor starts with
+//!    an empty directory.
+//! 4. **Return.** A cache whose session ends writes its modified lines back to the home, and sends
+//!    its copies to the store. A *holder* is a cache that may have newer data than memory, such as
+//!    the owner. If a holder returns its copy, the successor gets that copy.
+//! 5. **Loss.** If a line has holders and none has returned a copy, the successor reports the line
+//!    as possibly lost.
 //!
 //! A home has no disk. One that restarts is a new *incarnation* without shards, and its old shards
-//! move by rule 3. The store stands for a database: a crash costs it nothing, but while it is down
-//! no home has a lease. Without cache leases, shards never move.
+//! move by rule 3. The store models a database, so it loses no data in a crash. But while it is
+//! down, no home can renew its lease. Without cache leases, shards never move.
 
 mod message;
 pub(super) mod uplink;
@@ -60,7 +64,8 @@ struct Contact {
     stamp: Stamp,
     assignment: Assignment,
     heard_us: u64,
-    /// The time since which the home's requests have arrived without a gap longer than a timeout.
+    /// The start of the current period of contact with the home. A new period starts when the home
+    /// restarts, or is silent for longer than the lease timeout.
     since_us: u64,
 }
 
@@ -71,7 +76,8 @@ struct Shard {
     incarnation: u32,
     /// The version that was saved last.
     version: u64,
-    /// The time since which no lease for the shard can have been granted or extended.
+    /// The start of the shard's takeover timeout. Usually this is when the store last heard from
+    /// the shard's home.
     silent_since_us: u64,
 }
 
@@ -203,7 +209,8 @@ impl Store {
             if stamp.version <= record.version {
                 continue;
             }
-            // Lines of an earlier epoch come from before the shard was taken away: ignore them.
+            // The epoch counts the shard's moves. Ignore lines of an earlier epoch, because the
+            // home sent them before it learned of the latest move.
             let is_current = |saved: &&SavedLine| {
                 self.assignment.shard_of(saved.line) == shard && saved.epoch == seat.epoch
             };
@@ -235,7 +242,8 @@ impl Store {
     /// next call.
     pub(super) fn check_homes(&mut self, now_us: u64, outlet: &mut dyn Outlet) -> u64 {
         let features = self.setup.features;
-        // The store was paused: the silence says nothing about the homes.
+        // This check is late, so the store was paused. It could not hear the homes meanwhile, so
+        // their silence does not mean that they have failed.
         if now_us > self.checked.0 + 2 * period_us(&features) {
             self.restart_takeover_timeouts(now_us);
         }
@@ -261,9 +269,10 @@ impl Store {
 
     /// Chooses the living home with the fewest shards, and returns it with its incarnation.
     ///
-    /// A home must have been in contact for at least half a lease, and been heard within the last
-    /// half. Otherwise the first home to get through after the store was cut off would get the
-    /// shards of all the others.
+    /// A home counts as living if the store has heard from it within the last half lease. The two
+    /// must also have been in contact for at least half a lease. This second condition matters
+    /// after the store was cut off: without it, the first home to get through would get all the
+    /// shards.
     fn successor(&self, now_us: u64) -> Option<(NodeId, u32)> {
         let half_us = self.setup.features.lease_us / 2;
         let living =

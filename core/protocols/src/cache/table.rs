@@ -11,8 +11,9 @@
 //!
 //! MSI and MESI over a directory follow tables 8.1 to 8.4 (§8.2 and §8.3) of *the primer*:
 //! Nagarajan et al., "A Primer on Memory Consistency and Cache Coherence", 2020. Lockstep adds
-//! cells of its own, which [`is_own`](cache_cell_is_own) identifies: `IS_D_I`, the cells for
-//! leases, and the bus, which follows chapter 7's simple snooping with atomic transactions.
+//! cells of its own: the row `IS_D_I`, the cells for leases, and the table for the bus. The bus
+//! follows chapter 7's simple snooping with atomic transactions. [`cache_cell_is_own`] identifies
+//! the added cells of a cache's table.
 //!
 //! As in the primer, two actions are implicit: incoming data fills the copy, and `Data` sets the
 //! number of acknowledgements to wait for.

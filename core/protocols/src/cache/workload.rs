@@ -12,7 +12,7 @@
 //!   its own line, so the nodes do not interfere.
 //!
 //! No value is written twice: a value is ten times the node's count of writes, plus the node's
-//! number counted from 1.
+//! number counted from 1. For example, the second node's third write stores 32.
 
 use std::rc::Rc;
 
@@ -239,7 +239,8 @@ impl Source {
             Pattern::Zipf | Pattern::ReadMostly => {
                 let number = draw(ADDRESS_STREAM, 0, u64::from(u32::MAX) - 1);
                 let zipf = self.zipf.as_ref().expect("the pattern has a table");
-                // Reuse the draw for the word, which does not affect how the line is shared.
+                // Choose the word with the same random number. The word matters little, because
+                // coherence works on whole lines.
                 Address { line: zipf.line(number), word: below(number, self.words) }
             }
             Pattern::None | Pattern::Uniform | Pattern::ProducerConsumer | Pattern::Migratory => {

@@ -27,7 +27,8 @@ impl CacheController {
         if line.index() >= self.lines.len() {
             return;
         }
-        // With leases, drop messages of an old session or transaction: the cache has moved on.
+        // With leases, drop a message of an old session or transaction, because the cache has
+        // dropped the copy or the request that it refers to.
         if self.setup.variant().leases
             && !self.is_current_message((from, session), line, transaction, &what)
         {
@@ -53,7 +54,8 @@ impl CacheController {
                 self.copy_payload(line, event, &what);
                 self.execute_cell(line, event, (actions, next), transaction, outlet);
                 if event == CacheEvent::DataFromOwner && next == CacheState::M {
-                    // The previous owner's data may be newer than memory.
+                    // The previous owner's data may be newer than memory, so the write-back
+                    // deadline starts now, even if this cache never writes.
                     self.set_write_back_deadline(line, outlet.now_us());
                 }
                 // With leases, the home blocks the line until it receives `Done`.
@@ -76,7 +78,8 @@ impl CacheController {
             What::Invalidate => CacheEvent::Invalidate,
             What::PutAck => CacheEvent::PutAck,
             What::Data { .. } if from != self.assignment.home_of(line) => CacheEvent::DataFromOwner,
-            // Acknowledgements that overtook the data count against its total (Primer §8.2).
+            // The data says how many acknowledgements to expect. Some may have arrived first: if 3
+            // are expected and `acks_to_come` is -1, then 2 remain (Primer §8.2).
             What::Data { acks, .. } if i16::from(*acks) + i16::from(acks_to_come) > 0 => {
                 CacheEvent::DataWithAcks
             }

@@ -46,8 +46,8 @@ impl CacheController {
     }
 
     /// Returns when the lease from `home` expires, in microseconds of the cache's clock, or `None`
-    /// if there is no lease. A shorter lease setting applies at once, a longer one only after the
-    /// next [`Self::attend`].
+    /// if there is no lease. If the lease setting is lowered, the result changes at once. If it is
+    /// raised, the result changes only after the next [`Self::attend`].
     #[must_use]
     pub fn lease_until_us(&self, home: NodeId) -> Option<u64> {
         Some(self.sessions[self.session_index(home)].renewed_us? + self.setup.shortest_lease_us)
@@ -103,15 +103,21 @@ impl CacheController {
         self.lease_us = self.setup.features.lease_us;
     }
 
-    /// Handles a settings change; call it before [`Self::attend`]. If leases got shorter, the cache
-    /// has had no chance to renew in time. So a running lease keeps its expiry time, capped at one
-    /// new lease from now; the homes apply the same rule. A cache that was paused (`slept`) does
-    /// not know when the change happened, and uses the shortest duration. Returns whether to renew
-    /// now.
+    /// Handles a settings change; call it before [`Self::attend`]. Returns `true` if leases got
+    /// shorter, in which case the cache must renew now.
+    ///
+    /// A shorter duration could end a running lease before the cache has a chance to renew it. So
+    /// the lease keeps its old expiry time, but lasts at most one new duration from now. For
+    /// example, if the duration drops to 100 ms, a lease with 250 ms left now has 100 ms left. The
+    /// homes apply the same rule.
+    ///
+    /// A cache that was paused (`slept`) does not know when the change happened. It counts the
+    /// shortest duration from its last renewal.
     pub fn adjust(&mut self, slept: bool, now_us: u64) -> bool {
         let before_us = std::mem::replace(&mut self.lease_us, self.setup.features.lease_us);
         let is_shorter = self.lease_us > 0 && self.lease_us < before_us;
-        // Move each renewal time later, though not past now, to preserve the lease's expiry time.
+        // A lease expires one duration after its renewal. To keep that expiry time with a shorter
+        // duration, move the renewal time later, but not past now.
         if is_shorter && !slept {
             for session in &mut self.sessions {
                 let later_us = |renewed_us: u64| renewed_us + before_us - self.lease_us;
@@ -157,8 +163,9 @@ impl CacheController {
                 self.sessions[index].renewed_us = None;
                 self.say_hello(home, outlet);
             }
-            // An invalidation may overtake the data without leases, but never with them. So drop
-            // pending reads, and request those lines again.
+            // Without leases, an invalidation may overtake the data of a pending read. The table
+            // for leases assumes that this never happens. So drop pending reads, and request those
+            // lines again.
             for number in 0..u8::try_from(self.lines.len()).expect("at most 64 lines") {
                 let state = self.line(Line(number)).state;
                 if matches!(state, CacheState::IS_D | CacheState::IS_D_I) {
@@ -197,8 +204,9 @@ impl CacheController {
     /// probably been lost, for example one sent to this node before it restarted. On the retry, the
     /// home abandons the earlier request.
     ///
-    /// The line may only be contended. So the timeout doubles with each retry, up to a limit, and
-    /// the request keeps its position in the home's queue.
+    /// It is also possible that nothing was lost, and that the request is queued behind those of
+    /// other caches. So the timeout doubles with each retry, up to a limit, and the request keeps
+    /// its position in the home's queue.
     pub fn ask_again(&mut self, outlet: &mut dyn Outlet) {
         let Some(asked) = self.asked else { return };
         let waited_us = outlet.now_us().saturating_sub(asked.since_us);
@@ -217,7 +225,8 @@ impl CacheController {
             if state.awaits_copy() {
                 self.abandon_request(line, outlet);
             }
-            // There may be neither a copy nor a request, if the last attempt found no lease.
+            // Run the operation again even if no request was pending: the last attempt may have
+            // sent none, because the cache had no lease.
             self.advance_operation(line, outlet);
         }
     }
@@ -318,7 +327,8 @@ impl CacheController {
             return;
         }
         let begins = session.renewed_us.is_none();
-        // Count the lease from when the request was sent, so that it expires here first.
+        // Count the lease from when the request was sent, so that it expires at this cache before
+        // it expires at the home.
         session.renewed_us = session.renewed_us.max(Some(sent_us));
         session.in_vain = 0;
         if begins {
@@ -326,16 +336,19 @@ impl CacheController {
         }
         if let Some(asked) = self.asked {
             let line = asked.operation.line();
-            // The operation may be waiting for a valid lease. Retry after every reply: several may
-            // arrive together, and the lease from the first may have expired already.
+            // The operation may be waiting for a valid lease. Retry after every reply, not only
+            // after the session's first. Delayed replies may arrive together, and the lease that
+            // the first one grants may have expired already.
             if self.assignment.home_of(line) == from {
                 self.advance_operation(line, outlet);
             }
         }
     }
 
-    /// Tells whether a message belongs to the current session and, if it is a reply, to the pending
-    /// request. Otherwise it is stale. Also records the sender of a new acknowledgement.
+    /// Tells whether a message is current rather than stale. A message from a home must belong to
+    /// the current session. Data and acknowledgements must also answer the pending request.
+    ///
+    /// Records the sender of an acknowledgement, so that a second one from that sharer is stale.
     pub(super) fn is_current_message(
         &mut self,
         (from, session): (NodeId, u32),

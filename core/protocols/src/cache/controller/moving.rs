@@ -21,9 +21,9 @@ impl CacheController {
 
     /// Hands back the copies from `home` before the session with it ends (rule 4).
     ///
-    /// The cache cannot tell whether the home is alive. So it sends modified lines to the home,
-    /// which takes them unless it has given up on this cache. It also sends every copy to the
-    /// store, in case the shard moves to a new home.
+    /// The cache cannot tell whether the home is alive. So it sends its modified lines to the home.
+    /// A live home takes them, unless it has already given up on this cache. The cache also sends
+    /// every copy to the store, in case the shard moves to a new home.
     pub(super) fn return_copies(&mut self, home: NodeId, outlet: &mut dyn Outlet) {
         use CacheState::{EI_A, MI_A, SI_A};
         let Some(store) = self.store else { return };
@@ -48,9 +48,10 @@ impl CacheController {
         if !self.assignment.learn(shard, seat) {
             return;
         }
-        // The new home starts with an empty directory: keep nothing from the old one (rule 3). If
-        // the shard has returned to the same home, that home may already have served this cache in
-        // a new session: then drop only the requests that still wait for data.
+        // The new home starts with an empty directory, so drop all lines of the shard (rule 3). The
+        // exception is a shard that returns to the same home, for example after a restart. That
+        // home may already have served this cache in a new session, so drop only the requests that
+        // still wait for data.
         let is_stale = |(line, copy): &(Line, &CachedLine)| {
             self.assignment.shard_of(*line) == shard && (!is_same_home || copy.state.awaits_data())
         };

@@ -61,7 +61,8 @@ impl CacheController {
     }
 
     /// Emits a trace event if `operation` stalls on a line that is still being evicted. The table
-    /// also stalls accesses to a line that is being fetched, but a waiting processor issues none.
+    /// also stalls accesses to a line that is being fetched. That case does not arise, because the
+    /// processor waits for the fetch before it issues another operation.
     fn trace_stall(&self, operation: Operation, outlet: &mut dyn Outlet) {
         let line = operation.line();
         let state = self.line(line).state;
@@ -185,8 +186,8 @@ impl CacheController {
 
     /// Looks up a processor's event in the table, and executes the cell.
     ///
-    /// Public for the exhaustive search. In a run, the controller calls it for the operation passed
-    /// to [`CacheController::begin`].
+    /// Public for the exhaustive search, which visits every state of a small system. In a run, the
+    /// controller calls it for the operation passed to [`CacheController::begin`].
     pub fn present(&mut self, line: Line, event: CacheEvent, outlet: &mut dyn Outlet) -> Presented {
         let state = self.line(line).state;
         let Cell::Do { actions, next } = self.cell(state, event) else { return Presented::Waits };

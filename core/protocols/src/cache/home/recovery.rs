@@ -1,12 +1,14 @@
 //! A home's recovery from the failure of a cache: see [`lease`](super::super::lease).
 //!
-//! With leases, a home follows each transaction to its end. It keeps a *grant* open, and the line
-//! blocked, until the requester confirms with [`What::Done`]. So a failed cache leaves at most one
-//! unfinished transaction per line, and the home knows the cache's role in it:
+//! With leases, a home follows each transaction to its end. Its record of an unfinished transaction
+//! is a *grant*. The grant stays open, and the line blocked, until the requester confirms with
+//! [`What::Done`]. So a failed cache leaves at most one unfinished transaction per line, and the
+//! home knows the cache's role in it:
 //!
 //! - A *sharer* that owed an acknowledgement: its copy is gone, so the home acknowledges for it.
-//! - The *supplier* of the data: the home sends the contents of memory instead. If the owner's data
-//!   reached the requester after all, the `Done` carries it, and the home stores it.
+//! - The *supplier*, the previous owner that had to send the data: the home sends the contents of
+//!   memory instead. If the supplier's data reached the requester after all, the requester's `Done`
+//!   carries that data to the home.
 //! - The *requester*: the home drops the grant. The caches that owed acknowledgements become
 //!   sharers again, and will acknowledge a second time. Data that the previous owner hands over
 //!   still reaches the home.
@@ -14,12 +16,16 @@
 //! Lost messages are recovered in the same way. A requester that has waited too long retries, and
 //! the home drops its grant and opens a new one. The owner's data then travels through the home. A
 //! sharer that has acknowledged before also sends its second acknowledgement to the home, which
-//! relays it. So a cut between two caches blocks neither for ever, if both can reach the home.
+//! relays it. So two caches that are cut off from each other still make progress, if both can reach
+//! the home.
 //!
 //! If the failed cache simply *owned* the line, memory has the last known value. The directory
 //! cannot tell whether the owner wrote, since even `E` becomes `M` silently. So it reports the line
-//! as possibly lost. A reader whose supplier has failed may hold the last copy of a write: if that
-//! reader fails before its `Done`, the home reports a loss too.
+//! as possibly lost.
+//!
+//! A write can also be lost in two steps. The supplier sends its data to a reader, and fails before
+//! the data reaches the home. The reader then fails before it sends `Done`. The home reports a loss
+//! in this case too.
 
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
@@ -48,7 +54,8 @@ pub struct Grant {
     pub is_home: bool,
     /// The sharers that must acknowledge.
     pub sharers: NodeSet,
-    /// Whether the requester is gone or has retried, so the home awaits only the supplier's data.
+    /// Whether the grant is an *orphan*: its requester has failed or retried. An orphan stays open
+    /// only until the supplier's data reaches the home.
     pub orphaned: bool,
 }
 
@@ -93,11 +100,13 @@ impl Home {
         }
     }
 
-    /// Handles a settings change. If leases got shorter, no cache has had a chance to renew in
-    /// time. So each session keeps its deadline, capped at one new timeout from now.
+    /// Handles a settings change. A shorter timeout could end a session before its cache has a
+    /// chance to renew. So each session keeps its old deadline, unless that is more than one new
+    /// timeout from now.
     ///
-    /// A home that was paused (`slept`) sees only the last change, and earlier ones may have given
-    /// the caches more time. So every session gets a full timeout, as after a restart.
+    /// A home that was paused (`slept`) sees only the last of several changes. The earlier changes
+    /// may have given the caches more time. So every session gets a full timeout, as after a
+    /// restart.
     pub fn adjust(&mut self, slept: bool, outlet: &mut dyn Outlet) {
         if slept {
             return self.restart(outlet);
@@ -186,7 +195,8 @@ impl Home {
             // A higher session number means that the cache has dropped all its copies.
             self.end_session(from, outlet);
             outlet.note(Note::SessionBegan { with: from, session });
-            // The cache may have been down when a shard moved here.
+            // Announce the shards (groups of lines) that this home has taken over, because the
+            // cache may have been down when they moved.
             self.assignment.seats().for_each(|(shard, _)| self.announce_shard(shard, from, outlet));
         }
         outlet.send(from, Message::Renewed { session, sent_us });
@@ -270,8 +280,8 @@ impl Home {
             self.touched |= line.bit();
             match grant {
                 Some(grant) if grant.transaction.requester == node && !grant.orphaned => {
-                    // The requester is gone. It may have been served and have written, or have held
-                    // the last copy of a failed supplier's write.
+                    // The requester is gone. Report a loss if it may have written the line. Also
+                    // report one if it may have held the last copy of a failed supplier's write.
                     let was_last = grant.supplier.is_none() && own.state == DirectoryState::S_D;
                     if grant.writes || own.owner == Some(node) || was_last {
                         self.report_loss(line, node, outlet);
@@ -335,9 +345,12 @@ impl Home {
     /// Cancels any earlier request of `from` for `line`. A cache repeats a request only if it has
     /// not been served, for example because a message was lost.
     ///
-    /// Returns the new request's position among the stalled messages: that of the old request, the
-    /// front if that was being served, or `None` for the back. If retries went to the back, every
-    /// request for a contended line could time out before its turn.
+    /// Returns the new request's position among the stalled messages. If the old request was
+    /// stalled, the new one takes its place. If the old request was being served, the new one goes
+    /// to the front. Otherwise the result is `None`, which means the back.
+    ///
+    /// A retry must not lose its place, or every request for a contended line could time out before
+    /// its turn.
     pub(super) fn supersede(
         &mut self,
         from: NodeId,
@@ -356,12 +369,13 @@ impl Home {
                 self.drop_requester(line, grant);
                 return Some(0);
             }
-            // The supposed owner requests the line. Its messages arrive in order, so it has
-            // supplied no data and never will.
+            // The supplier itself requests the line, so it has no copy. Its messages arrive in
+            // order, so any data that it sent would be here by now. Use memory instead.
             Some(grant) if grant.supplier == Some(from) && !grant.is_home => {
                 self.replace_supplier(line, grant, outlet);
             }
-            // The cache was granted the line before leases were on, and never got it.
+            // The directory lists this cache as the owner, but the cache never got the data. This
+            // can happen to a request from before leases were switched on.
             None if owner == Some(from) => self.remove_holder(line, from, outlet),
             Some(_) | None => {}
         }

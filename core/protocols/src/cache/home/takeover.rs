@@ -44,13 +44,15 @@ impl Home {
         let (setup, lines) = (self.setup, self.lines.len());
         let lines = u8::try_from(lines).expect("a memory has at most 64 lines");
         let mut home = Self::new(setup.node, setup.placement, lines, setup.features);
-        // No session has the number 0, so the home takes each cache's session for a new one.
+        // Session numbers start at 1. With 0 here, the home treats each cache's next renewal as the
+        // start of a new session.
         home.tenancies.fill(Tenancy { number: 0, heard_us: None });
         Self { setup, served: 0, unexpected: self.unexpected, ..home }
     }
 
-    /// Tells whether [`Self::saved_lines`] may have changed in this event. Without leases, any
-    /// message can change the number of a session.
+    /// Tells whether [`Self::saved_lines`] may have changed in this event. Without leases the
+    /// answer is always `true`, because any message can change a session number, and those are
+    /// saved too.
     pub(in crate::cache) const fn may_have_changed(&self) -> bool {
         self.touched != 0 || !self.setup.variant().leases
     }
@@ -61,7 +63,8 @@ impl Home {
             |cache: NodeId| Holder { cache, session: self.tenancies[cache.index()].number };
         self.served_lines().map(move |line| {
             let HomeLine { state, owner, words, open, .. } = *self.line(line);
-            // A reader holds the newest data too, until the previous owner's data reaches the home.
+            // In `S_D`, memory still lacks the previous owner's data. The reader may already have
+            // that data, so list the reader as a holder too.
             let reader = open.filter(|grant| !grant.orphaned && state == DirectoryState::S_D);
             let receiver = owner.or(reader.map(|grant| grant.transaction.requester));
             let supplier = open.filter(|grant| !grant.is_home).and_then(|grant| grant.supplier);
@@ -83,7 +86,8 @@ impl Home {
             if !self.assignment.learn(shard, seat) {
                 continue;
             }
-            // The shard has moved since this home got it: its directory is out of date.
+            // The shard has moved. If this home served it before, drop those directory entries,
+            // because they are out of date.
             for line in self.served_lines().filter(|line| assignment.shard_of(*line) == shard) {
                 dropped |= line.bit();
                 self.served &= !line.bit();
@@ -93,7 +97,8 @@ impl Home {
             }
             let lines = inherited.iter().filter(|saved| assignment.shard_of(saved.line) == shard);
             for &SavedLine { line, words, holders, .. } in lines {
-                // Every lease of the previous home has expired: start with no copies (rule 3).
+                // Every lease that the previous home granted has expired: start with no copies
+                // (rule 3).
                 self.served |= line.bit();
                 self.touched |= line.bit();
                 self.line_mut(line).words = words;

@@ -26,8 +26,8 @@ pub(super) const ROWS: usize = CacheState::ALL.len();
 /// protocol variant without planted bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct CorrectCoverage {
-    /// Whether a bug is planted, or has been since the first cell was reached. A removed bug can
-    /// still have effects.
+    /// Whether a bug is planted now, or was planted at any time since the first cell was reached. A
+    /// removed bug counts too, because its effects can last.
     broken: bool,
     variant: Variant,
     /// For each state, a bit for each event.
@@ -37,11 +37,13 @@ pub(super) struct CorrectCoverage {
 /// The state common to all kinds of node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Common {
-    /// The number of starts, which is also the incarnation number for the link layer.
+    /// The number of times that the node has started. The link layer uses it to tell this start of
+    /// the node (its *incarnation*) from earlier ones.
     pub(super) starts: u32,
     /// The bit set of lines that the last event touched.
     pub(super) touched: u64,
-    /// The last event. A node that shares a machine may be called several times in one event.
+    /// The last event that this node handled. A node that shares a machine with others may be
+    /// called several times in one event, and `touched` then covers all those calls.
     pub(super) event: EventId,
     /// The cells that have been executed or have caused a stall: one bit set of events per state.
     pub(super) seen: [u32; ROWS],

@@ -12,8 +12,8 @@
 //!
 //! With resumption or reliable links, the protocol sees a partition of any length as a delay.
 //! Neither layer can mask a crash: each restart begins a new *incarnation* of the node, and
-//! messages to the previous one are dropped. Their sender is notified. Leases decide what happens
-//! next.
+//! messages to the previous one are dropped. The layer tells their sender. Recovery is then up to
+//! the protocol's leases.
 
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::reliable::{Action, ReliableLinks, ReliableSettings};

@@ -17,7 +17,8 @@ pub enum Packet {
     Plain(Message),
     /// A frame of reliable links.
     Framed(Frame<Message>),
-    /// The start of a new connection: how many messages the sender has handled on earlier ones.
+    /// The first packet on a new connection. It says how many of the receiver's messages the sender
+    /// has handled, so that the receiver can resend the rest.
     Resume(Resume),
     /// The total number of messages that the sender has handled.
     Handled(u32),

@@ -1,7 +1,7 @@
 //! Message delivery through the link layer.
 //!
-//! The link layer (see `links`) sits between the protocol and the network. Each kind handles a
-//! broken connection differently:
+//! The link layer (see `links`) sits between the protocol and the network. Each kind of link layer
+//! handles a broken connection differently:
 //!
 //! - With *resumption*, a break loses nothing. New messages wait. On the next connection, both ends
 //!   report how many messages they have handled, and the rest are resent. If a lease expires first,
@@ -12,10 +12,11 @@
 //!   home, because it cannot know which copies the directory records. If a message from another
 //!   cache was lost, it retries after two leases. Without leases, it may wait for ever.
 //!
-//! Resumption and reliable links both tell a node when a peer has lost its state (a *reset*), and
-//! drop the unhandled messages meant for the peer before its restart (its previous *incarnation*).
-//! If that peer is a home, a cache ends its session with it. A home need do nothing: either the
-//! restarted cache begins a new session, or the old one times out.
+//! Resumption and reliable links both tell a node when a peer has restarted and lost its state (a
+//! *reset*). They drop the unhandled messages that were meant for the peer's previous
+//! *incarnation*, the one before the restart. If that peer is a home, a cache ends its session with
+//! it. A home need do nothing: either the restarted cache begins a new session, or the old one
+//! times out.
 
 use lockstep_kernel::process::{Context, NodeId};
 use lockstep_kernel::reliable::Action;
@@ -59,8 +60,8 @@ impl Node {
     /// over a reliable link would go to the previous incarnation, and block a line for several
     /// leases.
     ///
-    /// Applies only if homes share machines with caches (`gap > 0`). Elsewhere, the extra messages
-    /// would change the cache lab's existing runs.
+    /// Applies only if homes share machines with caches (`gap > 0`). In the cache lab they do not,
+    /// and the extra messages would change how its saved runs replay.
     pub(super) fn announce_restart(&mut self, context: &Context<'_, Self>) {
         let (node, placement) = (self.setup().node, self.setup().placement);
         if let Common { links: Links::Reliable(links), actions, starts: 2.., .. } =

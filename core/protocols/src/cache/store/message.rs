@@ -23,11 +23,12 @@ pub struct Holder {
 pub struct SavedLine {
     /// The line.
     pub line: Line,
-    /// The epoch of the line's shard.
+    /// The epoch of the line's shard: the number of times that the shard has moved.
     pub epoch: u32,
     /// The contents of memory.
     pub words: Words,
-    /// The owner; during a transfer between two caches, the receiver and the supplier.
+    /// The caches that may have newer data than `words`. Usually that is just the owner. During a
+    /// transfer between two caches, the first is the receiver and the second is the sender.
     pub holders: [Option<Holder>; 2],
 }
 
@@ -36,7 +37,7 @@ pub struct SavedLine {
 pub struct Stamp {
     /// The number of times that the home has started.
     pub incarnation: u32,
-    /// The version of the home's lines, counted from 0 in each incarnation.
+    /// The version of the home's lines. It is 0 when the home starts, and rises with each change.
     pub version: u64,
     /// The time of sending, on the home's steady (monotonic) clock.
     pub sent_us: u64,

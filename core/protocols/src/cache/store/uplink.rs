@@ -20,7 +20,8 @@ pub(in crate::cache) struct Uplink {
     sent: Stamp,
     /// The home's lines at the version of the last request.
     lines: Vec<SavedLine>,
-    /// The newest request that the store has answered. The home's lease counts from its time.
+    /// The newest request that the store has answered. The home's lease counts from when that
+    /// request was sent.
     answered: Option<Stamp>,
     /// The lease duration, and the time since which it has been in force.
     lease: (u64, u64),
@@ -28,7 +29,8 @@ pub(in crate::cache) struct Uplink {
     unversioned: Vec<(NodeId, Message)>,
     /// Earlier messages, in order, each with the version that the store must have saved first.
     held: VecDeque<(u64, NodeId, Message)>,
-    /// The newest lease renewal for each cache. It needs the home's lease, but no saved version.
+    /// The newest `Renewed` reply for each cache. These replies wait until the home has a lease
+    /// from the store, but not until any lines are saved.
     renewals: Vec<(NodeId, Message)>,
 }
 
@@ -133,7 +135,7 @@ impl Uplink {
             return None;
         }
         let saved = self.saved_version();
-        // A message waits until the store has the state that it follows from (rule 1).
+        // A message waits until the store has saved the state that the message depends on (rule 1).
         let held = self.held.pop_front_if(|(version, ..)| *version <= saved);
         held.map(|(_, to, message)| (to, message)).or_else(|| self.renewals.pop())
     }

@@ -109,13 +109,16 @@ const fn added_cell(variant: Variant, state: CacheState, event: CacheEvent) -> O
         (IS_D_I, On::Data | On::DataFromOwner) => Some(go(&[LoadOnce], I)),
         // Lease expired: drop the copy (Gray and Cheriton).
         (_, On::LeaseOver) if leases => Some(go(&[], I)),
-        // The home repeats invalidations when a requester fails or retries. Acknowledge to the home
-        // too, which relays it: the first acknowledgement may have been lost in a partition.
+        // The home repeats invalidations when a requester fails or retries, so one can reach a
+        // cache that has no copy. The cache's first acknowledgement may have been lost in a
+        // partition. So acknowledge to the home too, which relays the acknowledgement to the
+        // requester.
         (I | IS_D | IM_AD | II_A, On::Invalidate) if leases => {
             Some(go(&[SendInvalidateAck, SendInvalidateAckHome], state))
         }
-        // A cache that abandoned its request when leases were switched on may be recorded as the
-        // owner. Ignore the forward: the cache's retry tells the home that it supplies nothing.
+        // This cache abandoned a request when leases were switched on, but the home may have
+        // granted it and made this cache the owner. Ignore the forward, because there is no data to
+        // send. When this cache retries, the home supplies the data from memory instead.
         (I | IS_D, On::ForwardGetS | On::ForwardGetM) if leases => Some(go(&[], state)),
         // Send the data to the home too, so that it survives a crash of the next owner.
         (M | E, On::ForwardGetM) if leases => Some(go(&[SendDataToRequester, SendDataToHome], I)),

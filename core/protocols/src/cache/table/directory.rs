@@ -44,7 +44,8 @@ const fn both(state: DirectoryState, event: DirectoryEvent) -> DirectoryCell {
         // No copies: memory supplies the data (Primer table 8.2).
         (I, On::GetS) => go(&[SendData, AddRequester], S),
         (I, On::GetM) => go(&[SendData, SetOwner], M),
-        // Stale eviction: acknowledge it, and change nothing (tables 8.2 and 8.4).
+        // Stale eviction: the sender lost its copy to another request while the eviction was in
+        // flight. Acknowledge it, and change nothing (tables 8.2 and 8.4).
         (I | E | M, On::PutSNotLast | On::PutSLast) => go(&[SendPutAck], state),
         (I | E | M, On::PutMFromOther | On::PutEFromOther) => go(&[SendPutAck], state),
 
@@ -69,7 +70,7 @@ const fn both(state: DirectoryState, event: DirectoryEvent) -> DirectoryCell {
         (S_D, On::Data) => go(&[CopyData], S),
 
         // Lockstep's own cells, for leases. Memory stores the data that one owner hands to the
-        // next, and a cache that the home has given up on owns and shares nothing.
+        // next. When the home gives up on a cache, it removes that cache as owner or sharer.
         (M, On::Data) => go(&[CopyData], M),
         (E | M, On::OwnerLost) => go(&[ClearOwner, ReportLoss], I),
         (_, On::SharerLost) => go(&[RemoveRequester], state),
