@@ -1,8 +1,8 @@
 //! Planted bugs: rules of the queue that can be broken on purpose. Links to saved runs store a bug
 //! as its index in `ALL`: **never reorder them, and add new ones last.**
 //!
-//! A named check detects each bug, and no assertion depends on a rule that a bug breaks. Many of
-//! the bugs occurred in real systems.
+//! A named check detects each bug. No bug causes a panic, because no assertion depends on a rule
+//! that a bug breaks. Many of the bugs occurred in real systems.
 
 use lockstep_kernel::planted::{Planted, planted_bugs};
 
@@ -29,7 +29,8 @@ planted_bugs! {
         NeverReclaimed = "never_reclaimed",
         /// After a restart, messages that were in flight before are never delivered again.
         TimersLost = "timers_lost",
-        /// Brokers with replicas do not deliver a message after its owner is gone.
+        /// When the broker that accepted a message leaves the ring, the new owner never delivers
+        /// it.
         Stranded = "stranded",
         /// A broker confirms an extension of the visibility timeout, but does not apply it.
         ExtensionIgnored = "extension_ignored",
@@ -41,13 +42,13 @@ planted_bugs! {
         NeverGivenBack = "never_given_back",
         /// Messages are placed by modulo, regardless of the ring.
         ModuloPlacement = "modulo_placement",
-        /// A broker ignores its load, although loads are bounded.
+        /// With bounded loads, a full broker accepts a put that it should pass on.
         BoundForgotten = "bound_forgotten",
         /// When a message was not acknowledged in time, the next of its group is delivered.
         NextAfterTimeout = "next_after_timeout",
         /// A message that is requeued goes to the end of its group.
         BackOfLine = "back_of_line",
-        /// A new owner delivers before the others have handed over what belongs to it.
+        /// A new owner delivers before the other brokers have handed its messages over to it.
         NewOwnerHurries = "new_owner_hurries",
         /// Repeated puts are not recognised after a restart.
         DedupInMemory = "dedup_in_memory",
@@ -62,7 +63,7 @@ planted_bugs! {
         /// A returning broker accepts messages under its old ring, before it has learned the newest
         /// one.
         OldRingTrusted = "old_ring_trusted",
-        /// Timed-out deliveries do not count against a consumer's credit.
+        /// Timed-out deliveries do not count against a consumer's credit (its prefetch limit).
         SilenceFreesCredit = "silence_frees_credit",
         /// A late acknowledgement counts although `late_acks` is off.
         LateAckCounts = "late_ack_counts",
@@ -73,7 +74,7 @@ planted_bugs! {
         /// The keeper removes a broker from the ring after a few missed heartbeats, regardless of
         /// the grace period.
         GraceIgnored = "grace_ignored",
-        /// With a delayed `sync`, the file is flushed only once.
+        /// If the setting `sync` delays writes, a broker flushes its file only once.
         FlushedOnce = "flushed_once",
     }
 }

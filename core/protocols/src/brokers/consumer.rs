@@ -7,8 +7,8 @@
 //! If there is a *ledger* (a database outside the queue), processing has an effect there. The
 //! consumer has the ledger record the effect before it acknowledges the message.
 //!
-//! *True time* is the simulator's time, which is recorded for the checks. The protocol uses the
-//! node's *steady clock*, which never jumps.
+//! *True time* is the simulator's own clock. It is recorded only for the *checks*, which test the
+//! queue's guarantees. The protocol uses the node's *steady clock*, which never jumps.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -89,7 +89,8 @@ struct PendingAck {
     run: usize,
     /// Whether the ledger has recorded the effect, or there is no ledger.
     is_booked: bool,
-    /// The number of sends so far: of the effect until it is recorded, then of the acknowledgement.
+    /// The number of sends so far. It first counts the requests to the ledger. Once the ledger has
+    /// recorded the effect, it restarts at 0 and counts the acknowledgements.
     attempts: u8,
     /// The time of the last send, in microseconds on the consumer's steady clock.
     sent_us: u64,
@@ -167,8 +168,8 @@ impl Consumer {
         self.prefetched.iter()
     }
 
-    /// Returns the number of deliveries accepted so far. Messages finish in order, so a caller can
-    /// use it to find the newly prefetched ones.
+    /// Returns the number of deliveries accepted so far. New deliveries join the end of
+    /// [`Self::prefetched`]: if this number has risen by 2, at most the last two there are new.
     #[must_use]
     pub const fn given(&self) -> u64 {
         self.given
@@ -299,8 +300,8 @@ impl Consumer {
     }
 
     /// Tells whether the consumer holds fewer messages from `broker` than its credit (prefetch
-    /// limit). The broker checks this too, but a delivery may be delayed, or the credit may have
-    /// changed since.
+    /// limit). The broker's own test is not enough: a delivery may arrive late, or the credit may
+    /// have changed since the broker sent it.
     fn has_room_for(&self, broker: NodeId) -> bool {
         let own = self.prefetched.iter().filter(|held| held.from == broker);
         own.count() < self.setup.features.credit as usize
@@ -319,8 +320,8 @@ impl Consumer {
         });
     }
 
-    /// Changes the entry of `runs` at `index`. It is cheap only near the end, because all
-    /// later entries are popped and pushed again.
+    /// Changes the entry of `runs` at `index`. This is cheap only near the end of the list, because
+    /// all later entries are popped and pushed again.
     fn update_run(&mut self, index: usize, change: impl FnOnce(&mut Run)) {
         let mut later = Vec::new();
         while self.runs.len() > index + 1 {
@@ -383,8 +384,9 @@ impl Consumer {
         }
     }
 
-    /// Sets the one timer that extends all held messages, unless it is set. A third of the
-    /// visibility timeout leaves time for a second request if the first is lost.
+    /// Sets the timer for extending the visibility timeouts of all held messages, unless it is
+    /// already set. It fires after a third of the visibility timeout, which leaves time for a
+    /// second request if the first is lost.
     fn extend_later(&mut self, kernel: &mut Kernel<'_>) {
         if !self.setup.features.extending || self.prefetched.is_empty() {
             return;
@@ -423,7 +425,8 @@ impl Consumer {
             }
             // Failure: reject the message, so that the broker need not wait for the timeout.
             Outcome::Failed => kernel.send(held.from, Packet::Nack { id, delivery }),
-            // Success: acknowledge only now, so that a crash causes a redelivery and no loss.
+            // Success. The consumer acknowledges only after processing, so that a crash during
+            // processing causes a redelivery instead of losing the message.
             Outcome::Working | Outcome::Done => {
                 self.works += 1;
                 let is_booked = self.setup.layout.ledger().is_none();
@@ -458,8 +461,8 @@ impl Consumer {
                     kernel.send(ledger, Packet::Book { id, content: Rc::clone(content) })
                 }
                 None => {
-                    // The broker that delivered the message may be gone. Retries therefore rotate
-                    // through the brokers, which forward them to the owner.
+                    // The broker that delivered the message may be gone. Each retry therefore goes
+                    // to the next broker, which forwards it to the message's owner.
                     let next = from.0.wrapping_add(done.attempts) % layout.brokers;
                     let to = if first { from } else { NodeId(next) };
                     let (key, by) = (content.key, self.setup.node);

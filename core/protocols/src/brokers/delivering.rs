@@ -25,8 +25,8 @@ use super::ring::Key;
 use super::store::Entry;
 
 impl Broker {
-    /// Creates or renews a subscription, from the consumer's credit, its incarnation number (which
-    /// rises when it restarts or rejoins) and the deliveries that it holds from this broker.
+    /// Creates or renews a subscription. `life` is the consumer's incarnation number, which rises
+    /// when it restarts or rejoins. `has` lists the deliveries that it holds from this broker.
     pub(super) fn subscribe(
         &mut self,
         consumer: NodeId,
@@ -52,8 +52,8 @@ impl Broker {
         });
         let one = &mut self.subscriptions[index];
         one.credit = credit;
-        // Replace our list with the consumer's. A delivery that it does not list may still be in
-        // transit, so that one keeps counting against its credit unless it has timed out.
+        // Replace our list of held deliveries with the consumer's. Also keep any delivery that the
+        // consumer does not list and that has not timed out, because it may still be in transit.
         let queue = &self.queue;
         let is_out = |id, delivery| {
             queue.in_flight(id) == Some(InFlight { consumer: Some(consumer), delivery })
@@ -167,8 +167,8 @@ impl Broker {
         }
     }
 
-    /// Returns the content of another, finished message if `SlotReused` is planted. The broker
-    /// delivers it under `id`.
+    /// Implements the planted bug `SlotReused`: returns the content of a finished message, which
+    /// the broker then delivers in place of the content of `id`. Returns `None` without the bug.
     fn content_of_done(&self, id: Id) -> Option<Rc<Content>> {
         if !self.setup.has(Bug::SlotReused) {
             return None;
@@ -219,9 +219,9 @@ impl Broker {
             self.trace(kernel, Note::DeadLettered(id));
             return self.set_state(id, State::Dead);
         }
-        // Do not requeue a message that another broker owns now. Nor requeue it while `may_deliver`
-        // holds it back after a ring change, because another broker may know that it is done. It is
-        // queued again when the handover ends.
+        // Do not requeue the message if another broker owns it now. Also hold it back during a
+        // handover if `may_deliver` says so, because another broker may know that it is done. A
+        // message that is held back is queued again when the handover ends.
         if !self.owns(&record) || !self.may_deliver(&record) {
             return self.queue.drop_hidden(id);
         }
@@ -239,8 +239,9 @@ impl Broker {
         limit > 0 && record.deliveries >= limit
     }
 
-    /// Tells whether this delivery is the message's latest and still in flight. A broker that has
-    /// lost its count reuses delivery numbers, so the consumer must match too, if it is known.
+    /// Tells whether this delivery is the message's latest and still in flight. It compares the
+    /// consumer as well as the delivery number, if the broker knows the consumer. The number alone
+    /// is not enough, because a broker that has lost its delivery count reuses numbers.
     fn is_in_flight(&self, (id, delivery): (Id, u32), consumer: NodeId, rules: Rules) -> bool {
         let is_theirs = |one: InFlight| {
             one.consumer.is_none_or(|known| known == consumer)
@@ -267,15 +268,15 @@ impl Broker {
         let shift = known.map_or_else(passed, |(_, shift)| shift);
         let owner = self.places(key, shift).owner;
         if owner != self.setup.node {
-            // Not the owner: forward it, but only once. Two brokers with different rings could
-            // otherwise forward it for ever.
+            // Not the owner: forward the acknowledgement, but only if it came straight from the
+            // consumer. Two brokers with different rings could otherwise forward it for ever.
             if from == by {
                 self.send(owner, Packet::Ack { id, delivery, key, by });
             }
             return;
         }
-        // Unknown here, perhaps not handed over yet: do not answer. With `confirmed_acks`, the
-        // consumer retries.
+        // This broker does not have the message, perhaps because it has not been handed over yet.
+        // Do not answer. With `confirmed_acks`, the consumer retries.
         let Some((state, _)) = known else { return };
         if state == State::Done && self.setup.has(Bug::DoneSaidOnce) {
             return;
@@ -344,7 +345,8 @@ impl Broker {
         if !self.is_in_flight((id, delivery), consumer, kernel.rules()) {
             return;
         }
-        // Only the owner may extend: a new owner would not know of the new timeout.
+        // Only the current owner may extend the timeout. If a former owner did, the new owner would
+        // not know of the extension, and would redeliver the message too soon.
         let own = self.store.get(id).filter(|record| self.owns(record));
         let Some(record) = own.cloned() else { return };
         if !self.setup.has(Bug::ExtensionIgnored) {

@@ -1,11 +1,14 @@
 //! Handover: moving messages between brokers when the ring changes.
 //!
-//! Kafka calls this rebalancing. A broker that learns of a new ring copies each message whose
-//! placement has changed to its new brokers. During this *handover*, a message could be delivered
-//! twice or out of its group's order. A new owner therefore delivers the messages that it takes
-//! over only after all other brokers have finished their handover to it. It is then *settled*. If a
-//! broker has joined or returned meanwhile, the owner also holds back the messages that it owned
-//! before, because that broker may know that they are done.
+//! Kafka calls this rebalancing. When a broker learns of a new ring, some messages belong to
+//! different brokers than before. The broker copies each of these messages to its new brokers.
+//!
+//! During this *handover*, a message could be delivered twice or out of its group's order. A new
+//! owner therefore waits until all other brokers have finished their handover to it. It is then
+//! *settled*, and delivers the messages that it has taken over.
+//!
+//! Meanwhile, the owner normally keeps delivering the messages that it owned before. It holds these
+//! back too if a broker has joined or returned, because that broker may know that they are done.
 //!
 //! The *keeper* is the node that publishes the rings. It numbers them by *epoch*.
 
@@ -27,11 +30,13 @@ use super::ring::{Ring, Table};
 use super::store::Entry;
 
 impl Broker {
-    /// Tells whether this broker may deliver a message that it owns. It may not while another
-    /// broker could know that the message is done, or that an earlier one of its group is not.
+    /// Tells whether this broker may deliver a message that it owns. It must wait while another
+    /// broker might know that the message is done, or might hold an earlier, unfinished message of
+    /// the same group.
     pub(super) fn may_deliver(&self, record: &Record) -> bool {
-        // Before it is settled, a broker may deliver only the messages that it has owned under
-        // every ring since it was last settled, and only if no broker has joined or returned.
+        // A settled broker may deliver. Any other broker may deliver only if two conditions hold
+        // since it was last settled: no broker has joined or returned, and it has owned this
+        // message under every ring.
         let was_own = |table: &Rc<Table>| {
             let places = table.places(record.content.key, record.shift);
             places.owner == self.setup.node
@@ -45,15 +50,17 @@ impl Broker {
             || self.setup.has(Bug::NewOwnerHurries)
     }
 
-    /// Adopts `ring` if it is newer. `is_answer` is true if the keeper sent it after a heartbeat
-    /// from this broker's current incarnation, so that it cannot date from before a restart or long
-    /// pause.
+    /// Adopts `ring` if it is newer.
+    ///
+    /// `is_answer` is true if the keeper sent the ring after hearing from this broker's current
+    /// incarnation. Such a ring cannot date from before the broker's last restart or long pause. An
+    /// inactive broker accepts no other ring.
     pub(super) fn adopt(&mut self, ring: Ring, is_answer: bool, kernel: &mut Kernel<'_>) {
         let own = self.setup.node;
         let before = Rc::clone(&self.table);
         let is_old = ring.epoch <= before.ring().epoch && self.store.ring.is_some();
         // A broker that may have lost messages waits for a ring from the keeper that lists it as
-        // `fresh`: under that ring the others hand over all that belongs to it.
+        // `fresh`. Under such a ring, the other brokers resend every message that it should store.
         let is_answered = is_answer && (!self.has_lost || ring.fresh.contains(own));
         if is_old || !self.is_active && !is_answered {
             // Keep the current ring. If the keeper's answer shows that it is still the newest, a
@@ -73,7 +80,8 @@ impl Broker {
         self.earlier_tables
             .iter_mut()
             .for_each(|earlier_tables| earlier_tables.push(Rc::clone(&before)));
-        // A returning broker may know that a message is done, or have an earlier one of its group.
+        // Record whether a broker may have joined or returned. Such a broker may know that a
+        // message is done, or may hold an earlier message of the same group.
         let known = before.ring().members.union(before.ring().outside);
         self.has_newcomers |= !is_next || !self.holders().minus(known).is_empty();
         (self.is_active, self.has_lost) = (true, false);
@@ -86,8 +94,9 @@ impl Broker {
         self.settle(kernel);
     }
 
-    /// Starts copying messages to their brokers under the new ring. If a ring was missed since
-    /// `before` (`!is_next`), the others may have deleted their copies, so all messages are sent.
+    /// Starts copying messages to their brokers under the new ring. `is_next` is false if this
+    /// broker may have missed a ring since `before`. It then sends all its messages, because the
+    /// other brokers may have deleted their copies under the missed ring.
     fn hand_over(&mut self, before: &Table, is_next: bool) {
         self.moving = SharedSet::default();
         let fresh = self.table.ring().fresh;
@@ -158,15 +167,16 @@ impl Broker {
         }
     }
 
-    /// Returns the rest of a message's visibility timeout as far as this broker knows, in
-    /// microseconds. It is at most one full timeout.
+    /// Returns the time left until a message's visibility timeout expires, in microseconds, as far
+    /// as this broker knows. It is at most one full timeout.
     pub(super) fn hidden_for_us(&self, id: Id, now_us: u64) -> u64 {
         let own = self.queue.in_flight(id).and(self.queue.hidden_until_us(id));
         let until_us = own.max(self.in_flight_until.get(&id).copied()).unwrap_or(0);
         until_us.saturating_sub(now_us).min(self.setup.features.visibility_us)
     }
 
-    /// Hides a message that another broker reports as in flight for another `hidden_for_us`.
+    /// Hides a message because another broker reports that a consumer may hold it. `hidden_for_us`
+    /// is the time left of its visibility timeout, according to that broker.
     pub(super) fn hide_delivered_elsewhere(
         &mut self,
         id: Id,
@@ -212,8 +222,8 @@ impl Broker {
         ring.members.union(ring.outside)
     }
 
-    /// Sends `Given` ("my handover to you is complete") once to each broker that has confirmed all
-    /// messages handed over to it.
+    /// Sends `Given` ("my handover to you is complete") to each broker that has confirmed all
+    /// messages handed over to it. Each broker is told once per ring, unless it asks again.
     pub(super) fn send_given(&mut self) {
         if !self.is_active || self.handed_over_to == self.holders() {
             return;

@@ -6,8 +6,9 @@
 //! does not change.
 //!
 //! Brokers send heartbeats. A broker that is silent for longer than the *grace period* is left out
-//! of the next ring, and added again when it returns. Its messages then move twice, so the grace
-//! period should be longer than a typical restart. A broker that the user has removed stays out.
+//! of the next ring, and added again when it returns. Its messages then move twice: away from it
+//! and back. To avoid this, the grace period should be longer than a typical restart. A broker that
+//! the user has removed stays out.
 
 use std::rc::Rc;
 
@@ -30,7 +31,8 @@ struct BrokerStatus {
     heard_us: u64,
     /// The incarnation number in the last heartbeat. It rises at each restart or long pause.
     life: u32,
-    /// The last incarnation whose report of possibly lost messages has led to a new ring.
+    /// The broker's last incarnation for which the keeper has handled a report of possibly lost
+    /// messages. Heartbeats repeat the report, but only the first should cause a new ring.
     loss_handled_for: Option<u32>,
     /// The number of messages in the broker's queue.
     load: u32,
@@ -113,8 +115,9 @@ impl Keeper {
         (known.heard_us, known.load, known.life) = (steady_us(kernel), load, life);
         let was_missing = self.missing.contains(from);
         self.missing = self.missing.without(from);
-        // Epoch 0: the broker may have lost messages. Once per incarnation, publish a ring that
-        // lists it as `fresh`, so that the others copy its messages to it again.
+        // Epoch 0: the broker may have lost messages. Publish a ring that lists it as `fresh`, so
+        // that the other brokers resend the messages that it should store. Do this only once per
+        // incarnation.
         let has_lost = epoch == 0 && known.loss_handled_for != Some(life);
         if has_lost {
             known.loss_handled_for = Some(life);
@@ -135,7 +138,8 @@ impl Keeper {
     pub(super) fn timeout(&mut self, kernel: &mut Kernel<'_>) {
         set_timer(kernel, Timer::Heartbeat, HEARTBEAT_US);
         let now_us = steady_us(kernel);
-        // Allow three more intervals, because heartbeats are periodic and take time to arrive.
+        // Add three heartbeat intervals to the grace period, because even a healthy broker is
+        // silent between heartbeats, and each takes time to arrive.
         let grace_us =
             if self.setup.has(Bug::GraceIgnored) { 0 } else { self.setup.features.grace_us };
         let grace_us = grace_us + 3 * HEARTBEAT_US;
@@ -203,7 +207,8 @@ impl Keeper {
         self.file.push(Entry::Ring(self.ring));
         kernel.persist(self.file.clone());
         self.setup.layout.brokers().for_each(|broker| self.send_ring(broker, kernel));
-        // Tell the producers too: one that waits for a dead owner would get no ring from it.
+        // Tell the producers too. A producer otherwise learns of a ring only from a broker's reply,
+        // and a crashed owner never replies.
         if !kernel.rules().has(OldRule::ProducersNotTold) {
             for producer in self.setup.layout.producers() {
                 kernel

@@ -27,7 +27,7 @@ pub enum Timer {
     Renewal,
     /// A producer retries a put.
     RequestTimeout,
-    /// A producer that generates its own messages creates the next one.
+    /// A producer creates its next message, if it generates messages automatically.
     Load,
 }
 

@@ -1,12 +1,15 @@
 //! A broker: it stores messages, and delivers those that it owns.
 //!
 //! Its rules are in four files: `storing` has puts and replication, `delivering` has deliveries and
-//! acknowledgements, `moving` has ring changes, and this file has the shared parts.
+//! acknowledgements, `handover` has ring changes, and this file has the shared parts.
 //!
 //! The *keeper* is the node that publishes the *ring*, which assigns messages to brokers. After a
 //! restart or a long pause, a broker is *inactive* until the keeper has told it the newest ring.
-//! After a ring change, it is *settled* once the others have handed over all messages that now
-//! belong to it. Its *steady clock* is monotonic: it never jumps.
+//! After a ring change, a broker is *settled* once the other brokers have handed over all messages
+//! that now belong to it.
+//!
+//! A node's *steady clock* is monotonic: it never jumps. *The broker's clock* is the time that
+//! `Broker::now_us` returns. The *checks* are the simulator's tests of the queue's guarantees.
 //!
 //! At each event, the broker changes its state and appends the changes to its file. It then
 //! persists the file, unless the setting `sync` delays that, and sends its packets last. The
@@ -46,7 +49,8 @@ pub struct Subscription {
     /// The deliveries that the broker believes the consumer to hold, as message and delivery
     /// number. A timed-out delivery stays here until the consumer reports on it.
     pub has: Vec<(Id, u32)>,
-    /// The broker's delivery count at its last delivery to this consumer, for round-robin.
+    /// The broker's total number of deliveries when it last delivered to this consumer. The
+    /// consumer with the lowest value has waited longest, so it wins a tie (round-robin).
     pub served: u64,
     /// The number of deliveries to this consumer, for [`OldRule::SilentConsumersHaveRoom`].
     pub delivered: u64,
@@ -93,22 +97,23 @@ pub struct Broker {
     /// Whether the broker serves requests: it knows the newest ring and has lost nothing.
     pub(super) is_active: bool,
     pub(super) table: Rc<Table>,
-    /// Whether a broker has joined or returned since this one was last settled.
+    /// Whether another broker may have joined or returned since this broker was last settled.
     pub(super) has_newcomers: bool,
-    /// The tables of the earlier rings, from the one under which the broker was last settled.
-    /// `None` if it is settled, or has restarted or missed a ring since.
+    /// The placement tables of the earlier rings, starting with the ring under which the broker was
+    /// last settled. `may_deliver` uses them to find the messages that the broker has owned all
+    /// along. `None` if the broker is settled, or has restarted or missed a ring since it last was.
     pub(super) earlier_tables: Option<Vec<Rc<Table>>>,
     /// Whether the broker has all messages that belong to it.
     pub(super) is_settled: bool,
-    /// The brokers that have handed over all that belongs here.
+    /// The brokers that have finished their handover to this broker under the current ring.
     pub(super) received_from: NodeSet,
-    /// The brokers to which this one has handed over all that belongs to them.
+    /// The brokers to which this broker has finished its handover under the current ring.
     pub(super) handed_over_to: NodeSet,
     /// The messages that are being handed over, each with the owner that has yet to confirm it.
     pub(super) moving: SharedSet<(NodeId, Id)>,
-    /// The messages that may still be in flight from another broker, an earlier incarnation or an
-    /// earlier ring, each with the end of its visibility timeout in microseconds on the broker's
-    /// clock.
+    /// The messages that a consumer may still hold. Another broker delivered them, or this broker
+    /// did before a restart or a ring change. Each maps to the end of its visibility timeout, in
+    /// microseconds on the broker's clock.
     pub(super) in_flight_until: SharedMap<Id, u64>,
     pub(super) queue: Queue,
     pub(super) replication: Replication,
@@ -145,8 +150,8 @@ impl Broker {
 
     fn with(setup: Setup, file: File, life: u32, promises: SharedList<Promise>) -> Self {
         let store = Store::read(&file);
-        // A broker that restarts with an empty disk does not know the current ring, and uses epoch
-        // 0. At its first start, it has the initial ring, of epoch 1.
+        // A broker that restarts with an empty disk does not know the current ring, so it uses
+        // epoch (ring version) 0. At its first start, a broker has the initial ring, of epoch 1.
         let epoch = u32::from(life == 0);
         let ring = store.ring.unwrap_or(Ring { epoch, ..setup.first_ring() });
         let mut new = Self {
@@ -226,8 +231,9 @@ impl Broker {
         self.replication.count()
     }
 
-    /// Returns the nodes that this broker waits for before it can deliver all its messages: the
-    /// keeper if it is inactive, otherwise the brokers that have not finished their handover.
+    /// Returns the nodes that this broker waits for before it can deliver all its messages. An
+    /// inactive broker waits for the keeper. An active one waits for the brokers that have not
+    /// finished their handover to it.
     #[must_use]
     pub fn awaited(&self) -> NodeSet {
         if !self.is_active {
@@ -275,8 +281,9 @@ impl Broker {
         &self.promises
     }
 
-    /// Returns the broker's time in microseconds: its clock at the last start, plus the time since
-    /// on its steady clock. A clock jump therefore changes no duration.
+    /// Returns the time on the broker's clock, in microseconds. This is the wall-clock time at the
+    /// last start, plus the time that has passed on the steady clock since. A jump of the wall
+    /// clock therefore changes no duration.
     pub(super) fn now_us(&self, kernel: &Kernel<'_>) -> u64 {
         if uses_wall_clock(kernel) {
             return kernel.now_us();
@@ -335,8 +342,8 @@ impl Broker {
     pub(super) fn start(&mut self, kernel: &mut Kernel<'_>) {
         (self.began_us, self.began_steady_us) = (kernel.now_us(), kernel.steady_now_us());
         if !uses_wall_clock(kernel) {
-            // The clock may have been set back during the downtime: never start before the last
-            // accepted message on disk.
+            // The wall clock may have been set back while the broker was down. So start no earlier
+            // than the time at which this broker accepted its latest stored message.
             let own = self.store.iter().filter(|(_, record)| record.by == self.setup.node);
             let latest_us = own.map(|(_, record)| record.taken_us).max();
             self.began_us = self.began_us.max(latest_us.unwrap_or(0));
@@ -349,9 +356,9 @@ impl Broker {
             self.append(Entry::Settled(ring.epoch));
             (self.is_active, self.is_settled) = (true, true);
         } else {
-            // Restart. With a delayed `sync`, the broker may have lost messages that it had
-            // confirmed. The ring may also have changed, so it stays inactive until the keeper
-            // answers.
+            // Restart. The ring may have changed, so the broker stays inactive until the keeper
+            // answers. The broker may also have lost messages that it had confirmed, if its disk is
+            // empty or the setting `sync` delayed its writes.
             self.has_lost = self.store.ring.is_none() || self.synced_before(kernel) != Sync::Always;
             self.is_active = !self.has_lost && self.trusts_old_ring(kernel);
             self.restore(kernel);
@@ -361,7 +368,8 @@ impl Broker {
         self.after_event(kernel);
     }
 
-    /// Returns the `sync` setting from before the crash, which may have changed since.
+    /// Returns the value that the setting `sync` had before the crash. The user may have changed
+    /// the setting while the broker was down.
     fn synced_before(&self, kernel: &Kernel<'_>) -> Sync {
         let is_old = kernel.rules().has(OldRule::PresentSyncCounts);
         if is_old { self.setup.features.sync } else { self.setup.followed.sync }
@@ -372,8 +380,8 @@ impl Broker {
         self.setup.has(Bug::OldRingTrusted) || kernel.rules().has(OldRule::OldRingTrusted)
     }
 
-    /// Asks the keeper for the ring, as after a crash, if the broker was paused for so long that it
-    /// may have been removed.
+    /// Detects a pause so long that the keeper may have removed this broker from the ring. The
+    /// broker then becomes inactive and asks the keeper for the ring, as it does after a crash.
     fn detect_long_pause(&mut self, kernel: &Kernel<'_>) {
         let silent_us = self.now_us(kernel).saturating_sub(self.heartbeat_us);
         let patience_us = self.setup.features.grace_us + 2 * HEARTBEAT_US;
@@ -424,9 +432,9 @@ impl Broker {
                 if ring.epoch == self.table.ring().epoch {
                     self.store_copies(from, number, &replicas, kernel);
                 } else if self.is_active {
-                    // The copies were sent under an older ring, and the sender may since have
-                    // declared its handover complete under the new ring. Drop the copies, and send
-                    // it the ring.
+                    // The copies were sent under an older ring, so drop them: the sender may since
+                    // have declared its handover complete under the new ring. Reply with our ring,
+                    // so that the sender can catch up.
                     let (ring, loads) = (*self.table.ring(), self.loads.into());
                     self.send(from, Packet::Ring { ring, life: 0, loads });
                 }
@@ -478,8 +486,8 @@ impl Broker {
         self.after_event(kernel);
     }
 
-    /// Asks the keeper for the ring again if the connection to it opens while the broker is
-    /// inactive. Packets sent before then are lost.
+    /// Repeats an inactive broker's request for the ring when the connection to the keeper opens,
+    /// because any request sent while the connection was down is lost.
     pub(super) fn connected(&mut self, peer: NodeId, kernel: &mut Kernel<'_>) {
         let asks = !self.is_active && !kernel.rules().has(OldRule::OldRingTrusted);
         if asks && peer == self.setup.layout.keeper() {
@@ -488,8 +496,8 @@ impl Broker {
         }
     }
 
-    /// Stops delivering to a disconnected consumer until it subscribes again. Its messages are not
-    /// requeued, because it may still be processing them.
+    /// Stops delivering to a disconnected consumer until it subscribes again. The messages that the
+    /// consumer holds are not requeued, because it may still be processing them.
     pub(super) fn disconnected(&mut self, peer: NodeId) {
         let lost = self.subscriptions.iter_mut().filter(|one| one.consumer == peer);
         lost.for_each(|one| one.credit = 0);
@@ -572,8 +580,8 @@ impl Broker {
         }
     }
 
-    /// Sends unconfirmed copies. Each broker has at most one batch outstanding, so messages that
-    /// arrive meanwhile share the next batch.
+    /// Sends unconfirmed copies. At most one batch to each broker is unanswered at a time, so
+    /// messages that arrive meanwhile share the next batch.
     fn send_copies(&mut self, kernel: &mut Kernel<'_>) {
         if self.replication.is_complete() {
             return;

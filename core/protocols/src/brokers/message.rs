@@ -1,9 +1,11 @@
 //! The packets that nodes send each other, and the operations that a user can request.
 //!
 //! A *message* is an item of the queue; a *packet* is what travels over the network. A *ring* lists
-//! the brokers that share the messages. The *keeper* publishes the rings, and numbers them by
-//! *epoch*. A node's *incarnation number* (`life`) rises when it restarts or rejoins, so that older
-//! packets can be recognised. The *digest* is a hash of the run's events.
+//! the brokers that share the messages. The *keeper* is the node that publishes the rings. Each new
+//! ring gets the next *epoch* number.
+//!
+//! A node's *incarnation number* (`life`) rises when it restarts or rejoins, so that older packets
+//! can be recognised. The *digest* is a hash of the run's events.
 
 use std::fmt;
 use std::rc::Rc;
@@ -24,7 +26,7 @@ pub struct Replica {
     pub record: Record,
     /// Whether a consumer may hold the message.
     pub is_in_flight: bool,
-    /// The rest of the visibility timeout, in microseconds.
+    /// The time left until the visibility timeout expires, in microseconds.
     pub hidden_for_us: u64,
 }
 
@@ -53,12 +55,13 @@ pub struct Attempt {
     pub epoch: u32,
 }
 
-/// The forwarding state of a put that a broker passes on because its load is at the bound.
+/// The forwarding state of a put. With bounded loads (see [`super::ring`]), a broker whose queue is
+/// full passes a put on to the next broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Passing {
     /// The number of full brokers that the put has skipped, clockwise on the ring.
     pub shift: u8,
-    /// The message's [`Id::copy`].
+    /// The message's [`Id::copy`]: 0, unless a retried put has created a duplicate.
     pub copy: u8,
     /// The queue length of the last broker that passed it on.
     pub load: u32,
@@ -67,7 +70,7 @@ pub struct Passing {
 /// A packet between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Packet {
-    /// A producer puts a message, or a broker whose load is at the bound passes it on.
+    /// A producer asks a broker to store a message, or a full broker passes that request on.
     Put {
         /// The message's content.
         content: Rc<Content>,
@@ -93,7 +96,8 @@ pub enum Packet {
         /// The maximum number of messages that the consumer holds from this broker: RabbitMQ's
         /// prefetch count.
         credit: u32,
-        /// The consumer's incarnation number. A higher one means that it has lost its messages.
+        /// The consumer's incarnation number. If it has risen, the consumer no longer holds the
+        /// messages that were delivered to it before.
         life: u32,
         /// The deliveries that the consumer holds from this broker, as message and delivery number.
         has: Rc<[(Id, u32)]>,
@@ -125,10 +129,11 @@ pub enum Packet {
         delivery: u32,
         /// The message's placement key.
         key: Key,
-        /// The consumer: the acknowledgement may come through another broker.
+        /// The consumer that acknowledges. The packet names it because a broker may forward the
+        /// packet, and that broker is then the sender.
         by: NodeId,
     },
-    /// To a consumer: enough brokers have stored that the message is done.
+    /// To a consumer: enough brokers have recorded that the message is done.
     Acked {
         /// The message's id.
         id: Id,
@@ -168,9 +173,9 @@ pub enum Packet {
     },
     /// Between brokers: the copies are on disk.
     Copied {
-        /// The epoch of the ring under which they were sent.
+        /// The epoch of the ring under which the copies were sent.
         epoch: u32,
-        /// The number of the packet that this answers.
+        /// The `number` of the `Copy` packet that this packet answers.
         number: u32,
         /// The messages, and the state of each.
         held: Rc<[(Id, State)]>,
@@ -181,7 +186,7 @@ pub enum Packet {
         /// The ring.
         ring: Ring,
     },
-    /// Between brokers: the sender waits for `Given` in this epoch.
+    /// Between brokers: the sender still waits for the receiver's `Given`, and asks for it.
     Missing {
         /// The epoch.
         epoch: u32,
@@ -201,7 +206,9 @@ pub enum Packet {
     Ring {
         /// The ring.
         ring: Ring,
-        /// From the keeper to a broker: the incarnation number in its last heartbeat. Otherwise 0.
+        /// The incarnation number in the last heartbeat that the keeper got from the receiving
+        /// broker. The broker uses it to recognise a ring that was sent before its restart. It is 0
+        /// unless the packet goes from the keeper to a broker.
         life: u32,
         /// The queue length of each broker.
         loads: Rc<[u32]>,
@@ -317,7 +324,7 @@ impl Encode for Packet {
             Self::Nack { id, delivery } => receipt(10, id, u64::from(*delivery)),
             Self::Extend { id, delivery } => receipt(11, id, u64::from(*delivery)),
             Self::Extended { id } => receipt(12, id, 0),
-            // The number follows from what was sent before, which the digest has.
+            // The digest omits `number`, because it follows from the batches sent before.
             Self::Copy { ring, number: _, replicas } => {
                 digest.word(13 | (replicas.len() as u64) << 8);
                 ring.encode(digest);

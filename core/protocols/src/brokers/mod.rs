@@ -28,9 +28,10 @@
 //! producer without a reply cannot know whether its message is stored. If the setting `sync` delays
 //! writes to disk, a crash may lose messages that were reported as stored.
 //!
-//! The rules come from real systems: the visibility timeout from Amazon SQS and Disque, the
-//! prefetch count (here *credit*) and the delivery limit from RabbitMQ, deduplication from Kafka
-//! and SQS, and the append-only file from Redis.
+//! The rules come from real systems. The visibility timeout, during which a delivered message is
+//! hidden from other consumers, is from Amazon SQS and Disque. The prefetch count (here *credit*)
+//! and the delivery limit are from RabbitMQ. Deduplication is from Kafka and SQS, and the
+//! append-only file from Redis.
 //!
 //! - [`ring`]: where messages belong.
 //! - [`record`]: a message, and a broker's record of it.

@@ -223,7 +223,7 @@ impl Process for Node {
             Self::Consumer(consumer) => Self::Consumer(consumer.recovered()),
             Self::Producer(producer) => Self::Producer(producer.recovered()),
             Self::Keeper(keeper) => Self::Keeper(keeper.recovered(file.clone())),
-            // The ledger stands for a database: it loses nothing.
+            // The ledger models a durable database, so it loses nothing in a crash.
             Self::Ledger(ledger) => Self::Ledger(ledger.clone()),
         }
     }

@@ -15,7 +15,8 @@ pub enum Note {
     Accepted(Id),
     /// A broker has recognised a repeated put.
     Deduplicated(Id),
-    /// A broker passes a new message on, because its load is at the bound.
+    /// A broker passes a new message on to this node, because its own queue is full (bounded
+    /// loads).
     PassedOn(Id, NodeId),
     /// A broker delivers a message to a consumer, with the delivery's number.
     Delivered(Id, NodeId, u32),

@@ -6,28 +6,29 @@ use lockstep_kernel::rules::Old;
 /// A faulty rule that has been replaced, with its consequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldRule {
-    /// Timed-out deliveries did not count against a consumer's credit, and the next message went to
-    /// the consumer with the fewest deliveries so far. A paused or new consumer thus got
-    /// everything.
+    /// Timed-out deliveries did not count against a consumer's credit (its prefetch limit). Also,
+    /// the next message went to the consumer with the fewest deliveries so far. A paused or new
+    /// consumer thus got every message.
     SilentConsumersHaveRoom,
     /// A consumer that had left dropped deliveries without telling the broker.
     LeaversDropSilently,
-    /// A consumer reported only its credit, not the messages that it held, and only to brokers that
-    /// had delivered nothing lately.
+    /// A consumer's subscription did not list the messages that it held. The consumer also renewed
+    /// its subscription only at brokers that had delivered nothing since the last renewal.
     PocketsUntold,
     /// Each arriving message postponed the consumer's next request for an extension.
     ArrivalsPutExtensionsOff,
     /// After each processed message, a consumer resent all unanswered acknowledgements and effects.
     /// The ledger recorded effects twice although nothing was lost.
     AnswersNotAwaited,
-    /// Durations were measured with the clock that may jump.
+    /// Durations were measured on the wall clock, so a clock jump changed them.
     JumpsFollowed,
-    /// A returning broker became active at once, with its old ring.
+    /// After a restart or a long pause, a broker served requests at once, under its old ring.
     OldRingTrusted,
-    /// A restarted broker judged possible losses by the current `sync`, not by the one before the
-    /// crash.
+    /// A restarted broker used the current `sync` setting to decide whether it might have lost
+    /// writes. It should have used the setting from before the crash.
     PresentSyncCounts,
-    /// A late acknowledgement was refused if the delivery was the last that was allowed.
+    /// A late acknowledgement was refused if the message had become a dead letter meanwhile, even
+    /// with `late_acks` on.
     LastAckRefused,
     /// Each report that a message was in flight restarted its visibility timeout.
     NewsBeginsAnew,
@@ -37,11 +38,12 @@ pub enum OldRule {
     /// A new owner that had hidden a message ignored reports of a later delivery, and redelivered
     /// the message too soon.
     FirstNewsCounts,
-    /// A rejected message that another broker's copy moved forward in the order of delivery lost
-    /// the remainder of its requeue delay.
+    /// A rejected message waits for a delay before it is requeued. That delay was cut short if a
+    /// copy from another broker gave the message an earlier position in the order of delivery.
     NewTurnEndsRest,
-    /// A producer learned of a new ring only from a broker's answer. It asked the owner and another
-    /// broker in turn, at intervals of up to eight timeouts, so it waited long for a dead owner.
+    /// A producer learned of a new ring only from a broker's answer. Its retries alternated between
+    /// the owner and another broker, and were up to eight timeouts apart. It therefore waited long
+    /// if the owner had crashed.
     ProducersNotTold,
 }
 

@@ -1,9 +1,11 @@
 //! A producer: it puts one message at a time, and retries until the message is reported as stored.
 //!
-//! It computes each message's *owner*, the broker that accepts the put, from the ring. It learns of
-//! new rings from the *keeper* (the membership controller), and from any broker that it wrongly
-//! takes for the owner. A retry keeps the message's number, so that brokers can deduplicate it.
-//! Without a reply, the message may or may not be stored.
+//! The producer computes each message's *owner*, the broker that accepts the put, from the ring. It
+//! learns of new rings from the *keeper* (the membership controller). A broker that gets a put for
+//! a message that it does not own also replies with its ring.
+//!
+//! A retry keeps the message's number, so that brokers can deduplicate it. A producer that gets no
+//! reply cannot know whether the message is stored.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -80,8 +82,8 @@ impl Producer {
         }
     }
 
-    /// Returns the producer after a crash. Its message numbers continue, as if it took them from a
-    /// clock.
+    /// Returns the producer after a crash. It continues its message numbers, because brokers would
+    /// mistake a reused number for a retry. A real producer could take its numbers from a clock.
     pub(super) fn recovered(&self) -> Self {
         let mut new = Self { puts: self.puts.clone(), ..Self::new(self.setup, self.pace) };
         if self.attempts.is_some()
@@ -190,8 +192,8 @@ impl Producer {
             return self.attempt(&[other.unwrap_or(owner)], kernel);
         }
         // The owner may have changed, and the keeper's new ring may have been lost. So send the put
-        // to one other broker too, taking turns: a broker that is not the owner replies with its
-        // ring.
+        // to one other broker too, because a broker that is not the owner replies with its ring.
+        // Successive retries take the other brokers in turn.
         match in_turn(members.without(owner), number - 1) {
             Some(other) => self.attempt(&[owner, other], kernel),
             None => self.attempt(&[owner], kernel),
@@ -207,7 +209,8 @@ impl Producer {
             kernel.send(*broker, Packet::Put { content, attempt, passing: Passing::default() });
         }
         self.attempts = Some(number.saturating_add(1));
-        // Back off: double the timeout, but only once, so that a dead owner delays the put little.
+        // Back off: double the timeout, but only once. Longer timeouts would delay the retry that
+        // finds a new owner after a crash.
         let max_doublings = if kernel.rules().has(OldRule::ProducersNotTold) { 3 } else { 1 };
         let timeout_us = self.pace.timeout_us << number.min(max_doublings);
         set_timer(kernel, Timer::RequestTimeout, timeout_us);
@@ -232,7 +235,8 @@ impl Producer {
                 self.send(kernel);
             }
             _ if kernel.rules().has(OldRule::ProducersNotTold) => {}
-            // The new owner has not heard of the new ring yet: ask again soon.
+            // Our ring names the sender as the owner, but the sender disagrees, because it has not
+            // learned of that ring yet. Retry soon.
             Packet::Moved { number, .. }
                 if newest == Some(number) && self.owner() == Some(from) =>
             {

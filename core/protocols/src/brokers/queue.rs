@@ -1,8 +1,10 @@
 //! The messages that a broker may deliver, and which of them is next.
 //!
-//! A message is *ready*, or *hidden* until some time: either a consumer holds it (it is *in
-//! flight*), or it was rejected and waits for its next delivery. In an ordered group, only the
-//! first message is ready or hidden. The others wait until that one is done or a dead letter.
+//! A *ready* message can be delivered now. A *hidden* message must wait until a set time, either
+//! because a consumer holds it (it is *in flight*) or because it was rejected.
+//!
+//! In an ordered group, only the first message is ready or hidden. The others wait until that one
+//! is done or a dead letter.
 
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared_map::{SharedMap, SharedSet};
@@ -12,7 +14,8 @@ use super::record::{Id, Record, Turn};
 /// A delivery that was not acknowledged yet, as far as the broker knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct InFlight {
-    /// The consumer. `None`: another broker delivered the message, or this one before a crash.
+    /// The consumer, or `None` if it is unknown. It is unknown if another broker delivered the
+    /// message, or if this broker delivered it before a crash.
     pub consumer: Option<NodeId>,
     /// The delivery's number, from 1.
     pub delivery: u32,
@@ -32,7 +35,7 @@ pub struct Queue {
     in_flight: SharedMap<Id, InFlight>,
     /// The messages of each ordered group.
     groups: SharedMap<String, SharedSet<Waiting>>,
-    /// Turns that override the record's. Only a planted bug sets them.
+    /// Turns that replace the turn in a message's record. Only a planted bug sets them.
     moved: SharedMap<Id, Turn>,
     /// Every message in the queue: ready, hidden, or behind the first of its group.
     all: SharedSet<Id>,
@@ -69,8 +72,8 @@ impl Queue {
             match first {
                 // An earlier message of the group is unfinished: the new one waits.
                 Some(first) if first < waiting => return,
-                // The new message goes first: the one that was first waits behind it now, unless a
-                // consumer has it already.
+                // The new message has an earlier turn, so the group's former first message must
+                // wait. If a consumer already holds that message, its delivery continues.
                 Some(first) => self.ready.remove(&first),
                 None => {}
             }
@@ -241,8 +244,8 @@ impl Queue {
         self.in_flight.len()
     }
 
-    /// Removes all messages, but remembers which are in flight, and which are hidden until
-    /// when.
+    /// Removes all messages, so that the queue can be rebuilt. Keeps the deliveries in flight and
+    /// the times at which hidden messages become visible.
     pub fn clear(&mut self) {
         self.ready = SharedSet::default();
         self.groups = SharedMap::default();

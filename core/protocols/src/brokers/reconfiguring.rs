@@ -16,7 +16,8 @@ impl Node {
         match self {
             Self::Broker(broker) => broker.apply_settings(before, kernel),
             Self::Consumer(consumer) => consumer.apply_settings(before, kernel),
-            // At this timer the keeper applies the new ring settings and grace period.
+            // The keeper (the membership controller) applies the new ring settings and grace period
+            // when this timer fires.
             Self::Keeper(_) => set_timer(kernel, Timer::Heartbeat, 0),
             Self::Producer(_) | Self::Ledger(_) => {}
         }
@@ -36,7 +37,8 @@ impl Broker {
         for (id, until_us) in self.in_flight_until.clone().iter() {
             self.in_flight_until.insert(*id, until_us.saturating_add_signed(visible_us));
         }
-        // A disconnected consumer has no credit until it subscribes again.
+        // Apply the new credit (prefetch limit). Skip consumers with credit 0: they are
+        // disconnected, and must get nothing until they subscribe again.
         let connected = self.subscriptions.iter_mut().filter(|one| one.credit > 0);
         connected.for_each(|one| one.credit = features.credit);
         if self.has_flush_timer {

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use super::ring::Key;
 
-/// A message's id: its producer, that producer's number for it, and a copy number. They are packed
-/// into one integer, in this order from the high bits, because brokers spend most of their time on
-/// look-ups.
+/// A message's id: its producer, that producer's number for it, and a copy number (see
+/// [`Id::new`]). The three are packed into one integer, with the producer in the highest bits. This
+/// speeds up look-ups, on which brokers spend most of their time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Id(u64);
 
@@ -19,9 +19,10 @@ impl Id {
     /// The lowest id.
     pub const FIRST: Self = Self(0);
 
-    /// Returns the id of a producer's message `number`, counted from 1. `copy` is 0 unless a broker
-    /// mistook a retry for a new put, and so stored a duplicate: each duplicate gets the next copy
-    /// number. It has nothing to do with replication.
+    /// Returns the id of a producer's message `number`, counted from 1.
+    ///
+    /// `copy` is normally 0. A broker that mistakes a retry for a new put stores the message again,
+    /// and gives this duplicate the next copy number. Replicas on other brokers keep the same id.
     #[must_use]
     pub const fn new(producer: NodeId, number: u32, copy: u8) -> Self {
         Self((producer.0 as u64) << 40 | (number as u64) << 8 | copy as u64)
@@ -73,12 +74,13 @@ impl Encode for Id {
 pub struct Draft {
     /// The payload.
     pub body: String,
-    /// Messages with the same group belong to the same brokers, and keep their order.
+    /// The group's name. All messages of a group belong to the same brokers and keep their order,
+    /// if the setting `ordered` is on.
     pub group: Option<String>,
     /// The processing time in microseconds, or `None` for the default.
     pub work_us: Option<u64>,
-    /// The number of initial deliveries on which processing fails, so that the consumer rejects the
-    /// message.
+    /// The number of deliveries on which processing fails. With 2, the consumer rejects the first
+    /// two deliveries and succeeds on the third.
     pub fails: u8,
     /// Whether the message crashes the consumer that processes it.
     pub kills: bool,
@@ -132,8 +134,8 @@ impl Encode for Draft {
 pub struct Turn {
     /// The epoch (version) of the ring under which the message was accepted.
     pub epoch: u32,
-    /// A sequence number from 0: one more than the highest that the accepting broker had stored in
-    /// this epoch, replicas included.
+    /// A sequence number within the epoch, from 0. The accepting broker adds one to the highest
+    /// count that it has stored, including the counts of copies from other brokers.
     pub count: u32,
 }
 
@@ -169,7 +171,8 @@ pub struct Record {
     pub content: Rc<Content>,
     /// Its position in the order of delivery.
     pub turn: Turn,
-    /// The number of full brokers that it skipped on the ring. It is 0 except under bounded loads.
+    /// The number of brokers that the put skipped on the ring because their queues were full. It is
+    /// 0 unless the placement is consistent hashing with bounded loads.
     pub shift: u8,
     /// The time at which it was accepted, in microseconds on the accepting broker's clock.
     pub taken_us: u64,
@@ -179,6 +182,7 @@ pub struct Record {
     pub state: State,
     /// The broker that accepted it.
     pub by: NodeId,
-    /// Whether all brokers to which this one must copy it have confirmed it in this state.
+    /// Whether replication is complete: every broker that needs a copy from this broker has
+    /// confirmed the message in its current state.
     pub is_replicated: bool,
 }

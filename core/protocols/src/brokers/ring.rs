@@ -25,7 +25,7 @@ use lockstep_kernel::random::mix;
 pub const MAX_BROKERS: usize = 8;
 /// The number of hash slots in Redis Cluster.
 const SLOTS: u16 = 16_384;
-/// A broker's maximum load under bounded loads, in percent of its share.
+/// A broker's maximum load under bounded loads, in percent of the members' average load.
 pub const BOUND_PERCENT: u64 = 125;
 
 /// A way to assign messages to brokers.
@@ -125,10 +125,11 @@ pub struct Ring {
     pub epoch: u32,
     /// The brokers that belong to it.
     pub members: NodeSet,
-    /// The brokers that may have lost messages in a crash. The other brokers resend every message
-    /// that belongs to one of them.
+    /// The brokers that may have lost messages in a crash. For each of them, the other brokers
+    /// resend every message that it should store.
     pub fresh: NodeSet,
-    /// The running non-members, which may have messages to hand over.
+    /// The brokers that are running but are not members, for example because the user has removed
+    /// them. They may still have messages to hand over.
     pub outside: NodeSet,
     /// The placement algorithm.
     pub placement: Placement,
@@ -174,11 +175,11 @@ pub struct Table {
 }
 
 impl Table {
-    /// Computes the table of `ring`. Only a planted bug uses a `seed` other than 0, which moves the
-    /// points.
+    /// Computes the table of `ring`. `seed` is normally 0. A planted bug passes another value,
+    /// which moves the points.
     ///
     /// # Panics
-    /// If there is no member: a ring always has one.
+    /// If `ring` has no members.
     #[must_use]
     pub fn new(ring: Ring, seed: u64) -> Self {
         assert!(!ring.members.is_empty(), "a ring has a member");
@@ -227,8 +228,9 @@ impl Table {
         self.places[if next < self.places.len() { next } else { 0 }]
     }
 
-    /// Returns the index of the first point at or after `from`. Points are hashes and so are spread
-    /// about evenly: the search starts at the interpolated index, a few steps from the result.
+    /// Returns the index of the first point at or after `from`. Points are hashes, so they are
+    /// spread about evenly. The search therefore starts at a guess: if `from` is a third of the way
+    /// round the circle, it starts a third of the way through the list.
     fn next_point(&self, from: u64) -> usize {
         let even = ((from >> 32) * self.points.len() as u64) >> 32;
         let mut next = usize::try_from(even).unwrap_or(0);
@@ -241,8 +243,8 @@ impl Table {
         next
     }
 
-    /// Computes a message's brokers: lists the members in the key's order, skips `shift` of them,
-    /// and takes the next `copies`. The first of those is the owner.
+    /// Computes a message's brokers. Lists the members, starting with the one that `key` maps to.
+    /// Then skips `shift` of them and takes the next `copies`. The first one taken is the owner.
     fn look_up(&self, placement: Placement, key: Key, shift: u8) -> Places {
         let count = self.members.len();
         let mut order = [NodeId(0); MAX_BROKERS];

@@ -64,7 +64,8 @@ pub enum Setting {
     Sync,
     /// Whether an acknowledgement still counts after the visibility timeout.
     LateAcks,
-    /// Whether acknowledgements are answered, and repeated until they are.
+    /// Whether a broker answers each acknowledgement. The consumer then repeats an acknowledgement
+    /// until the answer arrives.
     ConfirmedAcks,
     /// Whether a consumer extends the visibility timeout of the messages that it holds.
     Extending,
@@ -186,8 +187,9 @@ pub struct Features {
 }
 
 impl Default for Features {
-    /// Returns the defaults. They must never change, because links omit settings that have these
-    /// values. Times are a tenth or less of those in production, so that a user can wait for them.
+    /// Returns the defaults. They must never change, because links to saved runs omit settings that
+    /// have these values. Times are a tenth or less of those in production systems, so that a user
+    /// does not have to wait long to see a timeout.
     fn default() -> Self {
         Self {
             visibility_us: 500 * MILLISECOND_US,

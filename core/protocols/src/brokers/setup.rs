@@ -22,7 +22,7 @@ pub const RETRY_US: u64 = 100 * MILLISECOND_US;
 pub struct Layout {
     /// The number of brokers.
     pub brokers: u8,
-    /// The number of brokers on the initial ring, counted from the first.
+    /// The number of brokers on the initial ring. With 3, the first three brokers are on it.
     pub members: u8,
     /// The number of consumers.
     pub consumers: u8,

@@ -4,9 +4,10 @@
 //! the result of applying all entries in order. After a crash, it is rebuilt from the part of the
 //! file that reached the disk.
 //!
-//! Finished messages stay in the store. This lets the broker deduplicate a repeated put, and ignore
-//! a returning broker's stale copy, which would otherwise revive the message. A real store would
-//! compact its file; this one does not, because runs are short.
+//! Finished messages stay in the store, for two reasons. The broker can still deduplicate a
+//! repeated put. It can also ignore a stale copy from a returning broker, which would otherwise
+//! cause another delivery. A real store would compact its file; this one does not, because runs are
+//! short.
 
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared::SharedList;
@@ -24,14 +25,14 @@ pub enum Entry {
     Delivered(Id, u32),
     /// A message's state changed.
     StateChanged(Id, State),
-    /// All brokers to which this one must copy a message have confirmed it.
+    /// Every broker that needs a copy of a message from this broker has confirmed it.
     Replicated(Id),
     /// A new ring requires more copies of a message.
     Unreplicated(Id),
     /// A message was deleted.
     Forgotten(Id),
-    /// This broker was full and passed a put on (bounded loads): the put's producer, its number,
-    /// and how many brokers it skips on the ring.
+    /// This broker was full and passed a put on (bounded loads). The fields are the producer, the
+    /// producer's number for the message, and the number of brokers that the put skips on the ring.
     PassedOn(NodeId, u32, u8),
     /// The broker has adopted a ring.
     Ring(Ring),
@@ -117,7 +118,8 @@ impl Store {
         self.records.iter().map(|(id, record)| (*id, record))
     }
 
-    /// Returns the newest stored message that a put has created.
+    /// Returns the message stored for the put `number` of `producer`. If retries have created
+    /// duplicates, returns the newest one.
     #[must_use]
     pub fn of_put(&self, producer: NodeId, number: u32) -> Option<(Id, &Record)> {
         let named = |copy| Id::new(producer, number, copy);

@@ -1,11 +1,13 @@
 //! Puts and replication: how a broker accepts messages and copies them to other brokers.
 //!
-//! A *put* is a producer's request to store a message. The ring assigns each message to `copies`
-//! brokers, its *replicas*; one of them, the *owner*, delivers it. The owner copies the message to
-//! the other replicas, and each of those copies it to the owner. A broker that is not a replica
-//! copies it to all replicas, and then deletes it. A change therefore reaches every replica,
-//! whichever broker learns of it first. If two brokers disagree on a message's [`State`], the
-//! higher state wins.
+//! A *put* is a producer's request to store a message. The ring assigns each message to as many
+//! brokers as the setting `copies` says. These are its *replicas*; one of them, the *owner*,
+//! delivers it.
+//!
+//! The owner copies the message to the other replicas, and each of those copies it to the owner. A
+//! broker that is not a replica copies the message to all replicas, and then deletes it. A change
+//! therefore reaches every replica, whichever broker learns of it first. If two brokers disagree on
+//! a message's [`State`], the higher state wins.
 
 use std::rc::Rc;
 
@@ -37,7 +39,8 @@ impl Broker {
         kernel: &mut Kernel<'_>,
     ) {
         let Content { producer, number, key, ref draft } = **content;
-        // Inactive: this broker's ring may be outdated. Drop the put; the producer will retry.
+        // Inactive: this broker is back from a restart or a long pause, so its ring may be
+        // outdated. Drop the put; the producer will retry.
         if !self.is_active {
             return;
         }
@@ -71,9 +74,10 @@ impl Broker {
         let copy = known.map_or(copy, |(id, _)| id.copy().saturating_add(1));
         let id = Id::new(producer, number, copy);
         let keeps_order = self.setup.features.ordered && draft.group.is_some();
-        // Bounded loads: a broker at the bound passes the put on clockwise (Mirrokni, Thorup and
-        // Zadimoghaddam, 2016). A retry follows the first attempt. Ordered groups are exempt,
-        // because each needs a single owner.
+        // Bounded loads: a full broker passes the put on clockwise (Mirrokni, Thorup and
+        // Zadimoghaddam, 2016). A retry goes to the same broker as the first attempt, so that it
+        // can be deduplicated there. A message of an ordered group is never passed on, because the
+        // whole group needs a single owner.
         if self.table.ring().placement == Placement::Bounded && !keeps_order {
             let onward = self.store.passed(producer, number).filter(|onward| *onward > shift);
             let onward = onward.unwrap_or_else(|| self.shift_to_free_broker(key, shift));
@@ -98,10 +102,10 @@ impl Broker {
         };
         self.trace(kernel, Note::Accepted(id));
         self.append(Entry::Stored(id, record.clone()));
-        // A retry, or a put sent under an earlier ring, may have reached another owner first, which
-        // may have delivered it. Such a message, and any message of an ordered group, is queued
-        // only if `may_deliver` allows it; otherwise it waits until the handover after the ring
-        // change has ended.
+        // Queue the message at once if it is a first attempt, was sent under the current ring, and
+        // is not in an ordered group. Otherwise a previous owner may have delivered it already, or
+        // may hold an earlier message of its group. So ask `may_deliver`; if that returns `false`,
+        // the message is queued when the handover ends.
         let is_new = attempt.number == 0 && attempt.epoch == self.table.ring().epoch;
         if is_new && !keeps_order || self.may_deliver(&record) {
             self.queue.add(id, &record, self.setup.features.ordered);
@@ -119,8 +123,9 @@ impl Broker {
         !forgotten && now_us.saturating_sub(record.taken_us) < self.setup.features.dedup_us
     }
 
-    /// Returns how many brokers a message must skip clockwise, at least `shift`, to reach one below
-    /// the load bound. Returns `shift` if there is no such broker.
+    /// Returns how many brokers a message must skip clockwise to reach one below the load bound.
+    /// The search starts at `shift`, the number skipped so far. Returns `shift` if all brokers are
+    /// full.
     fn shift_to_free_broker(&self, key: Key, shift: u8) -> u8 {
         if self.setup.has(Bug::BoundForgotten) {
             return shift;
@@ -170,7 +175,7 @@ impl Broker {
             // A replica copies to the owner, which reaches the rest.
             true => NodeSet::of(owner),
             false if self.setup.has(Bug::NeverGivenBack) => NodeSet::EMPTY,
-            // Any other broker copies to all of them, and then deletes the message.
+            // A broker that is not a replica copies to all replicas, and then deletes the message.
             false => all,
         }
     }
@@ -208,7 +213,8 @@ impl Broker {
         have >= needed || self.setup.has(Bug::OneCopyEnough)
     }
 
-    /// Replies to a message's waiting producer and consumer, once enough brokers have confirmed it.
+    /// Replies to the producer and the consumer that wait for news of a message, once enough
+    /// brokers store the message in its current state.
     pub(super) fn answer_clients(&mut self, id: Id) {
         if !self.puts.contains(&id) && !self.acks.contains_key(&id) || !self.is_confirmed(id) {
             return;
@@ -253,7 +259,8 @@ impl Broker {
         true
     }
 
-    /// Stores a batch of copies from another broker, and replies with the state of each here.
+    /// Stores a batch of copies from another broker. Replies with the state that each message now
+    /// has on this broker.
     pub(super) fn store_copies(
         &mut self,
         from: NodeId,
@@ -294,9 +301,9 @@ impl Broker {
                 self.replicate(id);
             }
         }
-        // The sender evidently stores the message, so count it as having confirmed. Do not if it
-        // still has to learn from us that the state is higher, or that a consumer holds the
-        // message.
+        // The sender has sent the message, so it stores it: count this as its confirmation. The
+        // exception is a sender that lacks news from us: our state is higher, or only we know that
+        // a consumer may hold the message. That sender still needs our copy.
         let state = self.store.get(id).map(|known| known.state);
         let is_waiting = state == Some(State::Waiting);
         let is_news = is_waiting && !is_in_flight && self.may_be_in_flight(id, self.now_us(kernel));
@@ -310,8 +317,8 @@ impl Broker {
         self.answer_clients(id);
     }
 
-    /// Keeps the earlier turn (position in the order of delivery) if two brokers, one with an
-    /// outdated ring, have accepted the same put.
+    /// Keeps the earlier of two turns (positions in the order of delivery) of one message. Two
+    /// brokers can accept the same put if one has an outdated ring, and each then assigns a turn.
     fn keep_earlier_turn(&mut self, id: Id, other: &Record, kernel: &Kernel<'_>) {
         let Some(known) = self.store.get(id).cloned() else { return };
         let is_free = known.state == State::Waiting && self.queue.in_flight(id).is_none();
@@ -347,7 +354,8 @@ impl Broker {
         }
     }
 
-    /// Handles another broker's confirmation of a batch, with the state of each message there.
+    /// Handles another broker's confirmation of a batch. `held` lists the state that each message
+    /// has on that broker.
     pub(super) fn receive_copied(
         &mut self,
         from: NodeId,
