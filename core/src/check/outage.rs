@@ -9,7 +9,7 @@ use crate::sim::random::Probability;
 use crate::sim::time::LONGEST_RUN_US;
 use crate::sim::world::World;
 
-/// The number of a protocol's longest timeouts after which unfinished work is overdue.
+/// Unfinished work is overdue after this many times the protocol's longest timeout.
 pub const OVERDUE_TIMEOUTS: u64 = 10;
 
 /// Work that a progress check requires, and that has waited for too long.
@@ -41,20 +41,23 @@ pub(crate) fn hung<P: Process>(world: &World<P>, nodes: NodeSet) -> NodeSet {
     nodes.iter().filter(is_hung).collect()
 }
 
-/// Lists those of `nodes` that wait for a hung disk. Such a node sends nothing more, whereas one
-/// that has not written since its disk hung still works.
+/// Lists those of `nodes` that are *stalled*: they wait for a write to a hung disk, and so send
+/// nothing more. A node that has not written since its disk hung still works.
 pub(crate) fn stalled<P: Process>(world: &World<P>, nodes: NodeSet) -> NodeSet {
     hung(world, nodes).iter().filter(|id| world.node(*id).disk.is_behind()).collect()
 }
 
-/// Tells whether the links between two nodes are cut in both directions, without a detour.
+/// Tells whether two nodes are partitioned: their links are cut in both directions, and no other
+/// route connects them.
 pub(crate) fn are_apart<P: Process>(world: &World<P>, one: NodeId, other: NodeId) -> bool {
     !world.link(one, other).up && !world.link(other, one).up && !world.has_route(one, other)
 }
 
-/// Returns the largest group of `servers` that run, are not stalled, and reach each other but no
-/// other such server. This group sees the other servers as crashed. Returns `None` if a partial
-/// partition leaves no such groups.
+/// Returns the largest group of `servers` that can work together. Its members run, are not stalled,
+/// and all reach each other. To the group, every other server looks crashed.
+///
+/// Returns `None` if the servers do not split into separate groups, as when A reaches B and B
+/// reaches C, but A does not reach C.
 pub(crate) fn working<P: Process>(world: &World<P>, servers: NodeSet) -> Option<NodeSet> {
     let running: NodeSet = servers.iter().filter(|id| world.node(*id).runs()).collect();
     let running = running.minus(stalled(world, servers));
@@ -77,8 +80,8 @@ pub(crate) fn are_connected<P: Process>(world: &World<P>, nodes: NodeSet) -> boo
     nodes.iter().all(|from| nodes.without(from).iter().all(|to| world.link(from, to).up))
 }
 
-/// Returns the longest that a sync can take, like [`World::max_sync_us`], but without the hung
-/// disks of `servers`: see [`stalled`].
+/// Returns the longest that a disk sync can take, like [`World::max_sync_us`]. Ignores the hung
+/// disks of `servers`, because a server that waits for one counts as [`stalled`], not as slow.
 pub(crate) fn max_sync_us<P: Process>(world: &World<P>, servers: NodeSet) -> u64 {
     if world.max_sync_us() < LONGEST_RUN_US {
         return world.max_sync_us();

@@ -1,10 +1,13 @@
 //! The longest silence that each heartbeat detector allows. Turning the φ threshold into a deadline
 //! lets a node set one timer instead of polling φ.
 //!
-//! φ is a suspicion level that grows with the silence. A node is declared failed when φ reaches the
-//! threshold Φ. The mean and the standard deviation are those of recent heartbeat intervals, and
-//! z(Φ) is the number of deviations above the mean at which φ reaches Φ. The paper is Hayashibara
-//! et al., 2004.
+//! φ is a suspicion level that grows with the silence (Hayashibara et al., 2004). A node is
+//! declared failed when φ reaches the threshold Φ.
+//!
+//! In the table, the mean and the standard deviation are those of recent heartbeat intervals. z(Φ)
+//! is the number of deviations above the mean at which φ reaches Φ: in the paper, z(8) is about
+//! 5.6. *Beat* is the heartbeat interval. *Pause* and *floor* are Akka's settings for a tolerated
+//! pause of the sender and for the minimum deviation.
 //!
 //! | Rule | Allowed silence | In real systems |
 //! |---|---|---|
@@ -53,7 +56,8 @@ pub fn learns(by: Detector, interval_us: u64, failed: bool, setup: &Setup) -> bo
     match by {
         // Every interval counts (Hayashibara et al.).
         Detector::Phi => true,
-        // Skip the interval of a false positive (Akka): it would slow detection for a long time.
+        // Skip the interval that caused a false positive (Akka). Such a long interval would raise
+        // the mean and the deviation, and so delay detection while it is in the window.
         Detector::PhiAkka => !failed || setup.has(Bug::PauseLearned),
         // Skip intervals above a maximum (Cassandra), here two heartbeat intervals.
         Detector::PhiCassandra => interval_us <= 2 * setup.features.beat_us,

@@ -1,8 +1,8 @@
 //! Planted bugs: rules of the detectors that can be broken on purpose. Links to saved runs store a
 //! bug's index in `ALL`: **never reorder the bugs, and add new ones last.**
 //!
-//! A named check detects each bug, and no assertion depends on a rule that a bug breaks. Many of
-//! the bugs occurred in real systems.
+//! Each bug is detected by a named check. No assertion depends on a rule that a bug breaks, so a
+//! bug does not cause a panic. Many of the bugs occurred in real systems.
 
 use lockstep_kernel::planted::{Planted, planted_bugs};
 
@@ -28,12 +28,13 @@ planted_bugs! {
         AccuserCountsTwice = "accuser_counts_twice",
         /// A helper pings the target but does not forward the ack.
         HelperKeepsAck = "helper_keeps_ack",
-        /// Akka's φ learns the silence that caused a false positive as a normal interval.
+        /// After a false positive, Akka's φ records the long silence as a normal heartbeat
+        /// interval.
         PauseLearned = "pause_learned",
         /// Intervals are measured with the wall clock, which can jump.
         WallClock = "wall_clock",
-        /// After its own pause, a node blames others for the silence before it reads the messages
-        /// that arrived meanwhile.
+        /// A node that wakes from a pause checks its deadlines before it reads its waiting
+        /// messages. So it blames other nodes for a silence that its own pause caused.
         BlamesOthers = "blames_others",
         /// A heartbeat that is older than the latest one counts as new.
         LateBeatRevives = "late_beat_revives",
@@ -53,7 +54,7 @@ planted_bugs! {
         SuspicionRunsOn = "suspicion_runs_on",
         /// A helper's nack counts as an ack from the target.
         NackIsAck = "nack_is_ack",
-        /// Lifeguard's score does not decrease when a probe is answered.
+        /// Lifeguard's local health score does not improve (decrease) when a probe is answered.
         DoubtStays = "doubt_stays",
         /// Claims that a node is alive are accepted but not gossiped.
         GoodNewsKept = "good_news_kept",

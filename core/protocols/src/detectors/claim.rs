@@ -2,8 +2,10 @@
 //!
 //! Each node has an *incarnation number*, which only that node increments. Of two claims about a
 //! node, the one with the higher incarnation wins. At equal incarnations, failed overrides suspect,
-//! and suspect overrides alive. Nodes that have received the same claims therefore agree, whatever
-//! the order of arrival, and a suspect can refute a suspicion only with a higher incarnation.
+//! and suspect overrides alive. For example, "suspect at 3" overrides "alive at 3", so the suspect
+//! must announce "alive at 4" to refute it.
+//!
+//! Nodes that have received the same claims therefore agree, whatever the order of arrival.
 //!
 //! This is the rule of the memberlist library. In the paper (SWIM §4.2), the claim that a node has
 //! failed (*Confirm*) overrides every other, whatever its incarnation, so it can never be refuted.

@@ -9,8 +9,8 @@ use super::setup::Setup;
 
 /// The maximum number of queued rumours that one message piggybacks.
 const MAX_RUMOURS: usize = 6;
-/// The factor in the number of times that a rumour is sent: `RetransmitMult` in memberlist, a SWIM
-/// library.
+/// The number of times that a node sends each rumour in a cluster of up to 9 nodes. This is
+/// `RetransmitMult` in memberlist, a SWIM library.
 const RETRANSMIT_MULT: u32 = 4;
 
 /// A rumour in the gossip queue, and the number of times that it has been sent.
@@ -21,7 +21,7 @@ pub(super) struct QueuedRumour {
 }
 
 /// Returns how many times each node sends a rumour: `factor` times the number of decimal digits in
-/// the cluster size (memberlist).
+/// the cluster size (memberlist). With a factor of 4, that is 4 for 9 nodes and 8 for 10 nodes.
 const fn retransmit_limit(factor: u32, nodes: u64) -> u32 {
     match nodes.checked_ilog10() {
         Some(digits) => factor * (digits + 1),

@@ -45,9 +45,11 @@ impl Group {
 /// A node's durable state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Kept {
-    /// The node's generation, which increases with every restart, when it wrote this state.
+    /// The node's generation at the time of this write. The generation increases with every
+    /// restart.
     pub life: u64,
-    /// The incarnation number for each group after the next restart, so that other nodes accept the
-    /// restarted node at once. 0 if incarnation numbers are not stored.
+    /// The incarnation numbers to use after the next restart, for SWIM and for Lifeguard. Each is
+    /// above the number in use, so that other nodes accept the restarted node at once. Both are 0
+    /// if incarnation numbers are not stored.
     pub incarnations: [u32; 2],
 }

@@ -1,16 +1,15 @@
 //! A node's membership list in SWIM or Lifeguard, and the rules that update it.
 //!
 //! A *claim* says that a node is alive, suspect or failed at an incarnation number. A *rumour* is a
-//! claim that spreads by gossip. A *full sync* exchanges whole lists. memberlist is the library
-//! that this code follows.
+//! claim that spreads by gossip. In a *full sync*, two nodes exchange their whole lists.
 //!
-//! Unlike in the papers, a node that is considered failed may still refute that, as in memberlist
-//! ([`claim`](super::claim)). Where the papers leave a choice:
+//! This code follows the memberlist library. So, unlike in the papers, a node can refute even the
+//! claim that it has failed ([`claim`](super::claim)). Where the papers leave a choice:
 //!
 //! - A failed node is forgotten after a while, as in memberlist. Only a message from the node
 //!   itself brings it back.
-//! - An ack carries the sender's claim about the receiver if that claim overrides the receiver's
-//!   own, so that the receiver can refute it.
+//! - If A considers B suspect or failed and B pings A, then A's ack tells B so. B can then refute
+//!   the claim. Likewise, A tells a restarted B the higher incarnation that B had before.
 //! - A full sync may go to any node, even a failed one. Otherwise the two sides of a long partition
 //!   would never merge again.
 
@@ -63,7 +62,7 @@ pub struct Membership {
     pub(super) indirect_probes: Vec<IndirectProbe>,
     /// The gossip queue.
     pub(super) rumours: Vec<QueuedRumour>,
-    /// Lifeguard's local health score.
+    /// Lifeguard's local health score: evidence that this node itself is slow. 0 is healthy.
     pub(super) score: u8,
     /// The sequence number of the last ping.
     pub(super) pings: u32,
@@ -205,9 +204,11 @@ impl Membership {
         self.arm(setup, kernel);
     }
 
-    /// Sends `speech` with piggybacked rumours (SWIM §4.1). `spoken` is the incarnation that the
-    /// receiver has just announced, if any. If our claim about the receiver overrides that, the
-    /// message carries the claim too.
+    /// Sends `speech` with piggybacked rumours (SWIM §4.1).
+    ///
+    /// `spoken` is the incarnation that the receiver has just announced, if any. If our claim about
+    /// the receiver overrides "alive at `spoken`", the message also carries our claim, so that the
+    /// receiver can refute it.
     pub(super) fn send_with_gossip(
         &mut self,
         to: NodeId,
@@ -375,7 +376,10 @@ impl Membership {
     }
 
     /// Handles a claim about this node. Refutes an accusation by raising the node's incarnation
-    /// number (SWIM §4.2). Also raises it above any higher number from before a restart.
+    /// number (SWIM §4.2).
+    ///
+    /// A restarted node may also hear that it is alive at a higher number than its own. That number
+    /// is from before the restart, and the node raises its own above it.
     fn handle_own_claim(&mut self, claim: Claim, setup: &Setup, kernel: &mut Kernel<'_>) {
         let Claim { incarnation, opinion } = claim;
         let is_accused = opinion != Opinion::Alive && incarnation >= self.incarnation;

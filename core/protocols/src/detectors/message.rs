@@ -42,8 +42,8 @@ pub enum Speech {
     Ack(u32),
     /// A ping-req: asks a helper to ping this node on the sender's behalf.
     PingRequest(u32, NodeId),
-    /// A helper's report that the target has not answered. It shows that the helper itself is
-    /// reachable. Only Lifeguard sends it.
+    /// A helper's report that the target has not answered. It shows the prober that the helper is
+    /// reachable. Only Lifeguard sends nacks.
     Nack(u32),
     /// A full sync, which carries the sender's whole membership list. `true` asks for the
     /// receiver's list in return.
@@ -55,8 +55,8 @@ pub enum Speech {
 pub enum Packet {
     /// A heartbeat.
     Heartbeat {
-        /// The sender's generation, as in Cassandra: its start time on its own clock, but always
-        /// higher than before a restart.
+        /// The sender's generation, as in Cassandra: a number that increases with every restart. It
+        /// lets the receiver tell a restarted sender from a delayed heartbeat.
         life: u64,
         /// The sequence number within the generation, from 1.
         number: u32,

@@ -23,10 +23,12 @@
 //! The nodes also run jobs for each other, to show that heartbeats do not prove that a node is
 //! doing its work.
 //!
-//! - [`normal`], [`window`], [`accrual`]: the deadlines for a silence. [`watch`]: one node's record
-//!   of another's heartbeats.
+//! - [`watch`]: one node's record of another node's heartbeats.
+//! - [`window`], [`normal`], [`accrual`]: how long a node may be silent before it counts as failed.
 //! - [`claim`], [`suspicion`], [`membership`] with `probing` and `gossip`: SWIM and Lifeguard.
-//! - [`worker`]: the jobs. [`node`]: the process that combines all parts. [`kernel`]: its context.
+//! - [`worker`]: the jobs.
+//! - [`node`]: the process that combines all parts.
+//! - [`kernel`]: the types through which a node uses the simulator.
 //! - [`message`], [`note`], [`opinion`]: messages, trace events and verdicts.
 //! - [`setting`], [`bug`], [`setup`], [`old`]: configuration.
 

@@ -25,7 +25,8 @@ pub struct Node {
     setup: Setup,
     /// The settings from which the current deadlines and timers were computed.
     applied_settings: Features,
-    /// The generation: the start time on the node's clock, but always higher than before a restart.
+    /// The generation, a number that increases with every restart. It is the start time on the
+    /// node's clock, or the previous generation plus 1 if that is higher.
     life: u64,
     /// The time of the next heartbeat, on the steady clock.
     beat_us: u64,
@@ -168,7 +169,8 @@ impl Node {
                 if kernel.rules().has(OldRule::GenerationByClock) {
                     kernel.send_without_sync(to, heartbeat);
                 } else {
-                    // Wait until the generation is on disk, so that a restart picks a higher one.
+                    // `send` holds the heartbeat until the generation is on disk. A restart then
+                    // picks a higher generation than any that the other nodes have seen.
                     kernel.send(to, heartbeat);
                 }
             }
@@ -262,8 +264,9 @@ impl Node {
             self.group(group).incarnation() != before && !self.setup.has(Bug::NumberKeptOnce);
         let replies_first =
             kernel.rules().has(OldRule::NumberSentFirst) || self.setup.has(Bug::NumberSentFirst);
-        // The reply carries the new incarnation. A message waits only for earlier writes, so the
-        // write comes first. Otherwise the node could reuse the number after a crash.
+        // The reply carries the new incarnation, so the number must reach the disk first. Otherwise
+        // the node could reuse it after a crash. A message waits only for writes issued before it,
+        // so the write is issued before the reply.
         if must_write && !replies_first {
             self.persist(kernel);
         }

@@ -2,8 +2,9 @@
 //! heartbeat arrives even later than now (Hayashibara et al., "The φ accrual failure detector",
 //! 2004).
 //!
-//! A silence is measured as `z`, the number of standard deviations above the mean. Tables map `z`
-//! to φ, because runs must be identical on every platform and floating-point results are not.
+//! A silence is measured as `z`, the number of standard deviations above the mean. Integer tables
+//! map `z` to φ. Floating-point results could differ between platforms, and runs must be identical
+//! on all of them.
 
 /// The distance between two table entries, in thousandths of φ.
 const STEP: u64 = 500;
@@ -15,8 +16,8 @@ const MAX: u64 = 32 * STEP;
 pub enum Tail {
     /// The tail of the normal distribution.
     Normal,
-    /// Akka's approximation: `1 / (1 + e^(z (1.5976 + 0.070566 z²)))`. It is too small for large
-    /// `z`, so Akka's φ is greater than the paper's there.
+    /// Akka's approximation: `1 / (1 + e^(z (1.5976 + 0.070566 z²)))`. For large `z` it
+    /// underestimates the probability, so Akka's φ is then greater than the paper's.
     Logistic,
 }
 

@@ -18,8 +18,8 @@ pub enum Evidence {
     Heartbeat {
         /// The heartbeat's sequence number.
         number: u32,
-        /// The length of the silence that the heartbeat ended, in microseconds. The detector would
-        /// have had to allow this much.
+        /// The length of the silence that the heartbeat ended, in microseconds. To avoid its
+        /// mistake, the detector would have had to wait this long.
         silent_us: u64,
     },
     /// A message other than a heartbeat, if the setting `any_traffic` is on. It ended a silence of
@@ -59,8 +59,8 @@ pub enum Note {
     Cleared(NodeId, Detector, Evidence),
     /// A failed node is removed from the membership list.
     Forgotten(NodeId, Detector),
-    /// This node has learned that it is suspected or considered failed, and refutes that with this
-    /// incarnation number.
+    /// This node has learned that it is suspected or considered failed, and refutes the accusation.
+    /// The number is its new incarnation.
     Objected(Detector, u32),
     /// A ping got no ack in time, so helpers are asked to probe the node.
     HelpersAsked(NodeId, Detector),

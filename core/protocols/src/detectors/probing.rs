@@ -183,8 +183,9 @@ impl Membership {
             return self
                 .adjust_health_score(if setup.has(Bug::DoubtStays) { 0 } else { -1 }, kernel);
         }
-        // Failed probe: raise the score for each missing nack, or by 1 if no helper was asked. The
-        // fault may be that messages do not reach this node (Lifeguard, as in memberlist).
+        // Failed probe: raise the score by 1 for each helper that sent no nack, or by 1 if no
+        // helper was asked. A helper should reply even if the target is down, so its silence
+        // suggests that this node is the faulty one (Lifeguard, as in memberlist).
         let silent = i8::try_from(probe.helpers.saturating_sub(probe.nacks)).unwrap_or(i8::MAX);
         self.adjust_health_score(if probe.helpers == 0 { 1 } else { silent }, kernel);
         let Claim { incarnation, opinion } = self.member(probe.target).claim;
@@ -214,8 +215,9 @@ impl Membership {
         self.send_with_gossip(target, Speech::Ping(number), None, setup, kernel);
     }
 
-    /// Returns the next probe target. Each round probes every member once, in a new random order,
-    /// which bounds the time between two probes of a member (SWIM §4.3).
+    /// Returns the next probe target. Each round probes every member once, in a new random order.
+    /// Unlike a random choice in each period, this bounds the time between two probes of a member
+    /// (SWIM §4.3).
     fn next_target(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) -> Option<NodeId> {
         let is_probed = |node: &NodeId| {
             matches!(self.members[node.index()].claim.opinion, Opinion::Alive | Opinion::Suspect)

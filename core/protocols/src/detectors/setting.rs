@@ -68,8 +68,8 @@ pub enum Setting {
     PingTimeout,
     /// SWIM: the number of helpers per indirect probe.
     Helpers,
-    /// SWIM: the number of periods that a suspect has to refute the suspicion, in a cluster of up
-    /// to ten nodes. 0 allows no refutation.
+    /// SWIM: the number of periods that a suspect has to refute the suspicion. Clusters of more
+    /// than ten nodes scale it up. With 0, a failed probe declares its target failed at once.
     Suspicion,
     /// SWIM: the interval at which a node exchanges its whole membership list with another node, in
     /// milliseconds. 0 means never.

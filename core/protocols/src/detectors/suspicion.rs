@@ -1,8 +1,8 @@
 //! Suspicion timeouts: how long a suspect has to refute a suspicion.
 //!
 //! SWIM waits for a fixed time (SWIM §4.2). Lifeguard starts with six times as long, because a lone
-//! accuser may itself be unhealthy, and shortens the wait with each independent accuser. The
-//! formulas are those of the memberlist library.
+//! accuser may itself be unhealthy. Each further node that suspects the same member shortens the
+//! wait. The formulas are those of the memberlist library.
 
 use lockstep_kernel::node_set::NodeSet;
 

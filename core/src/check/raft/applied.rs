@@ -1,13 +1,13 @@
 //! Checks State Machine Safety (Raft, figure 3), and that each command is executed exactly once
 //! (dissertation §6.3).
 //!
-//! The first server to apply an index defines its record, and all others are compared with that. A
-//! server that starts from a snapshot is compared at the snapshot's last index.
+//! The first server to apply an index sets the expected entry for that index. Every other server is
+//! compared with it. A server that starts from a snapshot is compared at the snapshot's last index.
 //!
-//! A *ledger* counts the commands that should have been executed. It processes each entry when it
-//! is first applied. It keeps its own copy of the client sessions, which no snapshot or crash can
-//! lose. A server with a higher count has executed a command twice; a server with a lower count has
-//! skipped a new command.
+//! A *ledger* counts the commands that should have been executed, adding each entry when it is
+//! first applied. The ledger keeps its own copy of the client sessions, which no snapshot or crash
+//! can lose. A server that has executed more commands than the ledger counts has executed one
+//! twice. A server that has executed fewer has skipped a new command.
 
 use litemap::LiteMap;
 
@@ -142,7 +142,7 @@ impl Applied {
     }
 }
 
-/// Checks that a server which has applied exactly its snapshot's entries has the snapshot's state.
+/// Checks that a server's state machine equals its snapshot, if it has applied no later entry.
 fn check_snapshot<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) {
     let Look { server, now, world, .. } = *look;
     let snapshot = server.snapshot().filter(|snapshot| snapshot.last_index() == now.last_applied);
@@ -152,8 +152,8 @@ fn check_snapshot<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) 
     }
 }
 
-/// Records that a command was executed twice. If its request may have arrived twice, only a session
-/// could have prevented that, so the failure is no violation.
+/// Records that a command was executed twice. This is no violation if the request may have arrived
+/// twice, because only a client session could then have prevented it.
 fn report_duplicate<S: StateMachine>(
     look: &Look<'_, S>,
     place: (Option<u64>, Option<Index>),

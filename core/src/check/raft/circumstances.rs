@@ -1,16 +1,19 @@
 //! Tracks the assumptions of Raft's checks: which features are on, and whether clocks are accurate.
 //!
-//! Only choices change settings and clocks, so they are inspected only after a choice.
+//! Settings and clocks change only through a *choice*, an intervention in the run. So they are
+//! inspected only after a choice.
 //!
-//! A clock that jumped or drifted too far can cause a failure much later. So it voids the
-//! guarantees that depend on clocks for the rest of the run. A feature that is switched back on
-//! counts only once everything that began without it has ended.
+//! A clock that jumped or drifted too far can cause a failure much later. So the checks that depend
+//! on clocks are *void* (not applicable) for the rest of the run. A feature that is switched back
+//! on counts only after a delay, because operations that began without it must end first.
 //!
-//! For a lease, a timer that is fired early is the same as a clock jump: the lease assumes that a
-//! server which hears from a leader does not campaign (dissertation §6.4.1). The votes of the other
-//! servers do not depend on that timer.
+//! A lease assumes that a server does not campaign while it hears from a leader (dissertation
+//! §6.4.1). An election timer that is fired early breaks this assumption, so for leases it counts
+//! as a clock jump. It does not count for leader stickiness, because the other servers still refuse
+//! their votes.
 //!
-//! Tuned timeouts break the same assumption: followers campaign and vote before the lease expires.
+//! Election timeouts that are tuned to the network break the same assumption: they may be so short
+//! that followers campaign and vote before the lease expires.
 
 use super::Findings;
 use super::RaftCheck;
@@ -26,7 +29,8 @@ use crate::sim::world::World;
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Circumstances {
     pub features: Features,
-    /// The true time at which check quorum was switched on, in microseconds.
+    /// The time at which check quorum was switched on, in microseconds of true time (the
+    /// simulator's clock, not a node's).
     guarded_since_us: Option<u64>,
     /// The time for which check quorum must be on before it protects leases, in microseconds.
     guard_us: u64,

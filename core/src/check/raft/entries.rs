@@ -1,9 +1,11 @@
 //! A record of every entry that any server has stored, in the form in which it was first stored.
 //!
 //! Compaction drops entries from a log, sometimes in the step that applies them. This record keeps
-//! them. An entry that is still in a log is read from that log. A dropped entry is found by walking
-//! back from the log's base: each record holds the previous entry's term, and an index and a term
-//! identify an entry (the Log Matching Property).
+//! them. An entry that is still in a log is read from that log.
+//!
+//! A dropped entry is found by walking back from the snapshot's last entry. An index and a term
+//! identify an entry (the Log Matching Property). So each recorded entry holds the term of the
+//! entry before it, which is enough to look that one up.
 
 use litemap::LiteMap;
 
@@ -57,7 +59,8 @@ pub(super) struct Stored {
 pub(super) struct Entries {
     /// For each index, the first entry that any server stored there.
     first: SharedList<Stored>,
-    /// Entries with another term at the same index. They are rare: each needs a conflict.
+    /// Entries whose term differs from that of the first entry at their index. They are rare,
+    /// because they arise only when logs conflict.
     rivals: LiteMap<(Index, Term), Stored>,
     /// The configurations in those entries.
     configurations: LiteMap<(Index, Term), Configuration>,

@@ -1,9 +1,10 @@
 //! Checks the four properties of Raft's figure 3 that concern logs and leaders. The fifth, State
 //! Machine Safety, is in `applied`.
 //!
-//! Prefix hashes (see [`Log`]) compare two logs in one operation. Every entry ever stored is on
-//! record, so only new entries cost work. In a compacted log, the hash at the base stands for the
-//! dropped entries.
+//! A *prefix hash* covers an entry and all entries before it (see [`Log`]), so one comparison tells
+//! whether two logs agree up to an index. Every entry ever stored is on record, so only new entries
+//! need checking. In a compacted log, the hash at the *base* (the snapshot's last index) stands for
+//! the dropped entries.
 
 use litemap::LiteMap;
 
@@ -39,8 +40,8 @@ struct Elected<C: Clone> {
 pub(super) struct Figure3<C: Clone> {
     /// The leader of each term.
     leaders: LiteMap<Term, NodeId>,
-    /// Leaders elected while a leader of an earlier term is still active. The earlier leader may
-    /// yet commit entries that their logs must contain.
+    /// Leaders that were elected while a leader of an earlier term was still active. That earlier
+    /// leader may yet commit entries, and each later leader must have had them at its election.
     successors: LiteMap<Term, Elected<C>>,
     committed: SharedList<Committed>,
     /// The latest committed configuration.
@@ -137,8 +138,8 @@ impl<C: Command> Figure3<C> {
         let elected = Elected { leader: server.id(), log: server.log().clone() };
         self.check_complete(term, &elected, world, findings);
         self.successors.insert(term, elected);
-        // Only leaders commit, so a log elected in or before the oldest active leader's term needs
-        // no further check.
+        // A saved log is checked again only if a leader of an earlier term commits. So drop the
+        // logs for which no such leader is left.
         let servers = world.nodes().iter().filter_map(|node| node.process.server());
         let oldest = servers.filter(|server| server.is_leader()).map(Server::current_term).min();
         let oldest = oldest.unwrap_or(term);

@@ -19,10 +19,12 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::{Flight, World};
 
-/// A summary of one peer's messages to a server. Times are in microseconds of true time.
+/// A summary of one peer's messages to a server. Times are in microseconds on the simulator's
+/// clock.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Heard {
-    /// The highest term for which the peer was asked for a pre-vote while it heard from no leader.
+    /// The highest term for which the peer was free to grant a pre-vote: the request reached it
+    /// while it was not leading and had not recently heard from a leader.
     pub would_vote: Term,
     /// The highest term for which the peer has granted a pre-vote.
     pub pre_voted: Term,
@@ -30,7 +32,8 @@ pub(super) struct Heard {
     pub voted: Term,
     /// The last term in which the peer has replied to this server as its leader.
     pub followed: Term,
-    /// The send time of the newest such reply; `came_us` is the arrival time of the last one.
+    /// The latest send time of the peer's replies to this server as its leader. `came_us` is the
+    /// time at which the last reply arrived.
     pub sent_us: u64,
     pub came_us: u64,
     /// The highest index that the peer has acknowledged in that term.
@@ -53,8 +56,8 @@ pub(super) enum Told {
     },
     /// A request from the leader of a term to campaign at once (dissertation §3.10).
     TakeOver(NodeId, Term),
-    /// A message of a kind that most runs never see. These share a variant, so that other steps pay
-    /// for only one test.
+    /// A message of a kind that most runs never see. All such kinds share this variant for speed:
+    /// an ordinary step rules them out with one test.
     Rare(NodeId, Rare),
     Other,
 }
@@ -66,7 +69,8 @@ pub(super) enum Rare {
     Unstored(Option<Index>),
     /// A timed heartbeat from a leader of the current or a later term.
     TimedHeartbeat,
-    /// An echo that completes a round trip.
+    /// An echo: a follower's reply to a timed heartbeat, from which the leader measures a round
+    /// trip.
     Echo,
 }
 

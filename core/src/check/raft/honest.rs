@@ -1,8 +1,9 @@
 //! Log Matching and State Machine Safety among the honest servers, once some server has lied.
 //!
-//! The other records assume that an index and a term identify one entry. A leader's twins create
-//! two entries with the same index and term, and the second twin is never observed. So these checks
-//! compare the prefix hashes of honest servers directly.
+//! The other checks assume that an index and a term identify one entry. A lying server breaks this
+//! assumption: it runs as two copies, called *twins*. A leader's twins can create different entries
+//! with the same index and term, and the checks see only the first twin's state. So the checks here
+//! compare the log hashes of honest servers directly.
 
 use super::seen::Look;
 use super::{Findings, RaftCheck};
@@ -12,9 +13,11 @@ use crate::raft::state_machine::StateMachine;
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
 
-/// Tells whether a failure of `check` is meaningful when servers lie, which is so for checks of
-/// outcomes. The other checks retrace a server's decision from its peers' states and disks, where a
-/// second twin leaves no trace, so they would blame honest servers.
+/// Tells whether a failure of `check` is meaningful when servers lie. It is for checks of outcomes,
+/// such as two leaders in one term.
+///
+/// The other checks verify a server's decision against its peers' states and disks. They cannot see
+/// a second twin's state, so they would blame an honest server that relied on that twin.
 pub(super) fn applies_with_liars(check: RaftCheck) -> bool {
     check.kind() == Kind::Within
         || matches!(

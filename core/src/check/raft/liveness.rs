@@ -2,25 +2,31 @@
 //!
 //! No protocol can guarantee a decision on a fully asynchronous network (Fischer, Lynch and
 //! Paterson). Raft guarantees one once faults stop for long enough (§5.6). A run is *fault-free*
-//! while all of these hold: the only interventions are client requests; every member of the latest
-//! committed configuration is running, as is every server that a pending change makes a voter; all
-//! links between them are up; and no server that was removed, or that a pending change removes,
-//! campaigns, unless the others stick to their leader. Once that holds and the last message sent
-//! earlier has arrived, the cluster has [`BOUND`] election timeouts until
+//! while all of these hold:
+//!
+//! - the only interventions are client requests;
+//! - every member of the latest committed configuration is running, and so is every server that a
+//!   pending change makes a voter;
+//! - all links between those servers are up;
+//! - no removed server can disrupt them by campaigning. This includes a server that a pending
+//!   change removes. With leader stickiness, such campaigns are harmless.
+//!
+//! Once the run is fault-free and all earlier messages have arrived, the cluster has [`BOUND`]
+//! election timeouts to *settle*. It has settled when
 //!
 //! - one server leads, and all members follow it in its term;
-//! - the leader has committed the entries of its term that it held when the last member began to
-//!   follow it, and all members store them. A member that lags gets extra time to receive them in
-//!   batches.
+//! - the leader has committed its log, and all members store it. Only entries that the leader held
+//!   when the last member began to follow it count. If none of them is of the leader's own term,
+//!   only those already committed count. A member that lags gets extra time to catch up.
 //!
-//! The cluster must reach this state once in each fault-free period. Later requirements are in
-//! [`settled`](super::settled); a lossy network may still depose a leader, and another election may
-//! take as long.
+//! The cluster must settle only once in each fault-free period, because a lossy network may still
+//! depose a leader afterwards. The requirements on a settled cluster are in
+//! [`settled`](super::settled).
 //!
 //! Members that are down, paused, stalled on a hung disk or partitioned off are *absent*. If the
-//! others are a majority, the same is required of them (§2: "fully functional as long as any
-//! majority of the servers are operational"), unless members are being changed. That is a check of
-//! its own, [`RaftCheck::MajoritySuffices`].
+//! other members are a majority, they must still settle (§2: "fully functional as long as any
+//! majority of the servers are operational"). This is a separate check,
+//! [`RaftCheck::MajoritySuffices`]. It does not apply during a membership change.
 //!
 //! The guarantee assumes accurate clocks, and a network, disks and timeouts that let elections
 //! succeed. For the slowest link between members and the slowest write:
@@ -90,7 +96,7 @@ pub(super) struct Liveness {
     silences: Silences,
     /// The members whose disk hangs, and that have not written since.
     about_to_stall: NodeSet,
-    /// The time since which the members that can work together are no majority.
+    /// The time at which the working members stopped being a majority. `None` while they are one.
     no_majority_since_us: Option<u64>,
     /// The broken assumption about clocks, network, disks and timeouts, if any.
     obstacle: Option<Assumption>,
@@ -135,7 +141,7 @@ impl Liveness {
         self.reached
     }
 
-    /// Tells whether the cluster has settled like that while members were absent.
+    /// Tells whether the cluster has settled while members were absent and all assumptions held.
     pub(super) const fn suffices(&self) -> bool {
         self.suffices
     }
@@ -260,7 +266,8 @@ impl Liveness {
         let whom = (self.watched.minus(fault_free.absent), in_force.0);
         let is_undisturbed =
             || is_undisturbed(world, (self.watched, fault_free.absent), in_force, circumstances);
-        // With absent members, discard the results: those checks are about a full cluster.
+        // `kept` records the guarantees that a full cluster has met. While members are absent, pass
+        // a temporary value so that nothing is recorded.
         let kept = if fault_free.absent.is_empty() {
             &mut self.kept
         } else {
@@ -353,9 +360,10 @@ fn coming<S: StateMachine>(
     voters.fold(NodeSet::EMPTY, NodeSet::union)
 }
 
-/// Returns the members that an uncommitted configuration in a member's log removes. A leader with
-/// that configuration sends them nothing, not even the change. So they campaign, and can prevent
-/// its commit (§6: removed servers may disrupt the cluster).
+/// Returns the members that an uncommitted configuration in some member's log removes. A leader
+/// with that configuration sends them nothing, so they never learn of their removal. They time out
+/// and campaign, which can keep the change from committing (§6: removed servers may disrupt the
+/// cluster).
 fn leaving<S: StateMachine>(
     world: &World<Participant<S>>,
     members: NodeSet,
@@ -412,8 +420,8 @@ fn obstacle<S: StateMachine>(
     let jitter_us = delay_us - quickest_us;
     let slower = if sync_us > delay_us { Assumption::DisksSlow } else { Assumption::NetworkSlow };
     if members.len() == 1 {
-        // A single server only has to write its own vote before its timer expires again. A
-        // twentieth is for a clock that runs fast.
+        // A single server only has to write its own vote before its timer expires again. The factor
+        // 21/20 allows for a clock that runs 5 % fast.
         (sync_us * 21 >= election_min_us * 20).then_some(Assumption::DisksSlow)
     } else if !links().all(|link| rarely(link.settings.loss) && rarely(link.settings.reorder)) {
         Some(Assumption::NetworkLossy)
@@ -424,8 +432,9 @@ fn obstacle<S: StateMachine>(
         // Candidates keep splitting the vote.
         Some(Assumption::TimeoutsTight)
     } else if heartbeat_us + jitter_us > election_min_us {
-        // A follower times out between two heartbeats. The delays are below a third of the
-        // timeout here, so the heartbeat interval is above two thirds.
+        // A follower times out between two heartbeats. The heartbeat interval is to blame, not the
+        // network: the test of the round trip above has shown that delays are at most a third of
+        // the timeout.
         Some(Assumption::TimeoutsTight)
     } else {
         None

@@ -10,11 +10,13 @@
 //! - every quorum of its configuration intersects every quorum of the latest *committed* one.
 //!   Otherwise two quorums could decide independently.
 //!
-//! The second condition breaks if a change begins before the previous one is committed or, as was
-//! found in 2015, before the leader has committed an entry of its own term. A deposed leader that
-//! learns late that an entry of its term was stored is exempt: configurations committed in later
-//! terms do not apply to it. If later leaders lack the entry that it then commits, Leader
-//! Completeness fails.
+//! The second condition can break if a change begins before the previous one is committed. It can
+//! also break if a change begins before the leader has committed an entry of its own term, a bug
+//! found in 2015.
+//!
+//! A deposed leader may learn late that an entry of its term was stored, and commit it. That commit
+//! is exempt from the second condition, because configurations committed in later terms do not
+//! apply to it. If later leaders lack the entry, the Leader Completeness check fails instead.
 
 use super::Findings;
 use super::RaftCheck;
@@ -45,8 +47,9 @@ pub(super) fn observe<S: StateMachine>(
         None
     };
     let Some((configuration, behind, index)) = decision else { return };
-    // A late decision has no effect: its index is already committed, or another server has left its
-    // term. The members may have changed twice since.
+    // A commit is late if its index is already committed. An election is late if some server is
+    // already in a later term. A late decision has no effect, and the members may have changed
+    // twice since. So its quorums need not intersect those of the committed configuration.
     let left = |server: &Server<S>| now.led.is_some_and(|led| server.current_term() > led);
     let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
     let is_late = index.map_or_else(|| servers.any(left), |index| index <= known);
@@ -58,9 +61,9 @@ pub(super) fn observe<S: StateMachine>(
     }
 }
 
-/// Tells whether `behind` would be a quorum if learners voted, or if one half of a joint
-/// configuration sufficed. A decision with even less support is a counting error, which
-/// [`majority`](super::majority) reports.
+/// Tells whether the servers `behind` a decision would be a quorum if learners voted, or if one
+/// half of a joint configuration sufficed. A decision with even less support is a counting error,
+/// which [`majority`](super::majority) reports.
 fn is_explained(configuration: &Configuration, behind: NodeSet) -> bool {
     let Configuration { voters, outgoing, learners, .. } = *configuration;
     let halves = [voters, outgoing, voters.union(learners)];

@@ -7,10 +7,12 @@
 //!   once.
 //! - `elections`, `membership`, `reads`, `liveness`: the guarantees that the dissertation adds.
 //! - `majority`: that majorities decide, counted on the disks.
-//! - `settled`: the guarantees of a settled cluster.
-//! - `terms`, `office`, `changes`: when a term may begin, the duties of a leader, and that
-//!   membership changes follow the request.
-//! - `tuning`: that tuned timeouts follow the measured round trips.
+//! - `settled`: the guarantees of a *settled* cluster, in which faults have stopped and all members
+//!   follow one leader.
+//! - `terms`: when a term may begin.
+//! - `office`: the duties of a leader.
+//! - `changes`: that a membership change yields the requested members.
+//! - `tuning`: that election timeouts, if tuned to the network, follow the measured round trips.
 //! - `hearing`: a record of the messages that each server has received.
 //! - `entries`: every entry that was ever stored, including compacted ones.
 //! - `honest`: the logs and applied entries of honest servers, once some server has lied.
@@ -86,8 +88,8 @@ pub enum RaftCheck {
     /// The quorum behind each election and commit intersects every quorum of the latest committed
     /// configuration. Dissertation, chapter 4
     ConfigurationSafety,
-    /// Once faults stop and every member runs, all members follow one leader and it commits, within
-    /// [`BOUND`] election timeouts. §5.6
+    /// Once faults stop and every member runs, the cluster *settles* within [`BOUND`] election
+    /// timeouts: all members follow one leader, and that leader commits its entries. §5.6
     Liveness,
     /// The clients' history is linearizable. It is checked as a whole, not by a monitor after each
     /// step.
@@ -123,11 +125,11 @@ pub enum RaftCheck {
     /// A membership change yields the requested members. With catch-up, a new server votes only
     /// once it has the log. Dissertation §4.2.1
     ChangeAsAsked,
-    /// While a minority is down, the others elect a leader, commit and answer. So no server
-    /// withholds a vote that it is free to give. §2
+    /// While a minority is down, the other servers elect a leader, commit entries and answer
+    /// clients. The check also fails if a server refuses a vote that it is free to give. §2
     MajoritySuffices,
-    /// A tuned timeout is the mean of the round trips in the leader's term plus two standard
-    /// deviations, and holds enough heartbeats for the measured loss. Dynatune
+    /// A tuned election timeout is the mean round trip in the leader's term plus two standard
+    /// deviations. Enough heartbeats are sent per timeout to cover the measured loss. Dynatune
     TimeoutFollowsNetwork,
 }
 

@@ -2,8 +2,8 @@
 //! when it can no longer lead.
 //!
 //! Each duty is due within an election timeout plus a heartbeat interval, here called a *span*. A
-//! leader is checked once per span, counted from its election, its resumption or its last
-//! instruction.
+//! leader is checked at the end of each span. The span restarts when the leader is elected, resumes
+//! after a pause, or is told to transfer leadership or to change the members.
 
 use super::circumstances::Circumstances;
 use super::hearing::{Hearing, Told};
@@ -22,7 +22,8 @@ const TOLERANCE: u64 = 8;
 /// The record of one leader.
 #[derive(Clone, Copy, Debug, Default)]
 struct Office {
-    /// The end of its span, in microseconds of true time. If 0, its next step starts a span.
+    /// The end of the leader's span, in microseconds on the simulator's clock. If 0, the leader's
+    /// next step starts a span.
     due_us: u64,
     /// The number of messages that it had sent to each server when the span began.
     sent: PerServer<u32>,
@@ -125,8 +126,9 @@ impl Offices {
         }
     }
 
-    /// Checks a server that has handled a message of a leadership transfer. The target must have
-    /// the log and campaign, and voters must not stick to the old leader (dissertation §3.10).
+    /// Checks a server that has handled a message of a leadership transfer (dissertation §3.10).
+    /// The transfer's target must have the leader's log, and must campaign. A voter must move to
+    /// the target's term even if it still hears from the old leader.
     pub(super) fn observe_transfer<S: StateMachine>(
         &self,
         (server, before): (&Server<S>, &Seen),

@@ -2,16 +2,17 @@
 //! read began (dissertation §6.4).
 //!
 //! When a client begins an operation, the check records the highest index that any server knows to
-//! be committed. This is the read's *floor*. It is slightly stricter than linearizability, which
-//! counts only acknowledged commands. But a server that reads below the floor has missed its own
-//! deposition, and will violate linearizability too.
+//! be committed. This index is the read's *floor*: the read must see every entry up to it. That is
+//! slightly stricter than linearizability, which counts only acknowledged commands. But a server
+//! that reads below the floor does not know that it was deposed, and will violate linearizability
+//! too.
 //!
-//! A stale read needs a second leader, so another check tests whether there could have been one. A
-//! majority must have replied to the leader since the read began or, with leases, have heard from a
-//! leader so recently that it refuses to vote (§6.4.1).
+//! A read can be stale only if a newer leader exists. So a second check tests that the reading
+//! leader had ruled one out. A majority must have replied to it since the read began. With leases,
+//! a server also counts if it heard from a leader so recently that it refuses to vote (§6.4.1).
 //!
-//! Local reads guarantee neither. They make both checks not applicable, and the first stale one is
-//! kept with the verdict.
+//! A *local* read is answered from a server's own state, and promises neither property. Local reads
+//! make both checks not applicable. The verdict still records the first stale one.
 //!
 //! A client runs one operation at a time, so one floor per client is enough. Replies to abandoned
 //! requests are ignored.

@@ -17,13 +17,13 @@ pub(super) struct Seen {
     pub term: Term,
     pub voted_for: Option<NodeId>,
     pub last_index: Index,
-    /// The prefix hash at `last_index`.
+    /// The hash of the whole log, up to and including `last_index`.
     pub prefix_hash: u64,
     pub commit_index: Index,
     pub last_applied: Index,
     /// The number of commands that its state machine has executed.
     pub effects: u64,
-    /// The last read that it answered outside the log.
+    /// The last read that the server answered without appending a log entry.
     pub served: Option<Served>,
 }
 

@@ -5,20 +5,22 @@
 //! nothing, and heartbeats and their replies arrive well within the minimum election timeout. Then,
 //! until the next intervention,
 //!
-//! - a pending membership change, including its joint configuration (dissertation §4.3), finishes
-//!   within [`BOUND`] election timeouts, and is not aborted if its new servers have caught up
-//!   (§4.2.1);
+//! - a pending membership change finishes within [`BOUND`] election timeouts, including its joint
+//!   configuration (dissertation §4.3);
+//! - a change is not aborted once its new servers have caught up (dissertation §4.2.1);
 //! - every member that stores a committed entry applies it (figure 2: "if commitIndex >
 //!   lastApplied"), within [`APPLIED_WITHIN`] election timeouts;
 //! - the leader stays: every heartbeat arrives before a follower's timer expires (§5.2);
 //! - every client is answered, if it waits long enough to find the leader and to have an entry
 //!   stored.
 //!
-//! While members are absent, a client may try each of them in vain before it reaches another. Any
-//! failure then counts against [`RaftCheck::MajoritySuffices`].
+//! A member is *absent* if it is down, paused, stalled on a hung disk or partitioned off. A client
+//! may try each absent member in vain before it reaches a working one. While members are absent, a
+//! failure of any check above counts against [`RaftCheck::MajoritySuffices`].
 //!
-//! Tuned timeouts leave no such margin: a follower may suspect a healthy leader at any time. With
-//! them, a lost leader or an unanswered request is recorded, but is no violation.
+//! Election timeouts that are tuned to the network leave little margin for a late heartbeat, so a
+//! follower may suspect a healthy leader at any time. With tuned timeouts, a lost leader or an
+//! unanswered request is recorded, but is no violation.
 //!
 //! The checks start once earlier faults can have no more effect. After two election timeouts, a
 //! follower that was cut off has been heard from, and any leadership transfer has ended.
@@ -125,13 +127,13 @@ pub(super) struct Settled {
     network: Network,
     /// The members that are absent.
     absent: NodeSet,
-    /// The time from which earlier faults excuse nothing, in microseconds.
+    /// The time after which earlier faults can no longer explain a failure, in microseconds.
     firm_us: u64,
     /// The deadline for a pending membership change, in microseconds.
     until_us: u64,
     is_finished: bool,
-    /// The target voters of a change that waits for catch-up, and the time since which the new
-    /// servers have been caught up, if they are, in microseconds.
+    /// Set while a change waits for new servers to catch up. Holds the requested voters and, once
+    /// the new servers have caught up, the time at which they did, in microseconds.
     coming: Option<(NodeSet, Option<u64>)>,
     /// Whether the leader is a voter. If not, it steps down at its next commit (dissertation
     /// §4.2.2).
@@ -221,8 +223,9 @@ impl Settled {
         let leader = world.node(self.leader).process.server();
         let Some(leader) = leader.filter(|one| one.is_leader() && one.current_term() == self.term)
         else {
-            // The leader is lost. That is excused by earlier faults, by its own removal, or by a
-            // later change whose removed servers campaign (Raft §6).
+            // The leader is lost. That is no violation if an earlier fault may have caused it, if
+            // the leader was itself removed, or if other removed servers may be campaigning (Raft
+            // §6).
             if !is_firm || !self.is_voter || !is_undisturbed() {
                 return Course::Unsettled;
             }
@@ -274,7 +277,7 @@ impl Settled {
             return Course::GoesOn;
         }
         // A leader commits nothing without an entry of its own term (Raft §5.4.2), and may never
-        // get one.
+        // get one. So a pending change has a deadline only if the leader has such an entry.
         let has_own = leader.log().last_term() == self.term;
         let changing = leader.configuration().is_joint()
             || leader.leading().target.is_some()
@@ -283,7 +286,8 @@ impl Settled {
             self.is_finished = true;
             kept.is_finished |= !changing;
         } else if now_us > self.until_us {
-            // The change may have begun later, and may need a server that is not running.
+            // The change may have begun after the cluster settled, and may need a server that is
+            // not running. Then the missed deadline is no violation.
             if !is_undisturbed() {
                 return Course::Unsettled;
             }
@@ -306,7 +310,8 @@ impl Settled {
         node == self.leader || now_us >= self.quiet_until_us
     }
 
-    /// Tells whether the leader has just aborted a change whose new servers had long caught up.
+    /// Tells whether the leader has just aborted a change although its new servers had been caught
+    /// up for more than two election timeouts.
     fn gives_up<S: StateMachine>(
         &mut self,
         leader: &Server<S>,

@@ -1,12 +1,12 @@
-//! Tuned timeouts follow the network.
+//! Checks that tuned election timeouts follow the network's measured round trips.
 //!
-//! The echoes that reach a leader are timed here, by that leader's clock. After each, the leader's
-//! timeout for the follower must be the mean of these round trips plus two standard deviations, and
-//! its heartbeats frequent enough for the measured loss. A follower must draw its timer from the
-//! timeout that it was sent.
+//! An *echo* is a follower's reply to a timed heartbeat. This check measures each echo's round trip
+//! on the leader's clock. After each echo, the leader's timeout for that follower must be the mean
+//! round trip plus two standard deviations. Heartbeats must be frequent enough for the measured
+//! loss. A follower must base its election timer on the timeout that it was sent.
 //!
-//! Only the window of samples is shared with the protocol. Its results are not computed a second
-//! time, but tested against the inequalities that define them.
+//! The check shares only the code for the window of samples with the protocol. It does not repeat
+//! the protocol's computation. It tests the results against the inequalities that define them.
 
 use crate::raft::log::Term;
 use crate::raft::round_trips::{
