@@ -10,13 +10,14 @@
 //!
 //! **The rule.** The number of confirmations is agreed in advance (a [`Setting`]), so both generals
 //! know which message is the last. A general attacks if he knows that all messages but the last
-//! have arrived. The sender of the last message cannot require more, because no reply follows it.
+//! have arrived. The rule cannot include the last message: no reply follows it, so its sender never
+//! learns whether it arrived.
 //!
 //! **Its limit.** If an earlier message is lost, neither general attacks. If only the last one is
 //! lost, its sender attacks alone. More confirmations only change which message is the last.
 //!
-//! Messages are never resent. A general has no disk: a crash erases the messages that he has
-//! received, and if he restarts after the hour, he does not attack.
+//! A lost message is not resent. A general has no disk, so a crash erases the messages that he has
+//! received. If he restarts after the hour, he does not attack.
 //!
 //! - [`rules`]: the settings and planted bugs.
 
@@ -89,7 +90,8 @@ pub struct General {
     /// [`Bug::AttackUnconfirmed`].
     attacks_unconfirmed: bool,
     /// The highest message number received. All earlier messages have arrived too, or this one
-    /// would not have been sent. The first general starts with 0, the second with `None`.
+    /// would not have been sent. The first general starts with 0, because he knows the plan without
+    /// a message. The second starts with `None`.
     heard: Option<u8>,
     /// Whether he attacked, once he has decided.
     attacked: Option<bool>,
@@ -122,8 +124,9 @@ impl General {
         self.attacked
     }
 
-    /// Tells whether he knows that all messages but the last have arrived. The plan is message 1,
-    /// so the second to last message has the number `confirmations`.
+    /// Tells whether he knows that all messages but the last have arrived. With 2 confirmations,
+    /// the plan is message 1 and the confirmations are messages 2 and 3. So he must have received
+    /// message 2 or a later one.
     fn is_sure(&self) -> bool {
         self.heard >= Some(self.confirmations)
     }

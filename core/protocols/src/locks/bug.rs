@@ -37,8 +37,8 @@ planted_bugs! {
         GrantTwice = "grant_twice",
         /// An upgrade keeps the token of the shared lock.
         UpgradeKeepsToken = "upgrade_keeps_token",
-        /// The vault compares a write only with the tokens of earlier writes, not with those of
-        /// reads.
+        /// The vault ignores reads under a shared lock when it checks a write's token. So a former
+        /// holder can still write after a later reader has read.
         VaultForgetsReads = "vault_forgets_reads",
         /// A wait that times out leaves the queue, but the waiters behind it are not woken.
         TimeOutWakesNobody = "time_out_wakes_nobody",
@@ -57,7 +57,8 @@ planted_bugs! {
         OfficeWithoutLeases = "office_without_leases",
         /// A client renews its session after a whole lease, instead of after a third of it.
         RenewTooLate = "renew_too_late",
-        /// The timeout of a wait is not cancelled when the wait ends, so it ends a later wait.
+        /// A wait's timer is not cancelled when the wait ends, so the timer cuts a later wait
+        /// short.
         LimitOutlivesWait = "limit_outlives_wait",
         /// Wait-die and wound-wait compare ages only with holders, not with the waiters ahead.
         AgesOfHoldersOnly = "ages_of_holders_only",

@@ -9,10 +9,11 @@
 //! sends the grant later. The client still repeats the request periodically, because the grant can
 //! be lost.
 //!
-//! The client *believes* that it holds a granted lock until it releases it or learns that it is
-//! lost: from a table that has ended its session or aborted its transaction, or from the vault. It
-//! does not check its lease against its own clock, because a pause right after the check would
-//! invalidate the result. The belief can be wrong, so the vault checks every access.
+//! The client *believes* that it holds a granted lock until it releases the lock or learns of its
+//! loss. A table reports the loss when it has ended the session or aborted the transaction. The
+//! vault reveals the loss by rejecting the token. The client does not check its lease against its
+//! own clock, because a pause right after the check would invalidate the result. The belief can be
+//! wrong, so the vault checks every access.
 //!
 //! A transaction completes when its script ends. It is *abandoned* if a lock is refused or times
 //! out, or if the user stops it. It is *retried* if it is aborted or loses its locks. The delay
@@ -22,9 +23,10 @@
 //! With several tables, the resources are assigned to them round-robin, and the client has a
 //! session with each. Its state for one table is called a [`link`].
 //!
-//! A crash erases the client's scripts and its beliefs about locks. Its counters continue (real
-//! clients derive them from a clock), and it opens a new session, which ends the old one. Its
-//! [`record`] survives, because it stands for an outside observer.
+//! A crash erases the client's scripts and its beliefs about locks. It restarts with a new session,
+//! which ends the old one. Its counters, such as the request number, continue where they were (a
+//! real client would derive them from a clock). Its [`record`] of operations survives too, because
+//! it stands for what an outside observer has seen.
 
 mod calls;
 pub mod link;
@@ -62,7 +64,8 @@ use transaction::{Mishap, Phase, Transaction};
 pub const MAX_WAITING: usize = 1_000;
 /// The minimum pause between two transactions of a repeating script, in microseconds.
 pub const SHORTEST_PAUSE_US: u64 = 1_000;
-/// The maximum number of tries of an access whose token the vault does not know.
+/// The maximum number of tries of an access while the vault answers that the leader has not
+/// reported the access's token yet.
 pub const MAX_UNHEARD: u32 = 5;
 
 /// A client's settings.
@@ -80,9 +83,11 @@ pub struct ClientSettings {
     pub request_timeout_us: u64,
     /// The delay before a retry after a temporary refusal, in microseconds.
     pub retry_us: u64,
-    /// The bound on the back-off, in microseconds: its first value, and the cap on its doubling.
+    /// The first and the highest bound on the random delay before a retry, in microseconds. The
+    /// bound doubles with each attempt.
     pub back_off_us: (u64, u64),
-    /// The mean idle time before a random transaction, in microseconds. `None` generates none.
+    /// The mean idle time before a random transaction, in microseconds. With `None`, the client
+    /// generates no transactions.
     pub load_us: Option<u64>,
     /// The lock manager's settings.
     pub features: Features,
@@ -95,7 +100,8 @@ pub struct Held {
     pub mode: Mode,
     /// The token of the grant.
     pub token: Token,
-    /// The time at which the client learned of the grant, in microseconds of true time.
+    /// The time at which the client learned of the grant, in microseconds of *true time*: the
+    /// simulator's clock, not the client's.
     pub since_us: u64,
 }
 
@@ -256,7 +262,7 @@ impl Client {
         self.holds.iter()
     }
 
-    /// Returns the current transaction, which may be in a pause.
+    /// Returns the current transaction. It may be waiting to be retried or repeated.
     #[must_use]
     pub const fn current(&self) -> Option<&Transaction> {
         self.current.as_ref()
@@ -285,7 +291,8 @@ impl Client {
         &self.record
     }
 
-    /// Returns the locks that the client believes that it holds at tables where it has no session.
+    /// Returns the locks that the client still believes that it holds, although it has no open
+    /// session with their table.
     pub fn holds_in_vain(&self) -> impl Iterator<Item = &Held> {
         let is_open = |resource: &Resource| self.links[self.link_of(resource)].is_open();
         self.holds.iter().filter(move |(resource, _)| !is_open(resource)).map(|(_, held)| held)

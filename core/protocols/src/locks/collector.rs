@@ -11,12 +11,14 @@
 //! The graphs are taken at different times and are out of date when they arrive. A real deadlock
 //! persists, so the collector eventually sees all its edges together. But a stale edge can also
 //! close a cycle with a new one. A client is then aborted for a deadlock that never existed, a
-//! *phantom*. A table sees only its own edges, so it trusts the collector, provided that the
-//! *victim*, the client to abort, still waits with the same request.
+//! *phantom*.
 //!
-//! Cycles within one group are left to its leader. The collector does not know the age or the work
-//! of a transaction, so clients take turns as the victim. A client stays the victim for several
-//! aborts, which lets the others finish.
+//! A table sees only its own edges, so it cannot verify the cycle and must trust the collector. It
+//! checks only that the *victim*, the client to abort, still waits with the same request.
+//!
+//! A cycle within one group is left to that group's leader. The collector does not know the age or
+//! the work of a transaction, so clients take turns as the victim. One turn lasts for several
+//! aborts, which gives the other clients time to finish.
 
 use std::cmp::Reverse;
 use std::collections::VecDeque;
@@ -55,7 +57,7 @@ pub struct CollectorSettings {
 pub struct Gathered {
     /// The server of the group to ask next, and the counter for request numbers.
     route: Route,
-    /// The request number and attempt of the last poll.
+    /// The request number of the last poll, and how often that poll has been sent.
     asked: (u64, u32),
     /// The request number of the last poll that was answered.
     answered: u64,
@@ -177,7 +179,8 @@ impl Collector {
         &self.record
     }
 
-    /// Polls every table for its graph, at the next server if the last poll went unanswered.
+    /// Polls every table for its graph. If a table's last poll went unanswered, asks the next
+    /// server of its group.
     pub(super) fn collect<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         for gathered in &mut self.gathered {
             if gathered.answered < gathered.asked.0 {
@@ -268,8 +271,10 @@ impl Collector {
         (0..).zip(&self.gathered).flat_map(of).collect()
     }
 
-    /// Chooses the victim of a cycle: the client that has completed the fewest turns as the victim,
-    /// where a turn is `ABORTS_IN_A_ROW` aborts. In a tie, chooses the highest client number.
+    /// Chooses the victim of a cycle. Clients take turns as the victim, and one turn is
+    /// `ABORTS_IN_A_ROW` aborts. The client with the fewest completed turns is chosen. In a tie,
+    /// the highest client number is chosen.
+    ///
     /// Returns the group in which the victim waits, and its edge.
     fn victim(&self, cycle: &[(u8, Edge)], rules: Rules) -> (u8, Edge) {
         let in_a_row = if rules.has(OldRule::VictimsInTurn) { 1 } else { ABORTS_IN_A_ROW };
@@ -306,9 +311,11 @@ fn spans_groups(edges: &[(u8, Edge)]) -> bool {
     edges.iter().any(|(group, _)| *group != edges[0].0)
 }
 
-/// Finds a cycle in the union of several graphs, and returns its edges in order. Takes one shortest
-/// cycle through each waiting client, by ascending client number, and returns the first of these
-/// that satisfies `wanted`. Other cycles are not tried.
+/// Finds a cycle in the union of several graphs, and returns its edges in order.
+///
+/// For each waiting client, by ascending number, tries one shortest cycle through that client. The
+/// first cycle that satisfies `wanted` is returned. So the search can miss a longer cycle that
+/// would satisfy `wanted`.
 #[must_use]
 pub fn cycle_in(
     edges: &[(u8, Edge)],

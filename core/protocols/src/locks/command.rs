@@ -2,13 +2,16 @@
 //!
 //! A client has one request outstanding at a time, and numbers its requests. A repeated request is
 //! answered again and changes nothing. The client works in *transactions*: it takes locks as it
-//! goes and releases all of them at the end. An aborted transaction can be retried as a new
-//! *attempt* of the same transaction, so that it keeps its *age*: its rank by start, which deadlock
-//! policies use to choose which transaction to abort.
+//! goes and releases all of them at the end.
 //!
-//! The leader also proposes commands by itself, such as expiries, timeouts and aborts. Their reason
-//! may no longer hold when they are applied. So each names the exact state that it refers to, and
-//! the table checks that state again.
+//! A transaction's *age* is its rank in the order in which transactions began. Deadlock policies
+//! use the age to choose which transaction to abort. An aborted transaction can be retried as a new
+//! *attempt*, which keeps the age.
+//!
+//! The leader also proposes commands by itself, such as expiries, timeouts and aborts. Such a
+//! command can be out of date by the time it is applied: for example, the client may have renewed
+//! its lease meanwhile. So the command carries what the leader saw, and the table first checks that
+//! this is still true.
 
 use lockstep_kernel::digest::{Digest, Encode};
 use lockstep_kernel::enums::{variant_name, variants};
@@ -92,13 +95,14 @@ pub struct Call {
     pub transaction: u64,
     /// The attempt of this transaction, from 1.
     pub attempt: u64,
-    /// The time worked in this attempt, which an abort would waste, in microseconds.
+    /// The time worked in this attempt, in microseconds. An abort would waste this work, so the
+    /// choice of a deadlock's victim can depend on it.
     pub spent_us: u64,
     /// The request.
     pub ask: Ask,
 }
 
-/// The reason for the abort.
+/// The reason why a transaction was aborted.
 #[derive(
     Clone,
     Copy,
@@ -262,7 +266,8 @@ pub struct Edge {
     pub to: Owner,
     /// The number of the waiting request.
     pub request: u64,
-    /// Whether `to` is only ahead in the queue, and does not hold the lock in a conflicting mode.
+    /// Whether the edge is *soft*: `from` waits only because `to` is ahead of it in the queue. On a
+    /// *hard* edge, `to` holds the lock in a conflicting mode.
     pub soft: bool,
 }
 
@@ -308,9 +313,10 @@ pub enum Answer {
     },
     /// The edges of the wait-for graph.
     Graph(Vec<Edge>),
-    /// The outcome of a command that the leader or the collector proposed.
+    /// The outcome of a command that the leader or the collector (the deadlock detector across
+    /// tables) proposed.
     Done {
-        /// Whether the command took effect. It does not if it was out of date.
+        /// Whether the command took effect. `false` means that the command was out of date.
         effective: bool,
     },
 }

@@ -1,12 +1,13 @@
 //! The wait-for graph (Gray and Reuter §7.11).
 //!
 //! A waiter has a *hard* edge to each holder whose mode conflicts with its own. It has a *soft*
-//! edge to each conflicting waiter ahead of it: soft, because the queue could be reordered. A cycle
-//! is a deadlock, since no client on it can ever get its lock. A client waits for one lock at a
-//! time, so all its outgoing edges concern that lock.
+//! edge to each conflicting waiter ahead of it. Such an edge is called soft because reordering the
+//! queue can remove it. A cycle is a deadlock, since no client on it can ever get its lock. A
+//! client waits for one lock at a time, so all its outgoing edges concern that lock.
 //!
-//! A queue of n writers has on the order of n² edges, but a search needs only the *near* edges, a
-//! subset through which every client still reaches the same others:
+//! A queue of n writers has on the order of n² edges, but most are redundant. If C queues behind B,
+//! and B behind A, then C reaches A through B and needs no edge of its own. So a search follows
+//! only these *near* edges, through which every client still reaches the same clients:
 //!
 //! - A writer has near edges to the readers directly ahead of it or, if there are none, to the
 //!   writer directly ahead.
@@ -14,14 +15,16 @@
 //! - A waiter with no writer ahead of it has near edges to the conflicting holders.
 //!
 //! There are fewer than two near edges per waiter, plus one per holder of each lock. So the cost of
-//! a cycle test grows only with the number of reachable clients. The test searches forwards and
-//! backwards in alternate steps, and stops when either search ends. The backward search often ends
-//! at once, because no client waits for the newest member of a long queue. Most chains are short,
-//! so the first few steps go forwards only.
+//! a cycle test grows only with the number of reachable clients.
 //!
-//! Near edges are not enough to choose a victim. A cycle of them may run along a queue, from waiter
-//! to waiter. Aborting one in the middle is useless, because the waiter behind it still waits for
-//! the holder. [`cycle_within`] removes such *detours*.
+//! The test searches forwards (whom does the client wait for?) and backwards (who waits for the
+//! client?) in alternate steps. It stops when either search ends. The backward search often ends at
+//! once, because no client waits for the newest member of a long queue. The first few steps go
+//! forwards only, because most chains of waiting clients are short.
+//!
+//! Near edges are not enough to choose a victim. A cycle of near edges may run along a queue, from
+//! waiter to waiter. Aborting a waiter in the middle is useless, because the waiter behind it still
+//! waits for the holder. Such waiters form a *detour*, and [`cycle_within`] leaves them out.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -43,8 +46,8 @@ pub enum Sight {
     Blind,
 }
 
-/// Returns all edges that leave `from`, ordered by target. A target that both holds the lock in a
-/// conflicting mode and waits ahead for an upgrade gets a hard edge.
+/// Returns all edges that leave `from`, ordered by target. A client that waits for an upgrade can
+/// be both a conflicting holder and a waiter ahead. The edge to it is then hard.
 #[must_use]
 pub fn edges_of(table: &LockTable, from: Owner) -> Vec<Edge> {
     let Some(wait) = Wait::of(table, from) else { return Vec::new() };
@@ -144,7 +147,7 @@ fn near_back(table: &LockTable, owner: Owner, sight: Sight) -> Vec<Owner> {
     found
 }
 
-/// Returns the waiters that have a near edge to this session from behind it in its queue.
+/// Returns the waiters that queue behind this session's client and have a near edge to it.
 fn near_behind(table: &LockTable, session: &Session) -> Vec<Owner> {
     let waiting = session.waiting;
     let Some((lock, position, waiter)) = waiting.and_then(|(place, position)| {
@@ -251,9 +254,11 @@ pub fn reaches(table: &LockTable, owner: Owner, goals: &[Owner]) -> bool {
     goals.iter().any(|goal| search.seen.contains(goal))
 }
 
-/// Finds a shortest cycle of near edges through `start`, using only owners in `within` if given,
-/// and removes its detours. The result may begin with any member, and lacks `start` if that was on
-/// a detour.
+/// Finds a shortest cycle of near edges through `start`. If `within` is given, the search visits
+/// only those owners.
+///
+/// The result leaves out detours (see the module's comment). So it may lack `start`, and it may
+/// begin with any member.
 #[must_use]
 pub fn cycle_within(
     table: &LockTable,
@@ -283,12 +288,12 @@ pub fn cycle_within(
     None
 }
 
-/// Removes the members of a cycle that only lead along a queue.
+/// Removes a cycle's detours: the waiters that the cycle only passes on its way along a queue.
 ///
-/// The cycle splits into stretches. Each enters a queue at one waiter, and leaves it by a hard edge
-/// from a writer or to an exclusive holder. If the entering waiter also waits for that holder, it
-/// alone is kept. Otherwise it and the holder are both readers. It then waits for the last member
-/// of the stretch, a writer, which is kept too.
+/// The cycle splits into stretches, one per queue. A stretch enters the queue at a waiter W,
+/// follows soft edges, and leaves by a hard edge to a holder H. If W has its own edge to H, only W
+/// is kept. Otherwise W and H are both readers, and W waits for H only through the stretch's last
+/// member, a writer. Then that writer is kept too.
 fn without_detours(table: &LockTable, cycle: &[Owner]) -> Vec<Owner> {
     let length = cycle.len();
     let next = |at: usize| cycle[(at + 1) % length];

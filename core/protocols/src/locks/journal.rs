@@ -2,8 +2,8 @@
 //!
 //! The current holders and waiters are not enough to check a table's decisions. So the table keeps
 //! a journal as part of the replicated state: one line for each change, with the log position at
-//! which it happened. The checks and the leader task read it to find new changes. No rule of the
-//! table reads it.
+//! which it happened. The checks and the leader task read it to find new changes. The table's own
+//! decisions never depend on it.
 
 use super::command::Cause;
 use super::mode::Mode;
@@ -53,7 +53,7 @@ pub enum What {
         mode: Mode,
         /// The client's request number.
         request: u64,
-        /// Whether the client holds the lock in shared mode while it waits.
+        /// Whether the request is an upgrade: the client keeps its shared lock while it waits.
         upgrade: bool,
     },
     /// A client left the queue without getting the lock.

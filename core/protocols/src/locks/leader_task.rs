@@ -3,17 +3,21 @@
 //! The table has no clock. The leader task uses the leader's clock to track when each session was
 //! last renewed and when each waiter began to wait. When a lease or a wait expires, it *proposes* a
 //! command to the log, as a client would. If the command is out of date by the time it is applied,
-//! the table ignores it. The leader task's state is in no log and on no disk. A new leader cannot
-//! know what the old leader's clock said, so it restarts every lease and wait in full: a lease may
-//! last longer than its nominal duration, never shorter (Burrows 2006, §2.9).
+//! the table ignores it.
+//!
+//! The task keeps its state only in memory. A new leader cannot know what the old leader's clock
+//! said, so it restarts every lease and wait in full. A lease may therefore last longer than its
+//! nominal duration, but never shorter (Burrows 2006, §2.9).
 //!
 //! The task searches for deadlocks either periodically or whenever a client begins to wait, since
-//! only a new wait can close a cycle. Under a prevention policy it can find only cycles that arose
-//! under an earlier policy. Under the timeout policy it does not search: timeouts end deadlocks.
+//! only a new wait can close a cycle. A prevention policy lets no cycle form, but the task still
+//! searches, because a cycle may be left from before the policy was changed. Under the timeout
+//! policy it does not search: timeouts end deadlocks.
 //!
 //! A deadlock is broken by an abort or by an *overtaking*, which moves a waiting reader ahead of a
-//! writer. Each is proposed once, and later searches treat it as applied while it is pending. If
-//! the client of such a command still waits afterwards, the task checks it again.
+//! writer. Until such a command is applied, later searches act as if it had been, so that it is not
+//! proposed twice. If the aborted or moved client still waits once the command is applied, the task
+//! searches from that client again.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +35,7 @@ use super::session::Session;
 use super::setting::{Directives, Features, Setting};
 use super::table::LockTable;
 
-/// At most one time per owner, indexed both by owner and by time.
+/// A map from owners to times, which can also find the earliest time quickly.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Times {
     of: SharedMap<Owner, u64>,
@@ -78,7 +82,8 @@ pub struct LeaderTask {
     in_office: bool,
     /// The time of each session's last renewal.
     renewed: Times,
-    /// The lease duration that the times in `renewed` assume, in microseconds.
+    /// The lease duration at the last call of `adjust`, in microseconds. `adjust` compares it with
+    /// the setting to notice that the lease was shortened.
     lease_us: u64,
     /// The start of each wait.
     waiting: Times,
@@ -154,9 +159,11 @@ impl LeaderTask {
         (self.suspects_all, self.detection_us) = (true, None);
     }
 
-    /// Adapts running leases to a shorter `lease` setting. Each expires at its old deadline or one
-    /// new lease duration from now, whichever is earlier. Applying the new duration to the last
-    /// renewal would expire clients that have had no chance to renew at the new rate.
+    /// Adapts running leases to a shorter `lease` setting. Each lease expires at its old deadline
+    /// or one new duration from now, whichever is earlier.
+    ///
+    /// Counting the new duration from the last renewal would be unfair. If the lease drops from ten
+    /// seconds to one, a client that renewed two seconds ago would lose its session at once.
     pub fn adjust(&mut self, now_us: u64) {
         let before_us = std::mem::replace(&mut self.lease_us, self.features.lease_us);
         let Some(shorter_us) = before_us.checked_sub(self.lease_us).filter(|by_us| *by_us > 0)
@@ -175,7 +182,8 @@ impl LeaderTask {
         self.suspects_all = true;
     }
 
-    /// Tells whether the task also acts on followers, which only a planted bug causes.
+    /// Tells whether each server expires leases by itself, without the log. Only the planted bug
+    /// [`Bug::LeaseByOwnClock`] causes that.
     #[must_use]
     pub fn acts_alone(&self) -> bool {
         self.bugs.has(Bug::LeaseByOwnClock)
@@ -322,7 +330,7 @@ impl LeaderTask {
     }
 
     fn end_waits(&mut self, table: &LockTable, now_us: u64, duties: &mut Duties) {
-        // The client's own limit ends only the wait.
+        // The client's own limit has passed: end the wait, but do not abort the transaction.
         let impatient = self.patience.take_due(0, now_us);
         let mut ends: BTreeMap<Owner, bool> =
             impatient.into_iter().map(|owner| (owner, false)).collect();

@@ -46,13 +46,14 @@ impl Step<'_> {
     fn grant_or_queue(&mut self, place: Place, asked: Waiter) -> Answer {
         let owner = asked.owner;
         if !self.is_grantable(place, &asked) {
-            // A `try` never waits, so it is refused before any deadlock policy applies.
+            // A client that does not want to wait (a script's `try`) is refused before any deadlock
+            // policy applies.
             if asked.patience == Patience::None {
                 return self.refused(owner, Refusal::WouldWait);
             }
             if let Some(cause) = self.prevent(place, &asked) {
-                // The policy aborts the requester. The flags say that it is on no cycle, since it
-                // does not wait yet, and that no other node requested the abort.
+                // The policy aborts the requester. Both flags are false: the requester is on no
+                // cycle, since it does not wait yet, and the abort is this table's own decision.
                 return self.abort(owner, cause, (false, false));
             }
             // Wound-wait may have aborted every blocker, so check again before queueing.

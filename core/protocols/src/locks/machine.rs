@@ -36,7 +36,8 @@ impl StateMachine for LockTable {
         let before = self.journal().len();
         let answer = self.carry_out(from, command, &mut outputs);
         effects.notes = outputs.notes;
-        // Only the leader sends answers to waiters, and reports tokens to the vault (fenced store).
+        // Only the leader sends answers to waiters, and only it reports tokens to the vault (the
+        // fenced store). `is_heard` is false on the other servers.
         if !effects.is_heard {
             return answer;
         }
@@ -78,8 +79,9 @@ impl LockTable {
         Self { vault: Some(vault), ..self }
     }
 
-    /// Reports to the vault the tokens issued from journal line `before` on. Also repeats the
-    /// tokens that the client `renewed` holds, in case an earlier report was lost.
+    /// Reports to the vault every token issued from journal line `before` on. `renewed` is the
+    /// client that has just renewed its lease, if any. Its tokens are reported again, in case an
+    /// earlier report was lost.
     fn issued(&self, before: usize, renewed: Option<Owner>, mut report: impl FnMut(Payload)) {
         let mut report = |place: Place, token| {
             let resource = self.resources[usize::from(place)].clone();

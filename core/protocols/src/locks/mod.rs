@@ -9,11 +9,11 @@
 //! Three things are harder here than in one process:
 //!
 //! - *Holders crash.* A client's locks belong to its session, which lasts as long as its lease is
-//!   renewed. Only the leader reads a clock. It puts each expiry into the log ([`leader_task`]), so
-//!   that all tables end the session at the same entry.
+//!   renewed. Only the leader's clock decides when a lease has expired. The leader then puts the
+//!   expiry into the log ([`leader_task`]), so that all tables end the session at the same entry.
 //! - *Holders miss their own expiry.* A client that was paused past its lease still believes that
-//!   it holds the lock. So every grant carries a *fencing token*, a number that only grows, and the
-//!   protected store rejects requests with a stale token ([`vault`]).
+//!   it holds the lock. So every grant carries a *fencing token*, a number that only grows. The
+//!   store that the locks protect (the [`vault`]) rejects requests with a stale token.
 //! - *Holders wait for each other.* A cycle in the wait-for graph ([`graph`]) is a deadlock. It is
 //!   either detected and broken, or prevented ([`policy`]).
 //!

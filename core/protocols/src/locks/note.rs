@@ -150,7 +150,7 @@ pub enum Note {
         resource: Resource,
         /// The token.
         token: Token,
-        /// The token that the vault compared it with.
+        /// The highest token of an accepted access that conflicts with this one, or 0.
         seen: Token,
     },
     /// The vault rejected a write under a shared lock.

@@ -33,8 +33,8 @@ pub struct Access {
     pub sale: Option<Sale>,
 }
 
-/// The identity of a shop's order (a transaction that sells an item), by which the vault detects
-/// duplicates.
+/// The identity of an order in the shop (the module `system`). An *order* is a transaction that
+/// sells an item. The vault uses this identity to avoid selling an order twice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sale {
     /// The number of its transaction.
@@ -55,7 +55,7 @@ pub enum Verdict {
     Wrote,
     /// Rejected: the vault has accepted a higher token, or the access has no token.
     Stale {
-        /// The token that the vault compared it with.
+        /// The highest token of an accepted access that conflicts with this one, or 0.
         seen: Token,
     },
     /// Rejected for now: the leader has not reported this token to the vault.

@@ -1,18 +1,21 @@
 //! Deadlock prevention: the table decides at each request whether the client may wait (Rosenkrantz,
 //! Stearns and Lewis 1978).
 //!
-//! Each transaction has an age, which it keeps across retries. A lower number means older. Under
-//! *wait-die*, a transaction that would wait for an older one is aborted. Every edge of the
-//! wait-for graph then leads to a younger transaction, so no cycle can form. Under *wound-wait*, a
-//! transaction aborts the younger ones that block it, so every edge leads to an older one. An
-//! aborted transaction eventually becomes the oldest, and then succeeds.
+//! Each transaction has an *age*, its rank in the order in which transactions began. A lower number
+//! means older. Under *wait-die*, a transaction that would wait for an older one is aborted. Every
+//! edge of the wait-for graph then leads to a younger transaction, so no cycle can form. Under
+//! *wound-wait*, a transaction aborts the younger ones that block it, so every edge leads to an
+//! older one. An aborted transaction keeps its age when it is retried. So it eventually becomes the
+//! oldest, and then succeeds.
 //!
 //! A request's blockers are the conflicting holders *and* the conflicting waiters ahead of it,
 //! since those get the lock first. Checking them once is enough, because newcomers queue behind.
-//! The exception is an upgrade, which passes the existing waiters and so can add an edge from a
-//! waiter to the upgrading holder. If that waiter is a writer, it already waited for the holder. If
-//! it is a reader, it waits for a writer ahead of it, which waits for the holder. In both cases the
-//! new edge follows an existing path, so it obeys the policy's order of ages.
+//!
+//! An upgrade is the exception, because it goes ahead of the existing waiters. A waiter W can thus
+//! get a new edge to the upgrading holder H. That edge needs no check, because W already waited for
+//! H. If W is a writer, it waited for H directly. If W is a reader, it waited for a writer ahead of
+//! it, and that writer waited for H. So the ages of W and H are already in the order that the
+//! policy requires.
 
 use super::bug::Bug;
 use super::command::Cause;
@@ -39,8 +42,8 @@ impl Step<'_> {
                     let on_cycle = graph::is_on_cycle(self.table, younger);
                     self.abort_other(younger, Cause::Wounded, (on_cycle, false));
                 }
-                // The victims' queues are woken only after this request is placed, because an
-                // upgrade goes ahead of the waiters that would be woken.
+                // Do not hand the victims' locks to waiters yet. This request may be an upgrade,
+                // which goes ahead of those waiters, so it must be granted or queued first.
                 None
             }
         }

@@ -1,10 +1,12 @@
 //! One lock, with its holders and its wait queue.
 //!
 //! The queue is first come, first served. A request that conflicts with a waiter is queued, even if
-//! it is compatible with the holders. Otherwise a stream of readers could starve a writer. There
-//! are two exceptions to this order. An *upgrade* from shared to exclusive goes ahead of all but
-//! earlier upgrades, because the waiters cannot proceed while the upgrader holds its shared lock.
-//! And a reader can be moved ahead of a writer to break a deadlock ([`super::graph`]).
+//! it is compatible with the holders. Otherwise a stream of readers could starve a writer.
+//!
+//! There are two exceptions to this order. First, an *upgrade* from shared to exclusive goes ahead
+//! of all waiters except earlier upgrades. Behind a waiting writer it would deadlock, because that
+//! writer waits for the upgrader's shared lock. Second, a reader can *overtake* a writer (be moved
+//! ahead of it) to break a deadlock ([`super::graph`]).
 //!
 //! The queue is a map keyed by position, so that removing a waiter from the middle is cheap. The
 //! writers' positions are also kept in a set, so that finding the nearest writer skips the readers
@@ -21,12 +23,12 @@ use super::{Owner, Token};
 /// A position in a queue. Lower positions are nearer to the front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    /// Upgrades come first.
+    /// The part of the queue. Upgrades come before ordinary waiters.
     lane: Lane,
     /// The order of arrival.
     serial: u64,
-    /// [`LAST`] for the waiter that arrived with this serial. Waiters that overtook it share the
-    /// serial and have lower numbers.
+    /// The order among waiters with the same `serial`. A waiter arrives with [`LAST`]. Readers that
+    /// overtake it take its `serial` and get 0, 1, 2 and so on, so they sort ahead of it.
     nth: u32,
 }
 
@@ -58,7 +60,7 @@ pub struct Waiter {
     pub request: u64,
     /// The requested mode.
     pub mode: Mode,
-    /// Whether the client holds the lock in shared mode while it waits.
+    /// Whether the request is an upgrade: the client keeps its shared lock while it waits.
     pub upgrade: bool,
     /// The limit on the wait.
     pub patience: Patience,

@@ -1,15 +1,15 @@
 //! Deadlock resolution: a reader overtakes a writer, or else a victim is aborted.
 //!
 //! A cycle that passes through a queue can sometimes be broken without a victim. Suppose that
-//! readers hold the lock, and a reader on the cycle waits only because a writer is ahead of it.
-//! Moved ahead of the first writer, it gets the lock. The overtaken writers now wait for it, but it
-//! no longer waits, so no new cycle forms. (If it still had to wait for others ahead of it, the
-//! overtaken writers would already have waited for those.)
+//! readers hold the lock, and a reader on the cycle waits only because a writer is ahead of it. If
+//! that reader is moved ahead of the first writer, it gets the lock. The overtaken writers now wait
+//! for the reader. That forms no new cycle, because the reader itself no longer waits.
 //!
 //! Otherwise a transaction on the cycle is aborted. The leader decides from the current table and
 //! proposes the action. When the action is applied, the table checks that the cycle still exists.
-//! The leader tries its decisions in turn on a copy of the table, so that two cycles with a common
-//! victim cost only one abort.
+//!
+//! One abort may break several cycles. So the leader applies each decision to a copy of the table
+//! before it looks for the next cycle.
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -60,8 +60,8 @@ impl Rules {
 /// The scope of a search for deadlocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whose {
-    /// The cycles through this client. If there was no cycle before it began to wait, there are no
-    /// others.
+    /// The cycles through this client. That is enough when the client has just begun to wait,
+    /// because every new cycle passes through it.
     Of(Owner),
     /// All cycles.
     Everybody,
@@ -114,7 +114,8 @@ impl Trial<'_> {
             if let Some(owner) = knot.first() {
                 self.resolve_once(*owner, Some(&knot));
             }
-            // The rest of the component may hold more cycles. Search it only after progress.
+            // A `knot` is a strongly connected component, and may hold more cycles. Search it again
+            // only if a cycle was just broken, or this loop would never end.
             if self.found.len() > before {
                 knots.extend(graph::knots(&self.table, knot, sight));
             }
@@ -125,7 +126,8 @@ impl Trial<'_> {
     fn resolve_around(&mut self, owner: Owner) {
         while graph::is_on_cycle_seen(&self.table, owner, self.rules.sight()) {
             let Some(resolution) = self.resolution(owner, None) else { break };
-            // If `owner` is the victim, it is on no further cycle: skip the trial and stop.
+            // Aborting `owner` breaks all its cycles. So stop, without trying the abort on the
+            // copy.
             let is_last = matches!(resolution.action, Action::Abort { owner: victim, .. }
                 if victim == owner);
             if !is_last && !self.act(&resolution.action) {
@@ -161,8 +163,8 @@ impl Trial<'_> {
         Some(Resolution { cycle, action: action? })
     }
 
-    /// Finds a reader on the cycle that only waiting writers block, and returns the action that
-    /// moves it ahead of the first of them.
+    /// Finds a reader on the cycle that is blocked only by waiting writers, not by a holder.
+    /// Returns the action that moves this reader ahead of the first writer.
     fn overtaking(&self, cycle: &[Owner]) -> Option<Action> {
         let waits = cycle.iter().filter_map(|owner| self.table.waiting(*owner));
         let mut readers = waits.filter(|(_, waiter)| waiter.mode == Mode::Shared);

@@ -25,7 +25,8 @@
 //! a script gives it.
 //!
 //! A time is a whole number of `us`, `ms` or `s`. Reads and writes default to the resource locked
-//! last. `as` presents an invented or old token, to show how the vault reacts.
+//! last. With `as`, the client sends the given fencing token instead of its own. This shows how the
+//! vault reacts to an invented or old token.
 //!
 //! Every script has one canonical text ([`fmt::Display`]), which parses to the same script. Shared
 //! URLs and files store that text. Invalid text gives a [`ScriptError`], with the position and the

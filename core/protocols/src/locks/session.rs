@@ -3,7 +3,8 @@
 //! A client's locks belong to its session. The client numbers its sessions, and takes the next
 //! number when it learns that one has ended. So the table can recognize and refuse a delayed call
 //! of the old session. Within a session, transactions run one after another. An aborted transaction
-//! is retried as a new attempt, and keeps its age.
+//! is retried as a new attempt, and keeps its *age*, its rank in the order in which transactions
+//! began.
 
 use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 
@@ -16,8 +17,8 @@ use super::{Owner, Place};
 pub struct Session {
     /// The session number.
     pub number: u64,
-    /// The renewal count, which every call raises except a read of the wait-for graph. It continues
-    /// from the client's previous session.
+    /// The number of lease renewals. Every call counts as one, except a read of the wait-for graph.
+    /// The count continues from the client's previous session.
     pub renewals: u64,
     /// The number of the current transaction.
     pub transaction: u64,
@@ -72,7 +73,7 @@ pub(super) enum Entry {
     Current,
     /// The session is new, and the client has no open one.
     New,
-    /// The session is new, and the client's older session must end first.
+    /// The session is new, but the client still has an older one open, which must end first.
     Supersedes,
     /// The session has ended.
     Over,

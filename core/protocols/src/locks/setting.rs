@@ -1,8 +1,8 @@
 //! The lock manager's settings.
 //!
-//! As in Raft, a setting is a number, given in the configuration or changed during a run. Settings
-//! that must be equal on all servers that apply an entry are written into that entry by the leader:
-//! see [`Directives`].
+//! As in Raft, a setting is a number, given in the configuration or changed during a run. All
+//! servers must apply a log entry under the same deadlock policy, or their tables would diverge. So
+//! the leader writes its policy into each entry: see [`Directives`].
 
 use lockstep_kernel::bounds::Bounds;
 use lockstep_kernel::digest::{Digest, Encode};
@@ -24,9 +24,11 @@ pub enum Setting {
     Policy,
     /// The rule that chooses a deadlock's victim, as the number of a [`Victim`].
     Victim,
-    /// The interval between searches for cycles, in milliseconds. 0 searches at every wait.
+    /// The interval between searches for cycles, in milliseconds. With 0, the leader searches
+    /// whenever a client begins to wait.
     DetectEvery,
-    /// Whether a reader may overtake a writer to break a cycle without a victim.
+    /// Whether the leader may break a deadlock by moving a waiting reader ahead of a waiting
+    /// writer, instead of aborting a transaction.
     Overtaking,
     /// Whether the vault (the store that the locks protect) rejects stale fencing tokens.
     Fencing,

@@ -3,9 +3,10 @@
 //! The collector detects deadlocks across tables. An *owner* is a client, and a *place* is the
 //! index of a resource.
 //!
-//! A *step*, the execution of one command, marks the queues that it affects, and wakes their
-//! waiters only after its other changes ([`Step::settle`]). Otherwise a client that loses all its
-//! locks could be granted another one halfway through.
+//! A *step* is the execution of one command. When a step frees a lock, it does not grant the lock
+//! to a waiter at once. It only marks the lock's queue, and serves the marked queues after its
+//! other changes ([`Step::settle`]). Otherwise a client that loses all its locks could be granted
+//! another one halfway through.
 
 use std::cmp::Ordering;
 
@@ -261,8 +262,8 @@ impl<'a> Step<'a> {
         Answer::Released { locks }
     }
 
-    /// Ends a session whose lease has expired, if its renewal count is still `found`, the count
-    /// that the leader saw. Tells whether it did.
+    /// Ends a session whose lease has expired, and tells whether it did. `found` is the renewal
+    /// count that the leader saw when it proposed the expiry.
     pub(super) fn expire(&mut self, owner: Owner, found: u64) -> bool {
         let Some(session) = self.table.session(owner) else { return self.void(owner) };
         let Session { renewals, number: session, .. } = *session;
@@ -374,7 +375,8 @@ impl<'a> Step<'a> {
         self.effects.answers.push((owner, request, answer));
     }
 
-    /// Aborts a client other than the caller, and notifies it. `seen` is as in [`Self::abort`].
+    /// Aborts a client other than the caller, and notifies that client. `seen` is the pair
+    /// `(on_cycle, claimed)` of [`Self::abort`].
     pub(super) fn abort_other(&mut self, owner: Owner, cause: Cause, seen: (bool, bool)) {
         let request = self.session(owner).last.as_ref().map(|(request, _)| *request);
         let answer = self.abort(owner, cause, seen);
@@ -385,8 +387,8 @@ impl<'a> Step<'a> {
 
     /// Aborts the client's attempt: cancels its wait and releases all its locks.
     ///
-    /// The journal records `on_cycle`, whether the client is on a cycle of this table, and
-    /// `claimed`, whether the collector requested the abort.
+    /// The two flags are only recorded in the journal. `on_cycle` tells whether the client is on a
+    /// cycle of this table. `claimed` tells whether the collector requested the abort.
     pub(super) fn abort(
         &mut self,
         owner: Owner,

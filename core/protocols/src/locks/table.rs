@@ -4,17 +4,19 @@
 //! of a wait is a command like any other, proposed by [`super::leader_task`]. So two tables that
 //! applied the same commands are identical.
 //!
-//! - A client's locks belong to its *session* ([`super::session`]). Every call renews the session.
-//!   It ends when its lease expires or when the client opens another one.
+//! - A client's locks belong to its *session* ([`super::session`]). The client's calls renew the
+//!   session's lease. The session ends when the lease expires or when the client opens another
+//!   session.
 //! - A client sends one request at a time, with increasing numbers. The table answers a repeated
-//!   request from its current state and does not execute it again, so it does not need Raft's
-//!   client sessions.
+//!   request from its current state and does not execute it again. So the table does not need
+//!   Raft's own duplicate detection (Raft's "client sessions").
 //! - Each lock has a fair queue ([`super::queue`]). A holder that requests the same or a weaker
-//!   mode gets the same grant and token again. One release still frees the lock.
-//! - Each grant takes a new *fencing token* from one counter for the whole table. That includes
-//!   upgrades and grants to woken waiters. A downgrade keeps its token.
-//! - The table decides whether a client may wait or is aborted to prevent a deadlock
-//!   (`prevention`). The wait-for graph is derived from the table ([`super::graph`]).
+//!   mode gets the same grant and token again. Such requests are not counted, so one release frees
+//!   the lock.
+//! - Each grant takes a new *fencing token* from one counter for the whole table. An upgrade takes
+//!   a new token too, and so does a waiter when its turn comes. A downgrade keeps its token.
+//! - Under a prevention policy, the table decides whether a client may wait or must be aborted
+//!   (module `prevention`). The wait-for graph is derived from the table ([`super::graph`]).
 //!
 //! The module `step` executes the commands.
 
@@ -34,7 +36,7 @@ use super::session::{Clients, Session};
 use super::step::Step;
 use super::{Owner, Place, Resource, Token};
 
-/// The number of locks in a chunk.
+/// The number of locks in a chunk. Locks are stored in chunks so that copying a table is cheap.
 const CHUNK: usize = 32;
 
 /// A lock table.
@@ -47,9 +49,9 @@ pub struct LockTable {
     pub(super) clients: Clients,
     /// The token of the last grant.
     pub(super) last_token: Token,
-    /// The term of the last grant's entry.
+    /// The Raft term of the log entry that caused the last grant.
     pub(super) last_term: u64,
-    /// The age of the youngest transaction.
+    /// The highest age given to a transaction so far. Ages count up, so higher means younger.
     pub(super) last_age: u64,
     pub(super) journal: SharedList<Happening>,
     /// The vault (the fenced store) to which issued tokens are reported, if any.
@@ -72,7 +74,8 @@ impl LockTable {
         Self { resources, places: Rc::new(places), locks, ..Self::default() }
     }
 
-    /// Applies `command` under its own directives, and returns the answer.
+    /// Applies `command` and returns the answer. The deadlock policy and the planted bugs come from
+    /// the command's `directives`.
     pub fn carry_out(
         &mut self,
         origin: Origin,
@@ -120,7 +123,8 @@ impl LockTable {
         self.locks.get(place / CHUNK)?.get(place % CHUNK)
     }
 
-    /// Returns the lock at `place` for changing, and first copies its chunk if that is shared.
+    /// Returns the lock at `place` for changing. If another copy of the table shares the lock's
+    /// chunk, copies the chunk first.
     pub(super) fn lock_mut(&mut self, place: Place) -> &mut Lock {
         let place = usize::from(place);
         &mut unshared(&mut self.locks[place / CHUNK])[place % CHUNK]
@@ -162,7 +166,7 @@ impl LockTable {
         &self.journal
     }
 
-    /// Returns all wait-for edges (see [`graph::edges_of`]), quadratically many in a long queue.
+    /// Returns all wait-for edges (see [`graph::edges_of`]). A queue of n writers has about n²/2.
     #[must_use]
     pub fn edges(&self) -> Vec<Edge> {
         self.sessions().flat_map(|(owner, _)| self.edges_of(owner)).collect()

@@ -11,10 +11,10 @@
 //!
 //! - a write with a token below that of any accepted access, since a later holder has used the
 //!   lock;
-//! - a read with a token below that of any accepted access under an *exclusive* lock (shared
-//!   accesses do not count here, so that readers do not exclude each other);
-//! - a token above those that the lock service's Raft leader has reported: either it is not issued
-//!   yet or the report has not arrived, and the client may retry;
+//! - a read with a token below that of any accepted access under an *exclusive* lock. Accesses
+//!   under a shared lock do not count here, so that readers do not exclude each other;
+//! - a token higher than any that the lock service's Raft leader has reported to the vault. Either
+//!   the token was never issued, or the report is late, so the client may retry;
 //! - a write that declares a shared lock, and any access without a token.
 //!
 //! Like most protected resources, the vault takes no part in Raft. The leader reports each token
@@ -87,8 +87,8 @@ pub struct Vault {
     /// Whether the vault checks tokens.
     fencing: bool,
     bugs: Bugs,
-    /// The sequence number and verdict of each client's last access that got a final verdict: any
-    /// but `Unheard`. Used to answer duplicates.
+    /// Each client's last access, as its number and verdict, for answering duplicates. The verdict
+    /// `Unheard` is not stored, because a retry may get a different one.
     last: LiteMap<Owner, (u64, Verdict)>,
     record: SharedList<Accessed>,
     /// Whether the vault detects duplicate orders. In the shop (the module `system`), a write sells
@@ -132,8 +132,8 @@ impl Vault {
     }
 
     /// Returns the accesses that the vault has accepted or rejected, oldest first. Leaves out
-    /// detected duplicates, and accesses with the verdict `Unheard` (the token is not reported
-    /// yet). That is the only verdict that is not *final*: a retry may get another one.
+    /// detected duplicates. Also leaves out accesses with the verdict `Unheard` (the token is not
+    /// reported yet), because a retry may get a different verdict. All other verdicts are *final*.
     #[must_use]
     pub const fn record(&self) -> &SharedList<Accessed> {
         &self.record
@@ -181,7 +181,8 @@ impl Vault {
             // Stale or missing token: reject the access (Burrows §2.4; Kleppmann 2016).
             Some(Verdict::Stale { seen })
         } else if access.token > shelf.told {
-            // Unreported token: accepting an invented one would lock out the real holders.
+            // The leader has not reported this token, so it may be invented. Accepting it could
+            // make the lower tokens of the real holders stale.
             Some(Verdict::Unheard { told: shelf.told })
         } else if access.writes.is_some() && access.mode == Mode::Shared {
             // A shared lock allows only reads (Gray and Reuter §7.8).
@@ -202,8 +203,8 @@ impl Vault {
             shelf.value = value;
             shelf.writes += 1;
         }
-        // Without fencing, even an invented token is accepted. Cap it at the highest reported one,
-        // or it would lock out the real holders once fencing is switched on.
+        // Without fencing, even an invented token is accepted. Record at most the highest reported
+        // token. Otherwise the real holders' tokens would be stale once fencing is switched on.
         let token = access.token.min(shelf.told);
         shelf.seen = shelf.seen.max(token);
         if access.mode == Mode::Exclusive {
@@ -239,7 +240,8 @@ impl Vault {
     }
 
     /// Returns the reply to an access. A duplicate gets the same verdict again, unless that was
-    /// `Unheard`. An access older than the client's last one with a final verdict gets no reply.
+    /// `Unheard`. A delayed access gets no reply if a later one of the same client already has a
+    /// final verdict.
     fn answer<S: Locks>(
         &mut self,
         owner: Owner,

@@ -5,9 +5,9 @@ use lockstep_kernel::rules::Old;
 /// An old rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldRule {
-    /// No server relayed messages around a cut network link. The node `store`, which moves work
-    /// away from failed servers, does not notice one cut link. So the orders that needed the link
-    /// waited until it healed.
+    /// No server relayed messages around a cut network link. The node `store` moves work away from
+    /// failed servers, but a single cut link does not look like a failure to it. So the orders that
+    /// needed the link waited until it healed.
     NoDetours,
 }
 

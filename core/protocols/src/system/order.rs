@@ -36,7 +36,8 @@ pub enum End {
     Sent,
     /// The item was sold out.
     SoldOut,
-    /// The order ended without a message for another reason.
+    /// The shop abandoned the order before sending its message, for example because a lock was
+    /// refused.
     GivenUp,
     /// The shop crashed before the order's message was sent.
     Forgotten,

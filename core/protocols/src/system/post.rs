@@ -1,5 +1,5 @@
-//! The post: the shipping service. It ships a parcel when a worker records an order's message in
-//! the *ledger*, the database of processed queue messages.
+//! The post: the shipping service. A worker takes an order's message from the queue and records it
+//! in the *ledger*, the database of processed messages. The post then ships a parcel.
 //!
 //! The ledger detects a message that is delivered twice. That is not enough here, because a retried
 //! order may be sent in two different messages. So the post deduplicates by order number.

@@ -1,14 +1,14 @@
-//! Reports: the Raft leader tells the node `store` which machines its failure detector considers
-//! failed.
+//! Reports of failed machines. The Raft leader asks its own failure detector which machines have
+//! failed, and sends the list to the node `store`.
 //!
 //! Each *machine* runs a Raft server and a queue broker. The *keeper*, on `store`, decides which
-//! brokers are on the queue's hash ring. By itself, it removes one after a *grace period* of
-//! silence.
+//! brokers are on the queue's hash ring. Without reports, the keeper removes a broker that has been
+//! silent for a *grace period*.
 //!
-//! The store asks the keeper to remove the reported brokers, as an operator would, and to add them
-//! back once a report no longer lists them. This is faster than the grace period, but removes live
-//! brokers more often. A deposed leader may still send reports, so the store accepts only those of
-//! the highest term that it has seen.
+//! When a report lists a machine, the store asks the keeper to remove its broker, as an operator
+//! would. When a later report no longer lists the machine, the store has the broker added back.
+//! This is faster than the grace period, but removes live brokers more often. A deposed leader may
+//! still send reports, so the store accepts only those of the highest term that it has seen.
 
 use lockstep_kernel::digest::{Digest, Encode};
 use lockstep_kernel::node_set::NodeSet;
@@ -70,7 +70,7 @@ impl Reporter {
 /// The store's state about reports. It survives a crash, like the keeper's list of removed brokers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Heard {
-    /// The highest term of a report.
+    /// The highest Raft term of any report received.
     pub term: u64,
     /// The brokers that were removed because of reports, and not by an operator.
     pub removed: NodeSet,

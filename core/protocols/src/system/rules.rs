@@ -2,16 +2,17 @@
 //! **never reorder them, and add new ones at the end.**
 //!
 //! The *till* is a shop's checkout, and the *post* ships parcels. The *store* is the node that
-//! records sales and assigns each cache line a *home*, the machine that tracks the line's copies.
-//! It also runs the *keeper*, which decides which brokers are on the queue's hash ring.
+//! records sales. The store also assigns each cache line a *home*, the machine that tracks the
+//! line's copies. The *keeper*, which runs on the store, decides which brokers are on the queue's
+//! hash ring.
 
 use lockstep_kernel::bounds::Bounds;
 use lockstep_kernel::planted::{Planted, planted_bugs};
 
 use crate::detectors::opinion::Detector;
 
-/// The detectors that the ring can follow. With `None`, only the keeper removes brokers, after a
-/// period without heartbeats.
+/// The failure detectors whose reports can remove brokers from the ring. With `None`, only the
+/// keeper removes brokers, after a period without heartbeats.
 const RING_BY: [Option<Detector>; 4] =
     [None, Some(Detector::Phi), Some(Detector::Timeout), Some(Detector::Swim)];
 
@@ -109,7 +110,7 @@ planted_bugs! {
         OldPrice = "old_price",
         /// An order ends before its message is stored.
         SendNotAwaited = "send_not_awaited",
-        /// The store never moves a line away from a silent home.
+        /// The store never gives a cache line a new home when the old home stops responding.
         HomeNeverMoves = "home_never_moves",
         /// A shop answers "sold out" while one piece is left.
         LastPieceRefused = "last_piece_refused",
@@ -117,7 +118,7 @@ planted_bugs! {
         TillNotRestarted = "till_not_restarted",
         /// The store forgets in a crash which brokers it removed on a failure detector's report.
         RemovalsForgotten = "removals_forgotten",
-        /// The store moves a line before the leases that its old home granted have expired.
+        /// The store gives a cache line a new home before the leases of the old home have expired.
         HomeMovesEarly = "home_moves_early",
     }
 }

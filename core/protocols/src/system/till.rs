@@ -4,9 +4,9 @@
 //! store, and asks to send a queue message that tells a worker to ship the order.
 //!
 //! The till shares its node with three *layers* (protocols of other labs): a lock client, a cache
-//! and a queue's producer. It is independent of their protocols. After each event on its node, the
-//! till inspects the layers and returns its next request. It makes only requests that a user could
-//! make too.
+//! and a queue's producer. The till takes no part in their protocols. After each event on its node,
+//! the till inspects the layers and returns its next request. It makes only requests that a user
+//! could make too.
 
 use lockstep_kernel::shared::SharedList;
 
@@ -37,7 +37,7 @@ pub struct Neighbours<'a> {
 /// A request from the till to its node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wish {
-    /// A read of the first word of this line, through the cache.
+    /// A read of an item's price, which is the first word of this cache line.
     Read(Line),
     /// A put of this message, through the producer.
     Put(String),
@@ -54,7 +54,7 @@ pub struct Quote {
     pub line: Line,
     /// The price.
     pub price: Word,
-    /// The start of the order, in microseconds of true time.
+    /// The start of the order, in microseconds of true time (the simulator's clock).
     pub since_us: u64,
 }
 
@@ -63,8 +63,8 @@ pub struct Quote {
 enum Progress {
     #[default]
     New,
-    /// The request was made. Its result will be at this index of the processor's or producer's
-    /// record.
+    /// The request was made. The processor and the producer each keep a *record*, a list of their
+    /// operations, and the result will be at this index of it.
     Asked(usize),
     Done,
 }
@@ -177,8 +177,8 @@ impl Till {
         Some(Note::Began(id))
     }
 
-    /// Ends the open order, if any. Its outcome is `End::Sent` if its message was sent, and the
-    /// argument `unsent` otherwise.
+    /// Ends the open order, if any. If its message was sent, the order ends as `End::Sent`.
+    /// Otherwise it ends as `unsent`.
     fn close(&mut self, unsent: End) -> Option<Note> {
         let order = self.open.take()?;
         let (id, end) = (order.id, if order.sent_us.is_some() { End::Sent } else { unsent });

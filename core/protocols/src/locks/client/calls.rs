@@ -85,7 +85,8 @@ impl Client {
         context.set_timer(Timer::RequestTimeout, self.settings.request_timeout_us);
     }
 
-    /// Repeats the outstanding call or access, after a timeout (`late`) or a temporary refusal.
+    /// Repeats the outstanding call to a table or access to the vault. `late` is true after a
+    /// timeout, and false after a temporary refusal.
     pub(super) fn ask_again<S: Locks>(&mut self, late: bool, context: &mut LockContext<'_, S>) {
         let Some(current) = &self.current else { return };
         match &current.phase {
@@ -148,7 +149,8 @@ impl Client {
         }
         (calling.refused, calling.heard) = (true, true);
         self.links[link].turn_from(from, leader, context.rules());
-        // Follow a hint at once. Without one, an election may be under way, so wait first.
+        // If the reply names the leader, send the call there at once. Otherwise an election may be
+        // under way, so wait first.
         if leader.is_some() {
             self.send_call(context);
         } else {
@@ -192,7 +194,8 @@ impl Client {
                     self.aborted(link, None, (request, answer), context);
                 }
             }
-            // Not final: the request timer keeps running, in case the grant is lost.
+            // The grant will follow, but may be lost. So the request timer keeps running, and
+            // repeats the request.
             Answer::Queued { ahead } => {
                 if let Some(calling) = calling {
                     (calling.ahead, calling.heard) = (Some(ahead), true);
@@ -256,8 +259,9 @@ impl Client {
         }
     }
 
-    /// Records a grant. If the client already held the lock, the value that it read stays valid
-    /// under the new token.
+    /// Records a grant. If the client already held the lock, as in an upgrade, no other client has
+    /// held it exclusively meanwhile. So the value that this client has read stays valid under the
+    /// new token.
     fn record_grant<S: Locks>(
         &mut self,
         resource: &Resource,
@@ -309,9 +313,11 @@ impl Client {
         }
     }
 
-    /// Handles the loss of all locks in group `link`, and closes the current step. Returns `true`
-    /// if the caller must end the attempt. A transaction that is already ending goes on to release
-    /// its other locks.
+    /// Handles the loss of all locks in group `link`, and interrupts the current step. Returns
+    /// `true` if the caller must end the attempt.
+    ///
+    /// Returns `false` if the attempt has already ended or is ending. An ending attempt just goes
+    /// on to release its locks in the other groups.
     fn is_gone<S: Locks>(
         &mut self,
         link: usize,
@@ -371,16 +377,18 @@ impl Client {
         }
     }
 
-    /// Schedules the next renewal a third of the lease from now, which leaves time to retry a lost
-    /// one. It comes sooner while a keep-alive is unanswered.
+    /// Schedules the next renewal a third of the lease from now. That leaves time to retry if the
+    /// keep-alive is lost. While a keep-alive is unanswered, the delay is at most the request
+    /// timeout.
     pub(super) fn set_renewal_timer<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         self.lease_us = self.settings.features.lease_us;
         let part = if self.bugs.has(Bug::RenewTooLate) { 1 } else { 3 };
         let third_us = self.settings.features.lease_us / part;
         let waits = self.links.iter().any(Link::is_renewing);
         let time_us = if waits { third_us.min(self.settings.request_timeout_us) } else { third_us };
-        // All tables share one timer, which each answered keep-alive restarts. Cap the delay, so
-        // that renewals with one table cannot postpone the renewal with another for too long.
+        // All tables share one timer, which each answered keep-alive restarts. Frequent renewals
+        // with one table could thus postpone the renewal with another forever. So cap the delay,
+        // counting from the last time that all sessions were renewed.
         let has_several = self.links.iter().filter(|link| link.is_open()).nth(1).is_some();
         let time_us = if has_several && !context.rules().has(OldRule::RenewalsPutOff) {
             let latest_us = self.renewed_all_us + (self.lease_us / 2).max(third_us);

@@ -164,7 +164,8 @@ impl Link {
         self.route.next_request()
     }
 
-    /// Records a call in this session. `touches` is true if a release must follow it.
+    /// Records a call in this session. `touches` is true if the call may leave the client with a
+    /// lock or a wait here, so that the transaction must end with a release at this table.
     pub(super) const fn enter(&mut self, touches: bool) {
         self.open = true;
         self.touched |= touches;
@@ -186,8 +187,8 @@ impl Link {
 
     /// Switches servers because `from` is not the leader or does not answer.
     pub(super) fn turn_from(&mut self, from: NodeId, leader: Option<NodeId>, rules: Rules) {
-        // Calls and renewals both search for the leader. If one has already moved on from `from`,
-        // it may have found the leader, so the other keeps that target unless it has a hint.
+        // Calls and renewals share one target. If the target is no longer `from`, another request
+        // has already moved it, perhaps to the leader. So keep it, unless the reply names a leader.
         if leader.is_some() || from == self.target() || rules.has(OldRule::ServersPassedOver) {
             self.route.turn_to(leader);
         }
@@ -204,7 +205,8 @@ impl Link {
         self.route.send(request, attempt, command, context);
     }
 
-    /// Sends a keep-alive, to the next server if the previous keep-alive went unanswered.
+    /// Sends a keep-alive. If the previous one went unanswered, first moves on from the server that
+    /// did not answer.
     pub(super) fn renew<S: Locks>(&mut self, call: Call, context: &mut LockContext<'_, S>) {
         if let Some(Renewal { to, .. }) = self.renewal {
             self.turn_from(to, None, context.rules());
@@ -214,8 +216,8 @@ impl Link {
         self.send(request, 1, Rc::new(Action::Call(call).into()), context);
     }
 
-    /// Handles the redirect of a keep-alive. If it names a leader, resends the keep-alive there and
-    /// returns `true`.
+    /// Handles a "not the leader" reply to a keep-alive. If the reply names a leader, resends the
+    /// keep-alive there and returns `true`.
     pub(super) fn renew_elsewhere<S: Locks>(
         &mut self,
         (request, attempt): (u64, u32),

@@ -1,6 +1,6 @@
 //! A client's history: each operation, with its times and its outcome.
 //!
-//! The metrics and the history checker read it. It holds all calls to the tables except
+//! The metrics and the history checker read it. The history holds all calls to the tables except
 //! keep-alives, and all accesses to the vault (the fenced store). A client does one thing at a
 //! time, so only the last operation can be pending.
 
@@ -65,7 +65,7 @@ pub struct Operated {
     pub outcome: Outcome,
 }
 
-/// Records when the last operation was first told to wait.
+/// Records when the client was first told to wait for its last operation.
 pub(super) fn queued(record: &mut SharedList<Operated>, at_us: u64) {
     if record.last().is_some_and(|last| last.queued_us.is_none()) {
         let last = record.pop().expect("there is a last one");

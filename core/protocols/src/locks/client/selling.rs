@@ -1,8 +1,9 @@
 //! Selling an item: the client reads the number sold from the vault, and writes that plus one.
 //!
-//! The vault is the fenced store. An *order* is a transaction that sells one item, and both
-//! accesses carry its number. If an earlier attempt has already sold it, a vault that detects
-//! duplicate orders answers the read with `Wrote`, and the script continues.
+//! The vault is the fenced store. An *order* is a transaction that sells one item, and both the
+//! read and the write carry the order's number. An earlier attempt may already have sold the order.
+//! If the vault detects such duplicates, it answers the read with `Wrote`. The script then
+//! continues without a second sale.
 
 use super::Client;
 use super::transaction::{Ending, Why};

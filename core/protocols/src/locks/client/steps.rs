@@ -80,7 +80,8 @@ impl Client {
                 let (link, patience) = (self.link_of(&resource), patience(within_us));
                 self.call(link, Ask::Upgrade { resource, patience }, context);
             }
-            // Give up the lock before the call: the table may pass it on before the answer arrives.
+            // Update `holds` before a downgrade or release is sent, because the table may grant the
+            // lock to another client before its answer arrives here.
             Step::Downgrade { resource } => {
                 if let Some(held) = self.holds.get_mut(&resource) {
                     held.mode = Mode::Shared;
@@ -99,7 +100,8 @@ impl Client {
             Step::Write { token, .. } => self.access(true, token, context),
             Step::Read { token, .. } => self.access(false, token, context),
             Step::Sell { .. } => self.sell(None, context),
-            // No timer is set: the shop's checkout (the till) ends this step when it has done it.
+            // No timer is needed: the shop's checkout (the till) does the task, and then ends this
+            // step.
             Step::Ask(_) => self.set_phase(Phase::Working),
             Step::Work { time_us } => self.work(time_us, context),
             Step::Repeat { .. } => self.finish(Ending::Done, context),
@@ -140,9 +142,11 @@ impl Client {
         }
     }
 
-    /// Accesses the vault for the current step. A write first reads the value, unless the client
-    /// already knows it under the same token. `shown` is the token of the step's `as` clause, which
-    /// replaces that of the client's grant.
+    /// Accesses the vault for the current step. A write adds one to the stored value. So it first
+    /// reads that value, unless the client already knows it under the same token.
+    ///
+    /// `shown` is the token that the script gives with `as`, if any. The client then sends it
+    /// instead of the token of its grant.
     fn access<S: Locks>(
         &mut self,
         writes: bool,
@@ -218,8 +222,8 @@ impl Client {
         if accessing.number != number {
             return;
         }
-        // Unknown token: the leader's report may be late or lost. Retry, and renew the session so
-        // that the leader repeats it.
+        // Unknown token: the leader's report may be late or lost. Retry the access. Also renew the
+        // session, because a renewal makes the leader repeat its report.
         if matches!(verdict, Verdict::Unheard { .. }) && accessing.unheard + 1 < MAX_UNHEARD {
             accessing.unheard += 1;
             context.set_timer(Timer::Retry, self.settings.retry_us);
@@ -242,7 +246,8 @@ impl Client {
                 self.mishap(Why::Judged(verdict), context);
                 self.finish(Ending::Again, context);
             }
-            // The vault never learned the token of a sale: retry the transaction with a new one.
+            // The vault never learned the token of a sale: retry the transaction, which gets a new
+            // token.
             Verdict::Unheard { .. }
                 if own
                     && access.sale.is_some()

@@ -76,7 +76,7 @@ pub struct Calling {
     pub(super) command: Rc<Command>,
     /// Whether a reply has arrived since the last try.
     pub(super) heard: bool,
-    /// Whether the last try reached a server that is not the leader, and awaits its retry.
+    /// Whether the last try was answered with "not the leader", and the next is not sent yet.
     pub(super) refused: bool,
 }
 
@@ -90,7 +90,8 @@ pub struct Accessing {
     pub(super) number: u64,
     /// The number of times that the vault did not know the token.
     pub(super) unheard: u32,
-    /// Whether the token is that of the client's own grant. If it is stale, the lock is lost.
+    /// Whether the token is that of the client's own grant. Only then does a stale token mean that
+    /// the client has lost its lock.
     pub(super) own: bool,
 }
 
@@ -217,7 +218,8 @@ impl Transaction {
         &self.mishaps
     }
 
-    /// Tells whether the transaction may hold or request locks, which it does not in a pause.
+    /// Tells whether an attempt is running. Between attempts or repetitions, the client holds and
+    /// requests no locks.
     #[must_use]
     pub const fn is_live(&self) -> bool {
         match self.phase {

@@ -1,7 +1,8 @@
 //! The parser of scripts, and its errors.
 //!
 //! The parser reads word by word and reports the first error with its position, so that the web
-//! page can highlight it. Errors carry no text: the page and the command line each word them.
+//! page can highlight it. Errors carry no text, because the page and the command line each have
+//! their own messages.
 
 use lockstep_kernel::time::{MILLISECOND_US, SECOND_US};
 
@@ -220,8 +221,8 @@ impl<'a> Words<'a> {
         }
     }
 
-    /// Parses the rest of a `write` step if it is a sale. Otherwise consumes nothing, because a
-    /// resource may be named `below`.
+    /// Parses the rest of a `write` step if it is a sale. Otherwise consumes nothing. The word
+    /// `below` alone does not make a sale: `write below as 3` writes to a resource named `below`.
     fn sale(&mut self) -> Result<Option<Step>, ScriptError> {
         let mut ahead = self.text.split_whitespace();
         let resource = match (ahead.next(), ahead.next()) {
