@@ -49,7 +49,8 @@ impl<S: StateMachine> Server<S> {
             }
             peer.match_index
         };
-        // Fast path: most replies commit nothing, because no quorum is past the commit index.
+        // Fast path: return unless a quorum stores an entry beyond the commit index. Most replies
+        // commit nothing, so they end here.
         let configuration = self.quorum_configuration();
         let ahead = |member: &NodeId| match_index(*member) > self.commit_index;
         if !configuration.reached(configuration.all_voters().iter().filter(ahead).collect()) {

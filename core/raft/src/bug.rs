@@ -1,6 +1,6 @@
 //! Planted bugs: rules that can be broken on purpose.
 //!
-//! A *check* tests a property of a run, such as one leader per term. One that has never failed
+//! A *check* tests a property of a run, such as one leader per term. A check that has never failed
 //! proves little. Each bug here breaks one rule of the protocol, and a named check detects it in a
 //! small scenario. No assertion depends on a rule that a bug breaks: a broken rule must show as a
 //! failed check, never as a panic.
@@ -96,14 +96,14 @@ planted_bugs! {
         NewcomerVotesAtOnce = "newcomer_votes_at_once",
         /// A leader commits an entry only when every voter stores it, not a majority (Raft §5.3).
         WaitsForAll = "waits_for_all",
-        /// With tuned timeouts, a leader sends one heartbeat per timeout, so any jitter makes it
-        /// late.
+        /// With tuned timeouts, a leader sends one heartbeat per timeout, so the timeout can expire
+        /// whenever a heartbeat is slightly delayed.
         OneHeartbeatPerTimeout = "one_heartbeat_per_timeout",
         /// With tuned timeouts, a leader that is elected again uses the round trips of its earlier
         /// term.
         SamplesKept = "samples_kept",
-        /// With tuned timeouts, a leader times a reply against its latest heartbeat, not against
-        /// the one that is answered.
+        /// With tuned timeouts, a leader measures a round trip from its latest heartbeat, instead
+        /// of from the heartbeat that the reply answers.
         LateReplyMistimed = "late_reply_mistimed",
     }
 }

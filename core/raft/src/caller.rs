@@ -26,7 +26,8 @@ pub struct Call<M> {
     pub retry_us: u64,
 }
 
-/// A protocol's own way to call the servers of the key-value store. It survives a client's crash.
+/// The protocol-specific part of a key-value client: it chooses the servers to ask, and interprets
+/// their replies. Its state survives the client's crash.
 pub trait Caller: Clone + Eq + Hash + 'static {
     /// The servers' process.
     type Server: Process;
@@ -44,7 +45,8 @@ pub trait Caller: Clone + Eq + Hash + 'static {
     /// caller [can connect](Self::CAN_CONNECT).
     fn give_up(&mut self) {}
 
-    /// Makes an attempt. Requests and their attempts are numbered from 1.
+    /// Builds one attempt: the message, its receivers and the retry delay. Requests and their
+    /// attempts are numbered from 1.
     fn call(
         &mut self,
         request: u64,
@@ -52,7 +54,8 @@ pub trait Caller: Clone + Eq + Hash + 'static {
         operation: &Operation,
     ) -> Call<<Self::Server as Process>::Message>;
 
-    /// Handles a message. Returns the answer to the latest request once the replies establish it.
+    /// Handles a message. Returns the answer to the latest request once enough replies have
+    /// arrived, and `None` until then.
     fn receive(
         &mut self,
         from: NodeId,
@@ -66,8 +69,9 @@ pub trait Caller: Clone + Eq + Hash + 'static {
     fn plant(&mut self, _bug: u16, _planted: bool) {}
 }
 
-/// A type-erased [`Caller`], so that the web page need not download a caller's code until its
-/// protocol is used. Undocumented methods correspond to those of that trait.
+/// A [`Caller`] as a trait object. The client knows only this trait, so the web page need not
+/// download a caller's code until its protocol is used. For the undocumented methods, see
+/// [`Caller`].
 #[allow(missing_docs, reason = "the trait that it stands for says it")]
 pub trait AnyCaller<S: StateMachine> {
     /// Returns the caller for downcasting.
@@ -95,9 +99,11 @@ pub trait AnyCaller<S: StateMachine> {
 }
 
 /// A state machine whose clients can call servers of type `P`. It converts between its own types
-/// and those of a [`Caller`], which makes each caller of such servers an [`AnyCaller`].
+/// and those of a [`Caller`]. With these conversions, every caller of such servers implements
+/// [`AnyCaller`].
 pub trait ServedBy<P: Process>: StateMachine {
-    /// The number that the protocol's first setting, and its first bug, have in the cluster.
+    /// The offset of the protocol's setting and bug numbers: the protocol's setting `n` is the
+    /// cluster's setting `FIRST + n`, and likewise for bugs.
     const FIRST: u16;
 
     /// Converts a generated command into one that the servers accept.

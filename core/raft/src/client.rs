@@ -2,11 +2,11 @@
 //!
 //! *Under load*, a client also generates random operations by itself.
 //!
-//! A command that is sent twice may be executed twice, so by default a client resends only after a
-//! *definite* refusal, which means that the server did not store it. Without an answer, the outcome
-//! stays *unknown*: the command may be executed now, later or never. With [`Setting::Retries`] the
-//! client also resends after a timeout, a limited number of times. That is safe only with
-//! [`Setting::Sessions`] on the servers (dissertation §6.3).
+//! A command that is sent twice may be executed twice. So by default a client resends only after a
+//! *definite* refusal: a reply that says that the server did not store the command. Without an
+//! answer, the outcome stays *unknown*: the command may be executed now, later or never. With
+//! [`Setting::Retries`] the client also resends after a timeout, a limited number of times. That is
+//! safe only with [`Setting::Sessions`] on the servers (dissertation §6.3).
 //!
 //! With *local reads*, any member answers reads from its own state. A client then starts every
 //! operation at one chosen server, its *endpoint*, as an etcd client does. That server answers
@@ -93,7 +93,8 @@ struct Current<C> {
     request: u64,
     attempt: u32,
     command: Rc<C>,
-    /// Whether no attempt is outstanding: the last one was refused, or none has been sent.
+    /// Whether the last attempt was refused, so that it is safe to send again. Also `true` before
+    /// the first attempt.
     refused: bool,
     /// The number of attempts that timed out.
     unanswered: u32,
@@ -105,7 +106,8 @@ pub struct Client<S: StateMachine> {
     pub(super) settings: ClientSettings,
     /// The presumed leader.
     target: NodeId,
-    /// The endpoint, if it has been changed from the default.
+    /// The server at which operations start while reads are local. `None` selects the default: see
+    /// [`Self::endpoint`].
     endpoint: Option<NodeId>,
     /// The number of operations begun, which is also the latest request's number.
     requests: u64,
@@ -151,8 +153,8 @@ impl<S: Sampled> Client<S> {
         self.caller.is_some()
     }
 
-    /// Tells whether a user can choose the client's server with `connect`. Only a caller can forbid
-    /// that.
+    /// Tells whether a user can choose the client's server with `connect`. This is true unless the
+    /// client has a caller that forbids it.
     #[must_use]
     pub fn can_connect(&self) -> bool {
         self.caller.as_ref().is_none_or(|caller| caller.can_connect())
@@ -183,8 +185,8 @@ impl<S: Sampled> Client<S> {
         self.caller.iter_mut().for_each(|caller| caller.connect(server));
     }
 
-    /// Tells the client's `caller` that the request is abandoned, and takes from it the server to
-    /// ask next. Does nothing if there is no caller, or if its `can_connect` is false.
+    /// Tells the client's `caller` that the request is abandoned. The caller then chooses the
+    /// server to ask next. Does nothing if there is no caller, or if its `can_connect` is false.
     fn give_up_call(&mut self) {
         if let Some(caller) = self.caller.as_mut().filter(|caller| caller.can_connect()) {
             caller.give_up();
@@ -303,8 +305,8 @@ impl<S: Sampled> Client<S> {
         }
     }
 
-    /// Retries after a refusal: at once at the named leader (Raft §8), or else at the next server
-    /// after a delay.
+    /// Retries after a refusal. If the refusal names a leader, asks that leader at once (Raft §8).
+    /// Otherwise waits, and then asks the next server.
     fn redirect(&mut self, leader: Option<NodeId>, context: &mut ServerContext<'_, S>) {
         let Some(current) = &mut self.current else { return };
         current.refused = true;

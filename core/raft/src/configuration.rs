@@ -2,7 +2,8 @@
 //!
 //! Servers cannot all switch configuration at the same moment. If some count majorities of the new
 //! members while others count majorities of the old ones, those majorities may not overlap, and one
-//! term could have two leaders. This module implements both solutions.
+//! term could have two leaders. The dissertation gives two solutions, and this module implements
+//! both.
 //!
 //! - **One server at a time** (§4.1): if one server is added or removed, every old majority
 //!   overlaps every new one, so the change can take effect at once. See [`Configuration::simple`].
@@ -64,7 +65,7 @@ pub enum ChangeError {
     NoVoterLeft,
     /// More than one voter would change, so old and new majorities might not overlap.
     NotOneAtATime,
-    /// A joint configuration can only be left.
+    /// A simple change was requested in a joint configuration, which must be left first.
     SimpleWhileJoint,
     /// The configuration is already joint.
     AlreadyJoint,
@@ -166,16 +167,16 @@ impl Configuration {
     /// Tells whether every quorum of this configuration overlaps every quorum of `other`. Without
     /// that, the two could make conflicting decisions (dissertation §4.1).
     ///
-    /// Tries every split of the common voters between the two quorums: up to 2ⁿ splits for `n`
-    /// common voters. A cluster has at most nine.
+    /// Searches for two disjoint quorums by trying every way to divide the common voters between
+    /// them. With `n` common voters there are 2ⁿ ways, and a cluster has at most nine voters.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         let common = self.all_voters().intersection(other.all_voters());
         let mut side = common;
         loop {
             // This configuration gets the common voters in `side`, and `other` gets the rest. Each
-            // also gets the voters that only it has. If both then have a quorum, those are
-            // disjoint.
+            // also gets the voters that only it has. If both then have a quorum, the two quorums
+            // share no voter.
             let own = self.all_voters().minus(common).union(side);
             let others = other.all_voters().minus(side);
             if self.reached(own) && other.reached(others) {
@@ -189,8 +190,8 @@ impl Configuration {
         }
     }
 
-    /// Applies changes without a joint configuration: to at most one voter, and to any number of
-    /// learners (dissertation §4.1).
+    /// Applies changes directly, without a joint configuration. They may add or remove at most one
+    /// voter, and any number of learners (dissertation §4.1).
     ///
     /// # Errors
     /// If the configuration is joint, more than one voter would change, or no voter would remain.
@@ -208,7 +209,8 @@ impl Configuration {
     }
 
     /// Returns the joint configuration of this one and the changed one (dissertation §4.3). With
-    /// `auto_leave`, the leader leaves it automatically.
+    /// `auto_leave`, the leader moves on to the changed configuration as soon as the joint one is
+    /// committed.
     ///
     /// # Errors
     /// If the configuration is already joint or has no voters, or if no voter would remain.

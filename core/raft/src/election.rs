@@ -6,10 +6,12 @@
 //! changing any server's term. With *check quorum* (dissertation §6.2, §4.2.3), a server that hears
 //! from a leader refuses vote requests and ignores their terms.
 //!
-//! Differences from the dissertation: it lets a server drop such a request, but here the server
-//! sends a refusal, which shows in the trace. A restarted server may have heard from a leader just
-//! before its crash, so it refuses votes as if it had. A leader's read lease relies on these
-//! refusals (dissertation §6.4.1).
+//! Differences from the dissertation:
+//!
+//! - The dissertation lets a server drop such a vote request. Here the server sends a refusal, so
+//!   that the trace shows it.
+//! - A restarted server refuses votes as if it had just heard from a leader. It may have done so
+//!   before the crash, and that leader's read lease relies on the refusals (dissertation §6.4.1).
 
 use lockstep_kernel::process::NodeId;
 
@@ -36,10 +38,12 @@ impl<S: StateMachine> Server<S> {
 
     /// Tells whether this server may start an election. Only voters may, with one exception: "a
     /// server that is not part of its own latest configuration should still start new elections, as
-    /// it might still be needed until the Cnew entry is committed" (dissertation §4.2.2). Cnew is
-    /// the new configuration. While it is uncommitted, the voters of the one just before it may
-    /// campaign. Older ones do not matter: a change begins only after the previous one is
-    /// committed, even if the commit index of a restarted server does not show that yet.
+    /// it might still be needed until the Cnew entry is committed" (dissertation §4.2.2).
+    ///
+    /// Cnew is the latest configuration. While it is uncommitted, the voters of the previous
+    /// configuration may also campaign. Voters of still older configurations may not: a change
+    /// begins only after the one before it is committed, so they are no longer needed. That holds
+    /// even on a restarted server, whose commit index may lag behind.
     #[must_use]
     pub fn may_campaign(&self) -> bool {
         let (log, index) = (self.log(), self.log().configuration_index());
@@ -91,8 +95,9 @@ impl<S: StateMachine> Server<S> {
         let &Message::RequestVote { term: request_term, transfer: false, .. } = message else {
             return false;
         };
-        // The rule also covers the current term until the server has voted in it. It may have
-        // adopted the request's term already, for example from a late pre-vote reply.
+        // Also refuse a request of the current term, if this server has not voted in that term. The
+        // server may have adopted the term before the request arrived, for example from a late
+        // pre-vote reply.
         let undecided = request_term == self.current_term() && self.durable.voted_for.is_none();
         let sticks = self.settings.features.check_quorum
             && (request_term > self.current_term() || undecided)
@@ -185,8 +190,8 @@ impl<S: StateMachine> Server<S> {
         last: (Term, Index),
         context: &mut ServerContext<'_, S>,
     ) {
-        // Grant only for a future term, while no leader is heard, and to an up-to-date log
-        // (dissertation §9.6).
+        // Grant the pre-vote only if the proposed term is above this server's, this server hears
+        // from no leader, and the candidate's log is up-to-date (dissertation §9.6).
         let refusal = if term <= self.current_term() {
             Some(VoteRefusal::OldTerm)
         } else if self.hears_leader(context.now_us()) {
@@ -222,8 +227,8 @@ impl<S: StateMachine> Server<S> {
             _ => return,
         };
         if request_term == asked {
-            // Keep a voter's first reply. If it refused because it heard from a leader, this
-            // election began too early, and the voter can grant its vote in the next one.
+            // Keep only a voter's first reply. A voter that refused because it still heard from a
+            // leader is not asked again in this election. It can grant its vote in the next one.
             ballots[voter.index()].get_or_insert(Ballot { granted, event: context.event() });
             self.count_ballots(context);
         }

@@ -1,5 +1,6 @@
-//! The messages between a [client](super::client) of the key-value store and a server, for
-//! protocols other than Raft that replicate the store.
+//! The messages between a [client](super::client) of the key-value store and a server.
+//!
+//! Protocols other than Raft use them to offer the same store to the same clients.
 
 use lockstep_kernel::digest::{Digest, Encode};
 

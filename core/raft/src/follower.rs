@@ -11,8 +11,10 @@ use super::state_machine::StateMachine;
 
 impl<S: StateMachine> Server<S> {
     /// Checks the term of a leader's message and, if it is current, follows that leader. Returns
-    /// `false` if the message must be ignored. `is_heartbeat` is true if it carries no entries or
-    /// snapshot. `round` is the leader's number for the message, which a refusal echoes.
+    /// `false` if the message must be ignored.
+    ///
+    /// `is_heartbeat` is true if the message carries neither entries nor a snapshot. `round` is the
+    /// message's round number (see `leadership`), which a refusal must echo.
     pub(super) fn recognizes(
         &mut self,
         leader: NodeId,

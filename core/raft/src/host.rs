@@ -1,7 +1,8 @@
 //! A server and a non-server node on one machine. They share its disk, clock and connections.
 //!
-//! A simulated disk holds one value, and each write replaces it. So whenever one of the two writes,
-//! the host stores the other's last write with it.
+//! A simulated disk holds one value, and each write replaces it. So when the server writes, the
+//! host adds the non-server node's last write to the value, and vice versa. Otherwise each would
+//! erase the other's state.
 
 use lockstep_kernel::process::{NodeId, Output, Process};
 
@@ -51,8 +52,8 @@ impl<S: StateMachine> Host<S> {
         &self.party
     }
 
-    /// Finishes an event: reports a change of leadership to the non-server node, and combines each
-    /// write with the other side's last one.
+    /// Finishes an event. Tells the non-server node if the server has gained or lost leadership.
+    /// Then extends each disk write to hold the state of both, so that neither erases the other's.
     #[inline(never)]
     fn finish_event(&mut self, context: &mut ServerContext<'_, S>) {
         let leads = self.server.is_leader().then(|| self.server.current_term());

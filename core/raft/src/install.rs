@@ -64,7 +64,8 @@ impl<S: StateMachine> Server<S> {
         }
         let index = snapshot.last_index();
         let drops = self.bugs.has(Bug::SnapshotDropsLog);
-        // Ignore a snapshot of entries already committed here: it would roll the state back.
+        // Ignore the snapshot if this server has already committed all its entries, because
+        // installing it could roll the state back.
         if index <= self.commit_index && !drops {
             context.note(|| Note::SnapshotIgnored { index });
         } else {
@@ -75,7 +76,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Replaces the state with the leader's snapshot (figure 13, steps 6 to 8). `drops` is true if
-    /// a planted bug discards the whole log regardless.
+    /// a planted bug discards the whole log, even the entries that step 6 would keep.
     fn restore_snapshot(
         &mut self,
         snapshot: Rc<Snapshot<S>>,

@@ -6,17 +6,19 @@
 //! - *Check quorum* (dissertation §6.2): "a leader steps down if an election timeout elapses
 //!   without a successful round of heartbeats to a majority of its cluster". After an election or a
 //!   membership change, members get the same time for their first reply.
-//! - *Rounds* (dissertation §6.4): to confirm that it still leads, a leader numbers a round of
-//!   messages and waits for a majority to reply. A member that replies in the leader's term has not
-//!   yet followed a later leader. `reads` waits for this. Rounds use numbers instead of times,
-//!   because clocks can jump back.
-//! - *Leases* (dissertation §6.4.1): if followers refuse votes for the minimum election timeout, a
-//!   confirmed round also rules out a new leader for that long after the round was *sent*. This
-//!   relies on clocks.
+//! - *Rounds* (dissertation §6.4): to confirm that it still leads, a leader sends every member a
+//!   message with a new *round* number, and waits for a majority to echo that number. A member that
+//!   replies in the leader's term has not yet followed a later leader. The module `reads` waits for
+//!   this confirmation before it serves a read. Rounds use numbers instead of times, because clocks
+//!   can jump back.
+//! - *Leases* (dissertation §6.4.1): with check quorum, a follower refuses votes for the minimum
+//!   election timeout after it hears from the leader. So once a round is confirmed, no new leader
+//!   can be elected for that long, counted from when the round was *sent*. This period is the
+//!   *lease*. It relies on clocks.
 //! - *Leadership transfer* (dissertation §3.10): the leader stops accepting commands, brings the
-//!   target up to date, and tells it to start an election at once. That election ignores leases, so
-//!   the leader uses none for the rest of its term. This holds even if it aborts the transfer,
-//!   because its message may still arrive.
+//!   target up to date, and tells it to start an election at once. Followers vote in that election
+//!   even during a lease, so the leader uses no lease for the rest of its term. This holds even if
+//!   it aborts the transfer, because its `TimeoutNow` message may still arrive.
 
 use std::collections::VecDeque;
 
@@ -32,7 +34,8 @@ use super::reads::HeldRead;
 use super::server::{Role, Server, ServerContext};
 use super::state_machine::StateMachine;
 
-/// The maximum number of unconfirmed rounds whose start time is kept. Older rounds give no lease.
+/// The maximum number of unconfirmed rounds whose start time is kept. A round that is dropped from
+/// this list cannot renew the lease.
 const MAX_ROUNDS: usize = 64;
 
 /// A leadership transfer in progress.
@@ -100,8 +103,8 @@ impl<S: StateMachine> Server<S> {
         if self.is_leader() && trusted && until_us > 0 { Some(until_us) } else { None }
     }
 
-    /// Sends heartbeats. With lease reads they start a round, which renews the lease once confirmed
-    /// (dissertation §6.4.1).
+    /// Sends heartbeats. If reads use leases, the heartbeats start a new round. The lease is
+    /// renewed once a majority answers that round (dissertation §6.4.1).
     pub(super) fn send_heartbeats(&mut self, context: &mut ServerContext<'_, S>) {
         if self.settings.features.reads.uses_leases() {
             self.begin_round(context);
@@ -147,8 +150,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Checks the leader's deadlines: for check quorum, a transfer and a waiting membership change.
-    /// Runs at every heartbeat.
+    /// Checks three deadlines at every heartbeat: a majority must have replied recently (check
+    /// quorum), a leadership transfer must finish in time, and new servers must catch up in time.
     pub(super) fn check_deadlines(&mut self, context: &mut ServerContext<'_, S>) {
         let now_us = context.now_us();
         // No majority heard for an election timeout: step down (dissertation §6.2).
@@ -169,8 +172,8 @@ impl<S: StateMachine> Server<S> {
         self.check_catch_up_deadline(context);
     }
 
-    /// Tells whether a majority has replied within the maximum election timeout. The wait starts no
-    /// earlier than this leader's election.
+    /// Tells whether a majority has replied within the maximum election timeout. The election
+    /// counts as a reply from every member, so that a new leader gets a full timeout.
     pub(super) fn is_in_touch(&self, now_us: u64) -> bool {
         let Role::Leader { progress } = &self.role else { return false };
         let lately = |heard_us: u64| {
@@ -185,16 +188,16 @@ impl<S: StateMachine> Server<S> {
             || heard.len() > 1 && self.bugs.has(Bug::OneFollowerEnough)
     }
 
-    /// Records trace events for the transfer and the waiting membership change that a leader
-    /// abandons when it steps down. Neither is in the log, so the next leader cannot resume them.
-    /// `successor` is the likely next leader, if known.
+    /// Records in the trace the work that a leader abandons when it steps down: a leadership
+    /// transfer, or a membership change that waits for new servers. Neither is in the log, so the
+    /// next leader cannot resume them. `successor` is the likely next leader, if known.
     pub(super) fn note_abandoned_work(
         &self,
         successor: Option<NodeId>,
         context: &mut ServerContext<'_, S>,
     ) {
-        // Once `TimeoutNow` is sent, stepping down is part of the transfer. It counts as abandoned
-        // only if a server other than the target is taking over.
+        // Once `TimeoutNow` is sent, stepping down is part of the transfer. The transfer then
+        // counts as abandoned only if a server other than the target is taking over.
         if let Some(Transfer { to, sent, .. }) = self.leading.transfer
             && (!sent || successor.is_some_and(|successor| successor != to))
         {
@@ -250,8 +253,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Handles `TimeoutNow`: starts an election at once, without a pre-vote. Voters may grant it
-    /// even while they hear from the leader (dissertation §3.10).
+    /// Handles `TimeoutNow`: starts an election at once, without a pre-vote. Voters may grant their
+    /// votes even while they hear from the leader (dissertation §3.10).
     pub(super) fn campaign_now(&mut self, term: u64, context: &mut ServerContext<'_, S>) {
         let follows = matches!(self.role, Role::Follower) && term == self.current_term();
         if follows && self.may_campaign() {

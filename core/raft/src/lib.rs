@@ -65,9 +65,13 @@
 //! under `bugs.has(…)` to read correct Raft. A *check* tests a property of a simulated run, such as
 //! one leader per term. `context.note` records a trace event for display, and changes no state.
 //!
-//! Differences from the paper: an RPC is a pair of datagrams, so a reply identifies its request. By
-//! default a leader has at most one batch of entries in flight to each follower. By default it also
-//! commits no no-op entry at the start of its term (Raft §8), so that figure 8 can be reproduced.
+//! Differences from the paper:
+//!
+//! - An RPC is a pair of datagrams, which can arrive late or twice. So each reply says which
+//!   request it answers.
+//! - By default, a leader has at most one unanswered batch of entries per follower.
+//! - By default, a new leader appends no no-op entry (Raft §8), so that the scenario of figure 8
+//!   can be reproduced.
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

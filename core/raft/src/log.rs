@@ -3,11 +3,11 @@
 //! Indexes begin at 1; index 0 stands for the empty prefix, whose term is 0. Clones of a log share
 //! their storage, so it is cheap to copy one for the disk or for a saved state of the simulation.
 //!
-//! Each entry has a *prefix hash* of the log up to and including that entry. The simulator's checks
-//! read it; no protocol rule does. Logs that agree up to an index have the same prefix hash there,
-//! and logs that differ collide with a probability of about 1 in 2⁶⁴. So one comparison checks the
-//! Log Matching Property: logs with an entry of the same index and term are identical up to that
-//! entry.
+//! Each entry has a *prefix hash* of the log up to and including that entry. Only the simulator's
+//! checks read this hash; the protocol does not. Logs that agree up to an index have the same
+//! prefix hash there, and logs that differ collide with a probability of about 1 in 2⁶⁴. So one
+//! comparison checks the Log Matching Property: logs with an entry of the same index and term are
+//! identical up to that entry.
 //!
 //! Compaction drops the entries that a snapshot covers (Raft §7). The log keeps only their
 //! [`Base`]: the last index, term and configuration. The log also tracks the configurations in its
@@ -29,14 +29,15 @@ pub type Term = u64;
 /// A position in a log, from 1; 0 is before the first entry.
 pub type Index = u64;
 
-/// The bounds on a command: a plain value that can be written into a digest (the hash of a run).
+/// The traits that a command must implement. `Encode` adds it to the run's digest, the hash that
+/// identifies a run.
 pub trait Command: Clone + Eq + Hash + Debug + Encode {}
 impl<C: Clone + Eq + Hash + Debug + Encode> Command for C {}
 
 /// The content of an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload<C> {
-    /// A state machine command, shared by all logs that hold it and by its client's history.
+    /// A state machine command. All logs that hold it, and its client's history, share one copy.
     Command(Rc<C>),
     /// A no-op. A new leader commits one to learn which entries are committed (Raft §8).
     Blank,
@@ -53,8 +54,9 @@ pub struct Proposal<C> {
     pub client: Option<NodeId>,
     /// The client's number for the request.
     pub request: u64,
-    /// Whether the request belongs to the client's session, so that a duplicate is answered but not
-    /// executed again. The proposing leader decides this, so that all servers agree.
+    /// Whether servers check the request against the client's session. If so, they answer a
+    /// duplicate without executing it again. The proposing leader stores this choice in the entry,
+    /// so that all servers treat the entry alike.
     pub in_session: bool,
     /// The payload.
     pub payload: Payload<C>,
@@ -218,8 +220,8 @@ impl<C: Clone> Log<C> {
         self.slot(index).map(|slot| &slot.entry)
     }
 
-    /// Returns the term at `index`, or `None` before the base and past the end. The base of an
-    /// uncompacted log has index 0 and term 0.
+    /// Returns the term at `index`, or `None` if `index` is before the [`Base`] or past the end.
+    /// The base itself has a term: that of the last compacted entry, or 0 at index 0.
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         match index == self.base.index {
@@ -250,8 +252,8 @@ impl<C: Clone> Log<C> {
         self.changed.as_ref().map_or(&self.base.configuration, |changed| &changed.configuration)
     }
 
-    /// Returns the index of the latest configuration entry, or the base's index if none follows the
-    /// base.
+    /// Returns the index of the latest configuration entry. If the log holds no such entry, returns
+    /// the index of the last compacted entry, or 0.
     #[must_use]
     pub fn configuration_index(&self) -> Index {
         self.changed.as_ref().map_or(self.base.index, |changed| changed.index)

@@ -7,17 +7,19 @@
 //! - Old and new majorities must overlap. So either one voter changes at a time, or the change
 //!   passes through a joint configuration, which needs both majorities (§4.3).
 //! - A leader changes nothing until it has committed an entry of its own term. The dissertation
-//!   lacks this rule; the bug was found in 2015. Without it, leaders of two terms can change the
-//!   same configuration into two whose majorities do not overlap.
+//!   lacks this rule; the bug was found in 2015. Without the rule, two leaders of different terms
+//!   can each make a different change to the same configuration. The majorities of the two results
+//!   need not overlap.
 //!
 //! A new voter with an empty log could block commits until it has caught up. With
 //! [`Setting::CatchUp`] it first joins as a *learner*, which receives the log but does not vote
-//! (§4.2.1). Meanwhile the requested change, the [`Target`], waits. A leader that is not in the new
-//! configuration keeps leading, without counting itself, until that configuration is committed.
-//! Then it steps down (§4.2.2).
+//! (§4.2.1). Meanwhile the leader remembers the requested membership as a [`Target`].
 //!
-//! Difference from the dissertation: it measures catching up in rounds of replication. Here a new
-//! server has caught up when its missing entries fit in one message.
+//! A leader can remove itself. It keeps leading until the new configuration is committed, but does
+//! not count itself in that configuration's majority. Then it steps down (§4.2.2).
+//!
+//! Difference from the dissertation: the dissertation measures catching up in rounds of
+//! replication. Here a new server has caught up when its missing entries fit in one message.
 //!
 //! A run has all its machines from the start, and non-members stay idle. A membership change only
 //! alters the protocol's configuration.
@@ -161,8 +163,8 @@ impl<S: StateMachine> Server<S> {
         self.replicate(false, context);
     }
 
-    /// Begins the waiting membership change once its new servers have caught up and the
-    /// configuration that made them learners is committed (dissertation §4.2.1).
+    /// Begins the waiting membership change once two conditions hold: the new servers have caught
+    /// up, and the configuration that made them learners is committed (dissertation §4.2.1).
     pub(super) fn continue_catch_up(&mut self, context: &mut ServerContext<'_, S>) {
         let (Some(target), Role::Leader { progress }) = (self.leading.target, &self.role) else {
             return;

@@ -1,8 +1,8 @@
 //! The messages between servers and clients (Raft, figure 2).
 //!
-//! Each RPC of the paper is a pair of datagrams. Messages have no leader or candidate ID, because
-//! that is the sender. A reply identifies its request, so it can be handled even if it arrives
-//! late, twice or out of order.
+//! Each RPC of the paper is a pair of datagrams. Messages omit the paper's `leaderId` and
+//! `candidateId`, because the receiver knows the sender. A reply identifies its request, so it can
+//! be handled even if it arrives late, twice or out of order.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ pub enum Message<S: StateMachine> {
         /// The term of its last log entry.
         last_log_term: Term,
         /// Whether the election is part of a leadership transfer (dissertation §3.10). If so,
-        /// voters may grant it even while they hear from the leader.
+        /// voters may grant their votes even while they hear from the leader.
         transfer: bool,
     },
     /// The answer to a request for a vote.
@@ -51,7 +51,8 @@ pub enum Message<S: StateMachine> {
         /// The leader's commit index.
         leader_commit: Index,
         /// The number of the leader's latest round of heartbeats; 0 before the first. Replies echo
-        /// it, which confirms that the sender still leads (dissertation §6.4).
+        /// the number. Echoes from a majority confirm that the sender still leads
+        /// (dissertation §6.4).
         round: u64,
     },
     /// The answer to `AppendEntries`.
@@ -76,8 +77,8 @@ pub enum Message<S: StateMachine> {
     Answer {
         /// The request that is answered.
         request: u64,
-        /// The attempt that is answered, or 0 for a result sent when a log entry is applied:
-        /// entries do not record the attempt.
+        /// The attempt that is answered. It is 0 if the result comes from applying a log entry,
+        /// because entries do not record the attempt.
         attempt: u32,
         /// The result or the refusal.
         reply: Reply<S::Answer>,
@@ -125,7 +126,7 @@ pub enum Message<S: StateMachine> {
         number: u64,
         /// Its send time, on the leader's steady (monotonic) clock.
         sent_us: u64,
-        /// The receiver's tuned election timeout; 0 if it is to use the configured ones.
+        /// The receiver's tuned election timeout; 0 tells it to use the configured range.
         timeout_us: u64,
     },
     /// The answer to `TimedHeartbeat`.
@@ -164,8 +165,8 @@ pub enum AppendResult {
 pub enum Reply<A> {
     /// The command was executed, with this result.
     Applied(A),
-    /// The server is not the leader and did not store the command. It names the leader if it knows
-    /// one.
+    /// The server did not store the command, because it is not the leader or is transferring its
+    /// leadership. It names the leader if it knows that another server leads.
     NotLeader(Option<NodeId>),
 }
 
@@ -257,8 +258,8 @@ fn encode_words(words: &[u64], digest: &mut Digest) {
     words.iter().for_each(|word| digest.word(*word));
 }
 
-/// Encodes a round unless it is 0, so that saved runs without rounds keep their digests (the hashes
-/// that identify them).
+/// Adds `round` to the digest, the hash that identifies a run. Skips round 0, so that saved runs
+/// that use no rounds keep their digests.
 const fn encode_round(round: u64, digest: &mut Digest) {
     if round > 0 {
         digest.word(round);

@@ -74,7 +74,8 @@ pub enum Note<N = Infallible> {
     Committed {
         /// The new commit index.
         index: Index,
-        /// Whether both conditions really held: see [`Note::keeps_rule`].
+        /// Whether the entry really is of the leader's term and stored on a majority: see
+        /// [`Note::keeps_rule`].
         by_rule: bool,
     },
     /// A majority stores an entry of an earlier term, but the leader does not commit it
@@ -151,7 +152,7 @@ pub enum Note<N = Infallible> {
         /// The target server.
         to: NodeId,
     },
-    /// A leader stepped down for another reason, which ends its transfer.
+    /// A leader stepped down before its transfer succeeded, so the transfer is dropped.
     TransferDropped {
         /// The target server.
         to: NodeId,
@@ -341,9 +342,10 @@ pub enum Topic {
 }
 
 impl<N> Note<N> {
-    /// Tells whether the event followed from a rule whose conditions held. A planted bug can cause
-    /// the same event without them, and then the explanation must not cite the rule. A dropped
-    /// transfer or membership change follows from no rule.
+    /// Tells whether a rule of Raft justifies the event. For example, a planted bug can make a
+    /// server vote twice in one term. The second `Voted` event then returns `false`, so that its
+    /// explanation does not cite the voting rule. A dropped transfer or membership change also
+    /// returns `false`, because no rule prescribes it.
     #[must_use]
     pub const fn keeps_rule(&self) -> bool {
         match self {

@@ -12,8 +12,9 @@ pub enum OldRule {
     /// task's work was never done.
     EarlyDutiesForgotten,
     /// A leader confirms that it still leads by counting replies to numbered rounds of messages.
-    /// It also counted refusals of messages that it had sent in an earlier term. Round numbers
-    /// restart in each term, so it could serve reads without confirming its leadership.
+    /// Under this rule, it also counted refusals of messages that it had sent in an earlier term.
+    /// Round numbers restart in each term, so a refusal of the old round 5 could confirm the new
+    /// round 5. The leader could then serve stale reads.
     OldRoundsCount,
 }
 

@@ -1,7 +1,8 @@
 //! Parties: the non-server nodes of a cluster.
 //!
-//! Each state machine defines its own. A key-value store has clients; a lock table also has a store
-//! that the locks protect. They use the servers' message type, but take no part in consensus.
+//! Each state machine defines its own parties. A key-value store has clients. A lock table has
+//! clients, and also a store that the locks protect. Parties use the servers' message type, but
+//! take no part in consensus.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -28,11 +29,11 @@ pub enum Activity {
     Holding,
     /// Waiting to retry after an abort.
     BackingOff,
-    /// Serving other nodes; not a client.
+    /// Serving requests from other nodes, as the store behind a lock does.
     Serving,
 }
 
-/// An operation that its client no longer waits for.
+/// A finished operation: its client received an answer or gave up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ended {
     /// The start time, in microseconds of true time (the simulator's clock, not the node's).
@@ -80,7 +81,7 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// [`Process::tamper`].
     fn tamper(&self, _edit: Edit, _message: &mut Message<S>) {}
 
-    /// Returns the client whose request a message carries; as [`Process::requester`].
+    /// Returns the client whose request `message` carries. See [`Process::requester`].
     fn requester(&self, _message: &Message<S>) -> Option<NodeId> {
         None
     }
@@ -88,7 +89,7 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Plants or removes a bug. Bugs are numbered like settings.
     fn plant(&mut self, _bug: u16, _planted: bool) {}
 
-    /// Returns the initial content of its disk, if that differs from an empty disk.
+    /// Returns the contents of the node's disk at the start of a run, or `None` for an empty disk.
     fn initial_disk(&self) -> Option<Self::Durable> {
         None
     }
@@ -97,8 +98,8 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     #[must_use]
     fn recovered(&self) -> Self;
 
-    /// Called when the server on the same machine becomes the leader of a term, or steps down
-    /// (`None`).
+    /// Called when the server on the same machine gains or loses leadership. The argument is the
+    /// term that it now leads, or `None` if it has stepped down.
     fn server_leads(&mut self, _term: Option<u64>, _context: &mut ServerContext<'_, S>) {}
 
     /// Returns the node after a restart with this state on disk.
@@ -110,8 +111,8 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Returns the number of the latest operation begun; 0 before the first.
     fn begun(&self) -> u64;
 
-    /// Returns the last finished operation, for a node that waits for each answer before it begins
-    /// the next operation.
+    /// Returns the last finished operation. Only a node that runs one operation at a time reports
+    /// this.
     fn ended(&self) -> Option<Ended> {
         None
     }

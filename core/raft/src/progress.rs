@@ -4,8 +4,8 @@
 //! at a time. After that, if [`Setting::Pipeline`] is above 1, it *streams*: it sends each batch of
 //! entries without waiting for the previous reply (dissertation §10.2.2). The follower's
 //! consistency check (Raft §5.3) makes this safe: it refuses a batch that arrives out of order, and
-//! the leader returns to probing. The *window*, the maximum number of batches in flight, limits how
-//! much must then be sent again.
+//! the leader returns to probing. The *window* is the maximum number of batches in flight. It
+//! limits how much the leader must send again after a refusal.
 //!
 //! [`Setting::Pipeline`]: super::setting::Setting::Pipeline
 
@@ -27,16 +27,16 @@ pub struct Progress {
     pub match_index: Index,
     /// While probing: whether entries or a snapshot are in flight and unanswered.
     pub awaiting: bool,
-    /// The leader's local time when the server last replied in this term or became a member, in
-    /// microseconds; 0 for never.
+    /// The time of the server's last reply in this term, in microseconds on the leader's clock; 0
+    /// if it has not replied. For a newly added member, it starts as the time of joining.
     pub heard_us: u64,
-    /// The latest round of heartbeats that the server answered, to confirm leadership (dissertation
-    /// §6.4).
+    /// The number of the latest round of heartbeats that the server answered. The leader uses these
+    /// numbers to confirm that it still leads (dissertation §6.4).
     pub round: u64,
     /// The simulation event in which the match index was last updated. The trace cites it as a
     /// cause of a commit.
     pub event: EventId,
-    /// Whether batches are sent without waiting for the answers to those before.
+    /// Whether the leader streams to this server (`true`) or probes it (`false`).
     pub streaming: bool,
     /// While streaming: the batches in flight.
     pub in_flight: InFlight,

@@ -5,9 +5,9 @@
 //! §5.4.3). And two candidates cannot both win one term (§5.2).
 //!
 //! During joint consensus (dissertation §4.3), a decision needs a majority of the old members *and*
-//! a majority of the new ones. [`configuration`](super::configuration) combines the two. An empty
-//! set of voters agrees to everything: it stands for the missing old half of a configuration that
-//! is not joint.
+//! a majority of the new ones. [`configuration`](super::configuration) combines the two. A
+//! configuration that is not joint has an empty set of old voters. These functions treat an empty
+//! set as agreeing to everything, so only the new voters decide.
 //!
 //! These functions are pure, and run for every reply that a leader receives. Tests compare them
 //! with the published cases of etcd's raft and with a brute-force count over all subsets.

@@ -2,14 +2,16 @@
 //!
 //! A read changes nothing, so it need not be replicated. But a leader cannot simply answer from its
 //! state: it may have been deposed without knowing, and a new leader may have committed more. A
-//! correct answer needs two guarantees. First, the leader knows every entry that was committed when
-//! the read arrived, which holds once it has committed an entry *of its own term* (step 1). Second,
-//! it was still the leader after the read arrived: a majority answered a *round* of heartbeats sent
-//! after the read (step 3), or its *lease* is valid: a period in which no other leader can be
-//! elected, provided that clocks keep time.
+//! correct answer needs two guarantees:
 //!
-//! The leader holds each read with the commit index at its arrival, the *read index*. It serves the
-//! read once the round is confirmed and the state machine has reached that index.
+//! - The leader knows every entry that was committed when the read arrived. This holds once it has
+//!   committed an entry *of its own term* (step 1).
+//! - The leader still led after the read arrived. To confirm this, it sends a new *round* of
+//!   heartbeats and waits for a majority to answer (step 3). It can skip the round while it has a
+//!   *lease*: a period in which no other leader can be elected, provided that clocks keep time.
+//!
+//! When a read arrives, the leader records its commit index as the *read index*. It serves the read
+//! once the round is confirmed and the state machine has reached that index.
 //!
 //! A *local* read gives up both guarantees: any member answers at once from the state that it has
 //! applied, as for etcd's serializable reads.
@@ -69,13 +71,14 @@ impl<S: StateMachine> Server<S> {
         context: &mut ServerContext<'_, S>,
     ) {
         assert!(self.is_leader(), "only a leader answers reads");
-        // A client has one request at a time, so drop its older reads and hold a retry only once.
-        // This keeps at most one read per client.
+        // Hold at most one read per client. A client has one request at a time, so a new read
+        // replaces its older one. A retry of the held read adds nothing to the list.
         let reads = &mut self.leading.reads;
         reads.retain(|held| held.client != client || held.request >= request);
         if let Some(held) = reads.iter_mut().find(|held| held.client == client) {
             if held.request == request {
-                // The client accepts a refusal only for its latest attempt.
+                // Remember the latest attempt. If this leader later refuses the read, the client
+                // ignores a refusal that names an older attempt.
                 held.attempt = held.attempt.max(attempt);
             }
             return;
@@ -142,7 +145,7 @@ impl<S: StateMachine> Server<S> {
             && self.configuration().members().contains(self.id())
     }
 
-    /// Answers a read from this server's own state, however old that is.
+    /// Answers a read from this server's own state, which may be arbitrarily stale.
     #[cold]
     pub(super) fn serve_locally(
         &mut self,

@@ -1,11 +1,13 @@
 //! Log replication (Raft §5.3), the leader's side.
 //!
-//! A *batch* is the entries of one `AppendEntries` message. By default the leader *probes* (see
-//! [`progress`](super::progress)): it has at most one batch in flight to each follower. It sends
-//! again when the reply arrives, or at the next heartbeat. The paper leaves this open; one batch
-//! keeps the number of messages on screen small. With pipelining, the leader *streams*: it sends
-//! without waiting, up to a limit of unanswered batches, the *window*. If one is lost, the follower
-//! refuses the next message.
+//! A *batch* is the entries of one `AppendEntries` message. The leader sends batches to a follower
+//! in one of two ways (see [`progress`](super::progress)):
+//!
+//! - By default it *probes*: it has at most one batch in flight. It sends again when the reply
+//!   arrives, or at the next heartbeat. The paper leaves this choice open, and one batch keeps the
+//!   number of messages on screen small.
+//! - With pipelining it *streams*: it sends without waiting for replies. The *window* is the
+//!   maximum number of unanswered batches. If a batch is lost, the follower refuses the next one.
 //!
 //! A *round* is a numbered set of messages by which a leader confirms that it still leads (see
 //! `leadership`).
@@ -99,8 +101,9 @@ impl<S: StateMachine> Server<S> {
         index
     }
 
-    /// Sends entries to every other member, except those being probed that have a batch in flight.
-    /// With `heartbeat`, sends a message to all of them, even if there are no new entries.
+    /// Sends the other members their missing entries. Skips a member if the leader is probing it
+    /// and still awaits its reply. With `heartbeat`, every member gets a message, even an empty
+    /// one.
     pub(super) fn replicate(&mut self, heartbeat: bool, context: &mut ServerContext<'_, S>) {
         for server in self.configuration().members().without(self.id).iter() {
             let Role::Leader { progress } = &self.role else { return };
@@ -110,8 +113,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Sends a member its missing entries, as a stream or as one batch. A stream may have nothing
-    /// to send; with `heartbeat`, it then sends an empty message.
+    /// Sends a member its missing entries, as a stream or as one batch. With `heartbeat`, the
+    /// member gets a message even if the stream has no batch to send.
     fn send_owed(&mut self, server: NodeId, heartbeat: bool, context: &mut ServerContext<'_, S>) {
         let Role::Leader { progress } = &self.role else { return };
         if self.settings.features.pipeline > 1 && progress[server.index()].streaming {
@@ -121,9 +124,12 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Sends every member a message of the current round, to confirm leadership (dissertation
-    /// §6.4). A probed member with a batch in flight gets a message without entries, unless the
-    /// entry at its match index has been compacted.
+    /// Sends every member a message of the current round, to confirm leadership
+    /// (dissertation §6.4).
+    ///
+    /// If the leader is probing a member and still awaits its reply, the message has no entries, so
+    /// that the batch is not sent twice. Such a message must name the term at the member's match
+    /// index. If compaction has removed that term, the member gets a normal heartbeat instead.
     pub(super) fn ask_all(&mut self, context: &mut ServerContext<'_, S>) {
         for server in self.configuration().members().without(self.id).iter() {
             let Role::Leader { progress } = &self.role else { return };
@@ -176,7 +182,8 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Sends as many batches as the window allows (dissertation §10.2.2). With `heartbeat`, sends
-    /// at least one message, whose reply also reveals a lost batch.
+    /// at least one message. If an earlier batch was lost, the follower refuses that message, and
+    /// so the leader learns of the loss.
     fn stream_entries(
         &mut self,
         server: NodeId,
@@ -261,8 +268,9 @@ impl<S: StateMachine> Server<S> {
         if peer.streaming {
             peer.in_flight.arrived(index);
         } else if index >= peer.next_index {
-            // Only the reply to the batch in flight ends the wait. If older replies did too, each
-            // duplicated reply would double all later messages.
+            // Only the reply to the batch in flight ends the wait. If an older reply did too, a
+            // duplicated reply would trigger a second copy of the next batch. Both copies would be
+            // answered, so every later batch would be sent twice as well.
             peer.awaiting = false;
         }
         peer.next_index = peer.next_index.max(peer.match_index + 1);
@@ -294,11 +302,13 @@ impl<S: StateMachine> Server<S> {
         let is_empty = term.is_none() && index <= 1;
         if is_newest && is_empty && !context.rules().has(OldRule::LostLogsNotServed) {
             // The follower's log is empty. If it had acknowledged entries, it has lost its disk, so
-            // reset its match index. If this reply is only late, the next one restores the index.
+            // reset its match index. The reply may instead be an old one, from before the follower
+            // had entries. Then its next successful reply restores the match index.
             peer.match_index = 0;
         }
-        // Ignore a late refusal: the logs are now known to match at that index, or the leader has
-        // since changed the next index and is no longer asking about it.
+        // Act only on a refusal that is still relevant. A refusal is out of date if the leader has
+        // since changed the next index and no longer asks about `previous_index`. It is also out of
+        // date if the logs are now known to match there.
         let asked = if peer.streaming { previous_index < peer.next_index } else { is_newest };
         if asked && previous_index > peer.match_index {
             if peer.streaming {
@@ -311,8 +321,9 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Lowers the follower's next index. "The leader can decrement nextIndex to bypass all of the
-    /// conflicting entries in that term" (Raft §5.3). It resumes after its own last entry of that
-    /// term or, if it has none, at the index that the follower reported.
+    /// conflicting entries in that term" (Raft §5.3). If the leader also has entries of the
+    /// conflicting term, it resumes after the last of them. Otherwise it resumes at the index that
+    /// the follower reported.
     fn back_up(
         &mut self,
         follower: NodeId,

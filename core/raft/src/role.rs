@@ -36,7 +36,8 @@ impl<S: StateMachine> Server<S> {
         }
         self.leader = leader;
         if was_leader {
-            // End the leader's work: refuse its pending reads, and stop its leader task and tuning.
+            // End the leader's work: refuse its pending reads, stop proposing time-driven commands
+            // (the leader task, see `apply`), and stop measuring round trips.
             self.refuse_pending_reads(context);
             self.leave_office(context);
             self.stop_tuning(context);
@@ -45,8 +46,8 @@ impl<S: StateMachine> Server<S> {
             self.reset_election_timer(context);
         }
         if changes {
-            // Go back to the configured election timeouts: a tuned one (see `tuning`) is valid only
-            // under the leader that measured it.
+            // Go back to the configured election timeouts. A timeout that was tuned to measured
+            // round trips (see `tuning`) is valid only under the leader that measured them.
             self.untune();
             if leader.is_some() {
                 self.stick_us = self.settings.election_min_us;
@@ -59,8 +60,8 @@ impl<S: StateMachine> Server<S> {
     /// Handles an election timeout.
     pub(super) fn stand_for_election(&mut self, context: &mut ServerContext<'_, S>) {
         if self.is_leader() {
-            // Ignore it. A leader has this timer only if a planted bug made it vote for another
-            // server.
+            // Ignore the timeout. A leader has this timer only if a planted bug made it vote for
+            // another server.
         } else if !self.may_campaign() {
             // Not a voter, for example a learner: keep waiting for a leader.
             self.untune();

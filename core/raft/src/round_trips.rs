@@ -15,13 +15,15 @@ pub const MIN_HEARTBEATS: u64 = 2;
 /// The tolerated risk: the chance of losing every heartbeat within one timeout is at most 1 in this
 /// number.
 pub const ALL_LOST_ONCE_IN: u64 = 1_000;
-/// The longest sample. Longer round trips count as this, so that their squares cannot overflow.
+/// The longest sample. Longer round trips are clamped to it, so that their squares cannot overflow.
 const MAX_SAMPLE_US: u64 = 60 * SECOND_US;
 
-/// The round trips of the [`WINDOW`] heartbeats up to the newest one that was answered.
+/// The round trips of the last [`WINDOW`] heartbeats, ending with the newest one that was answered.
+/// An unanswered heartbeat has no sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RoundTrips {
-    /// Each heartbeat's number and round trip, at its number modulo the window. Numbers start at 1.
+    /// Pairs of heartbeat number and round trip. Heartbeat `n` uses slot `n % WINDOW`. Numbers
+    /// start at 1, so 0 marks an empty slot.
     slots: [(u64, u64); WINDOW],
     newest: u64,
 }
@@ -81,9 +83,11 @@ impl Sums {
         })
     }
 
-    /// Returns the number of heartbeats per timeout: the fewest that are all lost with a
-    /// probability of at most 0.001 at the measured loss rate, and at least [`MIN_HEARTBEATS`].
-    /// There must be a sample.
+    /// Returns the number of heartbeats to send per timeout, at least [`MIN_HEARTBEATS`]. It is the
+    /// smallest number for which the chance of losing them all is at most 0.001. For example, a
+    /// measured loss rate of 20% needs five, because 0.2⁴ = 0.0016 and 0.2⁵ = 0.00032.
+    ///
+    /// The window must hold at least one sample.
     pub(super) const fn heartbeats(&self) -> u64 {
         const CERTAIN: u64 = 1 << 40;
         let (mut heartbeats, mut all_lost) = (0, CERTAIN);

@@ -71,9 +71,11 @@ impl Settings {
     }
 
     /// Returns the length of a leader's read lease, in microseconds: the minimum election timeout,
-    /// less 10% for clock drift (dissertation §6.4.1). The lease relies on the feature
-    /// `check_quorum`: with it, a follower that hears from the leader refuses all votes until the
-    /// minimum election timeout has passed, except in a leadership transfer.
+    /// less 10% for clock drift (dissertation §6.4.1).
+    ///
+    /// The lease is safe only with the feature `check_quorum`. That feature makes a follower refuse
+    /// votes for the minimum election timeout after it hears from the leader. A leadership transfer
+    /// is the one exception.
     #[must_use]
     pub const fn lease_us(&self) -> u64 {
         self.election_min_us - self.election_min_us / 10
@@ -153,7 +155,8 @@ pub struct Server<S: StateMachine> {
     pub(super) durable: Durable<S>,
     /// Whether `durable` was changed since it was last persisted.
     pub(super) dirty: bool,
-    /// The term and last log index of the latest disk sync since the server started.
+    /// The term and last log index that the latest disk sync made durable. `(0, 0)` until the first
+    /// sync after a start or restart.
     pub(super) synced: (Term, Index),
     pub(super) role: Role,
     /// Leader-only state other than replication progress. Empty in other roles.
@@ -162,8 +165,8 @@ pub struct Server<S: StateMachine> {
     pub(super) role_since_us: u64,
     /// The local time of the last message from a leader, or of a restart.
     pub(super) heard_us: Option<u64>,
-    /// How long after `heard_us` the server "sticks" to its leader: with `check_quorum` on, it
-    /// refuses votes for that long. Equals the minimum election timeout in force at `heard_us`.
+    /// The time for which the server refuses votes after `heard_us`, if `check_quorum` is on. It
+    /// equals the minimum election timeout, configured or tuned, that applied at `heard_us`.
     pub(super) stick_us: u64,
     /// The range from which election timeouts are drawn: the configured one, or one tuned to
     /// measured round-trip times.
@@ -419,9 +422,10 @@ impl<S: StateMachine> Server<S> {
             self.durable.voted_for = None;
             self.dirty = true;
         } else {
-            // Higher term: become a follower (Raft §5.1). A leader first records in the trace the
-            // work that it abandons, and its likely successor. That is the sender, unless the
-            // message is a reply, which any server may send.
+            // Higher term: become a follower (Raft §5.1). A leader first records in the trace any
+            // transfer or membership change that it abandons. For that it guesses its successor:
+            // the sender of a request probably leads next, but the sender of a reply could be any
+            // server.
             let is_answer = matches!(
                 message,
                 Message::Appended { .. } | Message::Vote { .. } | Message::PreVoteAnswer { .. }
@@ -507,8 +511,8 @@ impl<S: StateMachine> Process for Server<S> {
     fn start(&mut self, context: &mut ServerContext<'_, S>) {
         assert!(matches!(self.role, Role::Follower));
         // A server with a term above 0 may have heard from a leader just before it crashed. Assume
-        // that it did: that leader's lease may rely on this server refusing to vote (dissertation
-        // §6.4.1).
+        // that it did, because that leader may hold a read lease, which is safe only while this
+        // server refuses to vote (dissertation §6.4.1).
         self.heard_us = (self.current_term() > 0).then(|| context.now_us());
         self.reset_election_timer(context);
     }
@@ -518,7 +522,8 @@ impl<S: StateMachine> Process for Server<S> {
             Timer::Election => self.stand_for_election(context),
             // A leader sends heartbeats; a candidate repeats its unanswered vote requests.
             Timer::Heartbeat => self.repeat(context),
-            // The leader task is due. The `OldRule` lets saved runs replay a bug since fixed.
+            // The leader task is due. Clear `duty_us`, so that the task can set the timer again.
+            // Old saved runs skip this step, because they must replay as they were recorded.
             Timer::Duty => {
                 if !context.rules().has(OldRule::EarlyDutiesForgotten) {
                     self.duty_us = None;
@@ -548,7 +553,7 @@ impl<S: StateMachine> Process for Server<S> {
     }
 
     /// Tells whether a message uses a second connection, where it does not queue behind the others.
-    /// Only the state machine's own messages (`Parcel`) can.
+    /// Only the state machine's own messages (`Parcel`) can use that connection.
     fn is_apart(message: &Message<S>) -> bool {
         if let Message::Parcel(payload) = message { S::is_apart(payload) } else { false }
     }

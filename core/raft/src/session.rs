@@ -3,12 +3,12 @@
 //! A client without an answer cannot tell whether its command was lost, is delayed, or was executed
 //! and the answer lost. If it retries, the command may be in the log twice. So each server
 //! remembers the number of each client's last command and its answer. For a duplicate, it repeats
-//! the answer and executes nothing. The table is part of the replicated state: it is the same on
-//! every server, and snapshots must include it.
+//! the answer and executes nothing. This table of sessions is part of the replicated state: it is
+//! the same on every server, and snapshots must include it.
 //!
-//! Differences from the dissertation: a client's first command opens its session, and sessions
-//! never expire, because a run has a few known clients. A client has one command in progress at a
-//! time, so one answer per client is enough.
+//! Differences from the dissertation: a client does not register, since its first command opens its
+//! session. Sessions never expire, because a run has only a few clients. A client has one command
+//! in progress at a time, so one answer per client is enough.
 
 use litemap::LiteMap;
 use lockstep_kernel::process::NodeId;

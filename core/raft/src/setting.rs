@@ -5,10 +5,10 @@
 //! cheaply, and executes a retried command once. Each feature is a [`Setting`] that is off by
 //! default, so that a student can compare runs with and without it.
 //!
-//! A setting is a number in [`Features`]: 0 or 1 for a switch, otherwise a count or the number of a
-//! method. It applies to all servers and clients, and may change during a run. If a setting affects
-//! how an entry is applied, the proposing leader writes its decision into the entry, so that all
-//! servers agree.
+//! A setting is a number in [`Features`]: 0 or 1 for a switch, a count for a limit, or the number
+//! of an option, as for reads. A setting applies to all servers and clients, and may change during
+//! a run. If a setting affects how an entry is applied, the proposing leader writes its decision
+//! into the entry, so that all servers agree.
 
 use lockstep_kernel::bounds::Bounds;
 use lockstep_kernel::enums::{variant_name, variants};

@@ -41,9 +41,9 @@ impl<S: StateMachine> Snapshot<S> {
 }
 
 impl<S: StateMachine> Encode for Snapshot<S> {
-    /// Encodes the hash of the compacted entries instead of the state machine, which those entries
-    /// determine. The configuration and the session count are included because a planted bug can
-    /// lose them.
+    /// Encodes the hash of the compacted entries. The state machine is left out, because those
+    /// entries determine it. The configuration and the session count are included because a planted
+    /// bug can lose them.
     fn encode(&self, digest: &mut Digest) {
         digest.word(self.base.index);
         digest.word(self.base.term);

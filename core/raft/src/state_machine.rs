@@ -3,11 +3,12 @@
 //! Raft does not interpret commands; it only makes every server apply the same ones in the same
 //! order. A key-value store is one such machine, a lock table another.
 //!
-//! A cluster also has clients and other [non-server nodes](super::party). The leader runs a
-//! [`LeaderTask`], because some commands depend on time, such as lease expiry, and a state machine
-//! has no clock. The leader task reads the leader's clock and the machine, and proposes commands as
-//! a client would. They may be out of date by the time they are applied, so the machine validates
-//! them again.
+//! A cluster also has clients and other [non-server nodes](super::party).
+//!
+//! Some commands depend on time, such as lease expiry, but a state machine has no clock. So the
+//! leader runs a [`LeaderTask`]. The leader task reads the leader's clock and the machine, and
+//! proposes commands as a client would. These commands may be out of date by the time they are
+//! applied, so the machine validates them again.
 
 use std::convert::Infallible;
 use std::fmt::Debug;
@@ -40,7 +41,8 @@ pub struct Origin {
 /// The outputs of a command other than its answer. Only a leader sends them, and they may be lost.
 #[derive(Clone, Debug)]
 pub struct Effects<S: StateMachine> {
-    /// Whether the outputs will be used. If not, the machine may omit them.
+    /// Whether the server will send the outputs, as a leader does. If not, the machine may omit
+    /// them.
     pub is_heard: bool,
     /// Whether trace events are ignored. If so, the machine may omit them.
     pub is_quiet: bool,
@@ -177,11 +179,13 @@ pub trait LeaderTask<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Plants or removes a bug of the state machine. Bugs are numbered from 0.
     fn plant(&mut self, bug: u16, planted: bool);
 
-    /// Returns the command as it will be logged. The leader adds any of its settings and planted
-    /// bugs that affect the result, so that all servers execute the command alike.
+    /// Returns the command as it will be logged. If a setting or planted bug affects the command's
+    /// result, the leader writes its own value into the command. All servers then execute the
+    /// command alike.
     fn stamped(&self, command: Rc<S::Command>) -> Rc<S::Command>;
 
-    /// Tells whether [`Self::stamped`] is known to leave `command` unchanged, which saves a copy.
+    /// Returns `true` only if [`Self::stamped`] would leave `command` unchanged. The caller can
+    /// then skip that call, and avoid copying the command.
     fn is_stamped(&self, _command: &S::Command) -> bool {
         false
     }
@@ -198,7 +202,8 @@ pub trait LeaderTask<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// Returns the actions that are due. Called only on a leader, unless [`Self::acts_alone`].
     fn attend(&mut self, machine: &S, now_us: u64) -> Duties<S>;
 
-    /// Tells whether the task also runs on other servers. Only a planted bug does that.
+    /// Tells whether the task also runs on servers that are not the leader. Only a planted bug
+    /// makes it do so.
     fn acts_alone(&self) -> bool {
         false
     }

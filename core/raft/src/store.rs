@@ -1,7 +1,7 @@
 //! The key-value store of `lockstep-histories` as a state machine of Raft.
 //!
-//! Reads go through the log like everything else, unless [`Setting::Reads`] says otherwise, so an
-//! answered `get` saw every command committed before it.
+//! By default, reads go through the log like writes, so a `get` sees every command that was
+//! committed before it. [`Setting::Reads`] selects other methods.
 //!
 //! [`Setting::Reads`]: super::setting::Setting::Reads
 

@@ -1,8 +1,9 @@
 //! The timers of all nodes of a cluster.
 //!
-//! Protocols share a short list of timer names. Several protocols can run on one node. The main one
-//! uses the *plain* timers. Each further one, a *layer*, has its own copy of the list, so that its
-//! heartbeat timer does not replace another protocol's.
+//! Protocols share a short list of timer names. Several protocols can run on one node. The main
+//! protocol uses the list as it is; these are the *plain* timers. Each further protocol is a
+//! *layer*, and has its own copy of the list. So a layer's heartbeat timer does not replace the
+//! main protocol's.
 
 use lockstep_kernel::process::TimerKind;
 use serde::{Deserialize, Serialize};
@@ -63,12 +64,14 @@ pub enum Timer {
     Probe,
     /// Like `Probe`, for a second group of nodes.
     OtherProbe,
-    /// A layer's copy of one of the timers above, identified by its number among all timers.
+    /// A layer's copy of one of the timers above. Its number is `12 * layer + n`, where `n` is the
+    /// number of the plain timer.
     Lodged(u8),
 }
 
 impl Timer {
-    /// Returns this timer for `layer`. Layers count from 1; 0 is the main protocol.
+    /// Returns the copy of this plain timer that belongs to `layer`. Layers count from 1; 0 is the
+    /// main protocol.
     #[must_use]
     pub fn of(self, layer: usize) -> Self {
         Self::ALL[layer * Self::PLAIN + usize::from(self.number())]
@@ -80,7 +83,7 @@ impl Timer {
         matches!(self.split().1, Self::Election | Self::RequestTimeout)
     }
 
-    /// Returns the layer that owns this timer, and the timer as that layer knows it.
+    /// Returns the layer that owns this timer, and the plain timer of which it is a copy.
     #[must_use]
     pub fn split(self) -> (usize, Self) {
         let number = usize::from(self.number());

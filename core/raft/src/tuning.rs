@@ -2,20 +2,23 @@
 //!
 //! After Kohya Shiozaki and Junya Nakamura, "Dynatune: Dynamic Tuning of Raft Election Parameters
 //! Using Network Measurement", 2025. The leader sends *timed heartbeats*, which the followers echo.
-//! From the [round trips](super::round_trips) it computes a timeout for each follower, and sends it
-//! with the next heartbeat. Every new leader starts again from the configured timeouts.
+//! From the [round trips](super::round_trips), the leader computes an election timeout for each
+//! follower. It sends that timeout with the next heartbeat. Every new leader starts again from the
+//! configured timeouts.
 //!
 //! Differences from Dynatune:
 //!
-//! - The leader sends at least two heartbeats per timeout, and servers always use pre-vote, because
-//!   a timeout this close to the round trip sometimes expires under a healthy leader.
-//! - An expired timeout is doubled instead of reset to the configured one. Short timeouts lie close
-//!   together and often split the vote; a long wait before the next election would undo the gain.
+//! - A timeout this close to the round-trip time sometimes expires under a healthy leader. So the
+//!   leader sends at least two heartbeats per timeout, and servers always use pre-vote.
+//! - An expired timeout is doubled instead of reset to the configured one. Short timeouts often
+//!   split the vote, because they lie close together. Waiting a full configured timeout after a
+//!   split vote would lose the time that tuning saved.
 //! - The leader has one timer, set to the shortest interval that any follower needs.
-//! - A timeout is at least 10 ms, and is used only if it is below the configured minimum. So a
-//!   sample that spans a pause cannot keep a follower from noticing a crash.
-//! - Timed heartbeats are separate from `AppendEntries`. They acknowledge nothing, so they do not
-//!   wait for the disk, and a slow write does not look like a crash.
+//! - A tuned timeout is at least 10 ms, and is used only if it is below the configured minimum.
+//!   Without that cap, one very long round trip, such as to a paused server, could raise the
+//!   timeout so far that the follower is slow to notice a crash.
+//! - Timed heartbeats are separate from `AppendEntries`. They acknowledge nothing, so they need not
+//!   wait for the disk. A slow write therefore does not look like a crash.
 
 use lockstep_kernel::process::NodeId;
 
@@ -32,9 +35,9 @@ use super::timer::Timer;
 pub struct Measured {
     /// The latest round trips.
     pub round_trips: RoundTrips,
-    /// The follower's tuned timeout; 0 if it is to use the configured ones.
+    /// The follower's tuned election timeout; 0 means that it uses the configured range.
     pub timeout_us: u64,
-    /// The heartbeat interval that it needs; 0 if its timeout is not tuned.
+    /// The heartbeat interval that the follower needs; 0 if its timeout is not tuned.
     pub interval_us: u64,
 }
 
@@ -78,13 +81,14 @@ impl<S: StateMachine> Server<S> {
         shortest_us
     }
 
-    /// Goes back to the configured election timeouts, from the timer's next reset on.
+    /// Goes back to the configured election timeouts. A running timer keeps its deadline.
     pub(super) const fn untune(&mut self) {
         self.election_us = (self.settings.election_min_us, self.settings.election_max_us);
     }
 
-    /// Doubles a tuned timeout that has expired, until it reaches the configured ones: the network
-    /// may have slowed down, and a wider range splits fewer votes.
+    /// Doubles the range of election timeouts after a tuned timeout has expired. The network may
+    /// have slowed down, and a wider range splits fewer votes. Once the range starts at the
+    /// configured minimum or above, the configured range replaces it.
     pub(super) const fn back_off(&mut self) {
         let (min_us, max_us) = self.election_us;
         self.election_us = (2 * min_us, 2 * max_us);
@@ -117,15 +121,17 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Sends each member a timed heartbeat with its timeout, if this server leads and tunes.
+    /// Sends each follower a timed heartbeat that carries the follower's tuned timeout. Does
+    /// nothing unless this server is the leader and tuning is on.
     #[cold]
     pub(super) fn send_timed_heartbeats(&mut self, context: &mut ServerContext<'_, S>) {
         if !self.is_leader() || !self.settings.features.tuned_timeouts {
             return;
         }
         context.set_steady_timer(Timer::Probe, self.timed_interval_us());
-        // No majority answers `AppendEntries`, perhaps because this leader's disk hangs. Send none:
-        // timed heartbeats bypass the disk, so they would prevent a new election.
+        // Send no timed heartbeats while no majority answers `AppendEntries`. This leader's disk
+        // may be stuck. Timed heartbeats bypass the disk, so they would still arrive and keep the
+        // followers from electing a working leader.
         if !self.is_in_touch(context.now_us()) {
             return;
         }
@@ -154,12 +160,14 @@ impl<S: StateMachine> Server<S> {
             return;
         }
         self.untune();
-        // Draw the timer between the timeout and twice that, or votes would split (Raft §5.2).
+        // Keep timeouts random, to avoid split votes (Raft §5.2): a tuned timeout of 20 ms gives
+        // the range 20 to 40 ms.
         if timeout_us > 0 && self.settings.features.tuned_timeouts {
             self.election_us = (timeout_us, 2 * timeout_us);
         }
-        // Refuse votes for "the minimum election timeout" (dissertation §4.2.3), which is now the
-        // tuned one. Otherwise a crash would be noticed early, but the election would be no sooner.
+        // After hearing from a leader, a server refuses votes for "the minimum election timeout"
+        // (dissertation §4.2.3). Use the tuned minimum here too. Otherwise a follower would notice
+        // a crash early, but the others would still refuse to vote for it.
         self.stick_us = self.election_us.0;
         self.reset_election_timer(context);
         context.send_without_sync(leader, Message::Echo { term, number, sent_us });
@@ -174,7 +182,7 @@ impl<S: StateMachine> Server<S> {
         (term, number, sent_us): (Term, u64, u64),
         context: &ServerContext<'_, S>,
     ) {
-        // An echo of an earlier term belongs to measurements that were discarded.
+        // Ignore an echo from an earlier term, because each term's measurements start afresh.
         let is_current = self.is_leader() && term == self.current_term();
         let Some(tuning) = self.tuning.as_mut().filter(|_| is_current) else { return };
         // Measure from the send time in the echo: the leader may have sent later heartbeats since.

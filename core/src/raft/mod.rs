@@ -1,8 +1,8 @@
-//! Raft: all modules of the crate [`lockstep_raft`], whose docs give an overview, and
+//! Raft. This module re-exports the crate [`lockstep_raft`], whose docs give an overview. It adds
 //! [`Participant`], the process type of a cluster's nodes.
 //!
-//! `Participant` is defined here because the labs add methods to it, and Rust allows those only in
-//! the type's crate.
+//! `Participant` is defined here because the labs add methods to it, and Rust allows inherent
+//! methods only in the crate that defines the type.
 
 pub mod participant;
 
