@@ -188,8 +188,8 @@ impl<S: StateMachine> Server<S> {
             let position = (self.last_applied, self.current_term());
             self.execute((None, 0), position, &command, context);
         }
-        if next_us != self.duty_us {
-            self.duty_us = next_us;
+        if next_us != self.leader_task_due_us {
+            self.leader_task_due_us = next_us;
             match next_us {
                 Some(due_us) => context.set_timer(Timer::Duty, due_us.saturating_sub(now_us)),
                 None => context.cancel_timer(Timer::Duty),
@@ -222,7 +222,7 @@ impl<S: StateMachine> Server<S> {
     /// Stops the leader task and cancels its timer after the server has stepped down.
     pub(super) fn leave_office(&mut self, context: &mut ServerContext<'_, S>) {
         self.leader_task.leave_office();
-        if self.duty_us.take().is_some() {
+        if self.leader_task_due_us.take().is_some() {
             context.cancel_timer(Timer::Duty);
         }
     }

@@ -57,7 +57,8 @@ impl<S: StateMachine> Server<S> {
     #[must_use]
     pub fn hears_leader(&self, now_us: u64) -> bool {
         let since_us = |heard_us: u64| now_us.saturating_sub(heard_us);
-        self.is_leader() || self.heard_us.is_some_and(|heard| since_us(heard) < self.stick_us)
+        self.is_leader()
+            || self.heard_us.is_some_and(|heard| since_us(heard) < self.vote_refusal_us)
     }
 
     /// Requests a vote or pre-vote from every voter that has not replied yet. "Servers retry RPCs

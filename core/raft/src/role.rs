@@ -50,7 +50,7 @@ impl<S: StateMachine> Server<S> {
             // round trips (see `tuning`) is valid only under the leader that measured them.
             self.untune();
             if leader.is_some() {
-                self.stick_us = self.settings.election_min_us;
+                self.vote_refusal_us = self.settings.election_min_us;
             }
             context.note(|| Note::BecameFollower { term, leader });
         }

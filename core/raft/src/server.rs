@@ -167,7 +167,7 @@ pub struct Server<S: StateMachine> {
     pub(super) heard_us: Option<u64>,
     /// The time for which the server refuses votes after `heard_us`, if `check_quorum` is on. It
     /// equals the minimum election timeout, configured or tuned, that applied at `heard_us`.
-    pub(super) stick_us: u64,
+    pub(super) vote_refusal_us: u64,
     /// The range from which election timeouts are drawn: the configured one, or one tuned to
     /// measured round-trip times.
     pub(super) election_us: (u64, u64),
@@ -182,7 +182,7 @@ pub struct Server<S: StateMachine> {
     /// this server leads.
     pub(super) leader_task: S::Steward,
     /// The time at which the leader task is next due, on the server's clock, in microseconds.
-    pub(super) duty_us: Option<u64>,
+    pub(super) leader_task_due_us: Option<u64>,
     pub(super) sessions: Sessions<S::Answer>,
     /// The number of commands executed, including those in the snapshot.
     pub(super) effects: u64,
@@ -228,7 +228,7 @@ impl<S: StateMachine> Server<S> {
             leader: None,
             role_since_us: 0,
             heard_us: None,
-            stick_us: settings.election_min_us,
+            vote_refusal_us: settings.election_min_us,
             election_us: (settings.election_min_us, settings.election_max_us),
             tuning: None,
             commit_index: applied,
@@ -236,7 +236,7 @@ impl<S: StateMachine> Server<S> {
             blank,
             machine,
             leader_task,
-            duty_us: None,
+            leader_task_due_us: None,
             sessions,
             effects,
             served: None,
@@ -522,11 +522,11 @@ impl<S: StateMachine> Process for Server<S> {
             Timer::Election => self.stand_for_election(context),
             // A leader sends heartbeats; a candidate repeats its unanswered vote requests.
             Timer::Heartbeat => self.repeat(context),
-            // The leader task is due. Clear `duty_us`, so that the task can set the timer again.
+            // The leader task is due. Clear `leader_task_due_us`, so that the task can set the timer again.
             // Old saved runs skip this step, because they must replay as they were recorded.
             Timer::Duty => {
                 if !context.rules().has(OldRule::EarlyDutiesForgotten) {
-                    self.duty_us = None;
+                    self.leader_task_due_us = None;
                 }
                 self.run_leader_task(context);
             }

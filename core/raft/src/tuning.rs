@@ -105,7 +105,7 @@ impl<S: StateMachine> Server<S> {
             // Tuning was switched off. Ordinary heartbeats are too rare for the short timer that is
             // running, so restart it with a configured timeout.
             self.untune();
-            self.stick_us = self.settings.election_min_us;
+            self.vote_refusal_us = self.settings.election_min_us;
             self.reset_election_timer(context);
         }
     }
@@ -168,7 +168,7 @@ impl<S: StateMachine> Server<S> {
         // After hearing from a leader, a server refuses votes for "the minimum election timeout"
         // (dissertation §4.2.3). Use the tuned minimum here too. Otherwise a follower would notice
         // a crash early, but the others would still refuse to vote for it.
-        self.stick_us = self.election_us.0;
+        self.vote_refusal_us = self.election_us.0;
         self.reset_election_timer(context);
         context.send_without_sync(leader, Message::Echo { term, number, sent_us });
     }

@@ -130,9 +130,9 @@ impl Hearing {
     /// a slightly fast clock.
     pub(super) fn hears_leader<S: StateMachine>(&self, server: &Server<S>, now_us: u64) -> bool {
         let shortest_us = self.tuned_us(server.id()).unwrap_or(server.settings().election_min_us);
-        let stick_us = shortest_us.saturating_sub(1);
-        let stick_us = stick_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MAX_DRIFT_PPM);
-        self.leader_us[server.id().index()].is_some_and(|heard_us| now_us - heard_us < stick_us)
+        let refusal_us = shortest_us.saturating_sub(1);
+        let refusal_us = refusal_us * TRUE_RATE_PPM / (TRUE_RATE_PPM + MAX_DRIFT_PPM);
+        self.leader_us[server.id().index()].is_some_and(|heard_us| now_us - heard_us < refusal_us)
     }
 
     /// Forgets that `server` heard from a leader. Called when it is down with no term on its disk,
