@@ -37,7 +37,8 @@ impl<C: Clone + Eq + Hash + Debug + Encode> Command for C {}
 /// The content of an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload<C> {
-    /// A state machine command. All logs that hold it, and its client's history, share one copy.
+    /// A state machine command. The `Rc` lets the servers' logs share one copy of the command. The
+    /// client's record of its operations can share that copy too.
     Command(Rc<C>),
     /// A no-op. A new leader commits one to learn which entries are committed (Raft §8).
     Blank,

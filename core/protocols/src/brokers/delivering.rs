@@ -4,9 +4,14 @@
 //! Amazon SQS. If it is acknowledged by then, it is done; otherwise it is redelivered. Delivery is
 //! thus at least once: a broker cannot tell a slow consumer or a lost acknowledgement from a crash.
 //!
-//! Nor can a broker tell whether a silent consumer has room. A delivery therefore counts against
-//! the consumer's *credit* (RabbitMQ's prefetch count), even after its timeout, until the broker
-//! hears from the consumer again. Consumers periodically report the messages that they hold.
+//! A consumer's *credit* is the number of messages that it may hold from one broker (RabbitMQ's
+//! prefetch count). Each delivery takes one unit of credit. A timeout does not free that unit,
+//! because a slow consumer may still hold the message. The broker frees the unit when:
+//!
+//! - the consumer acknowledges or rejects the delivery;
+//! - the delivery has timed out or otherwise ended, and the consumer's periodic report of the
+//!   messages that it holds does not list it; or
+//! - the broker learns that the consumer has left or restarted.
 
 use std::rc::Rc;
 
@@ -219,9 +224,10 @@ impl Broker {
             self.trace(kernel, Note::DeadLettered(id));
             return self.set_state(id, State::Dead);
         }
-        // Do not requeue the message if another broker owns it now. Also hold it back during a
-        // handover if `may_deliver` says so, because another broker may know that it is done. A
-        // message that is held back is queued again when the handover ends.
+        // Do not requeue the message if another broker owns it now, or if `may_deliver` is false.
+        // The latter happens only during a *handover*, when brokers move messages after a change of
+        // the ring. Another broker may then know that the message is done. If it is not done, its
+        // owner queues it again when the handover ends.
         if !self.owns(&record) || !self.may_deliver(&record) {
             return self.queue.drop_hidden(id);
         }

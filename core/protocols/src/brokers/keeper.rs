@@ -31,8 +31,9 @@ struct BrokerStatus {
     heard_us: u64,
     /// The incarnation number in the last heartbeat. It rises at each restart or long pause.
     life: u32,
-    /// The broker's last incarnation for which the keeper has handled a report of possibly lost
-    /// messages. Heartbeats repeat the report, but only the first should cause a new ring.
+    /// The incarnation in which the broker last reported that it may have lost messages. A broker
+    /// reports this by sending epoch 0 in its heartbeats. Only the first such heartbeat of an
+    /// incarnation should cause a new ring.
     loss_handled_for: Option<u32>,
     /// The number of messages in the broker's queue.
     load: u32,
@@ -67,7 +68,8 @@ impl Keeper {
     pub(super) fn recovered(&self, file: File) -> Self {
         let ring = Store::read(&file).ring;
         let new = Self::new(self.setup);
-        // The excluded brokers count as configuration, so they survive without being in the file.
+        // The set `excluded` is not in the file. It counts as the user's configuration, which a
+        // crash does not erase, so copy it from the old keeper.
         Self { ring: ring.unwrap_or(new.ring), excluded: self.excluded, file, ..new }
     }
 
@@ -115,9 +117,9 @@ impl Keeper {
         (known.heard_us, known.load, known.life) = (steady_us(kernel), load, life);
         let was_missing = self.missing.contains(from);
         self.missing = self.missing.without(from);
-        // Epoch 0: the broker may have lost messages. Publish a ring that lists it as `fresh`, so
-        // that the other brokers resend the messages that it should store. Do this only once per
-        // incarnation.
+        // A broker sends epoch 0 in its heartbeat to signal that it may have lost messages. Publish
+        // a ring that lists this broker as `fresh`, so that the others resend the messages that it
+        // should store. Heartbeats repeat the signal, so do this only once per incarnation.
         let has_lost = epoch == 0 && known.loss_handled_for != Some(life);
         if has_lost {
             known.loss_handled_for = Some(life);
@@ -178,7 +180,9 @@ impl Keeper {
     /// Returns the brokers that are left out of the next ring if they are silent.
     fn replaceable(&self) -> NodeSet {
         let all = NodeSet::first(self.setup.layout.brokers);
-        // With `watched` off, a silent broker stays on the ring unless the user has removed it.
+        // With `watched` off, a silent member stays on the ring. But a silent excluded broker must
+        // still be dropped from `Ring::outside`, or the members would keep waiting for it to hand
+        // over its messages.
         if self.setup.features.watched { all } else { self.excluded }
     }
 
@@ -193,8 +197,8 @@ impl Keeper {
         (members, all.minus(members).minus(missing))
     }
 
-    /// Tells whether the next ring would differ from this one in its members or running
-    /// non-members.
+    /// Tells whether the next ring would differ from this one in [`Ring::members`] or
+    /// [`Ring::outside`].
     fn is_outdated(&self) -> bool {
         self.next_membership() != (self.ring.members, self.ring.outside)
     }

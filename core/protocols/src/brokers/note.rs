@@ -1,22 +1,25 @@
 //! The trace events that nodes of the queue emit, so that a run can be explained to the user.
 //!
-//! The *keeper* decides which brokers are on the ring. The *ledger* is a database that *books*
-//! (records) the effects of processing.
+//! The *keeper* decides which brokers are on the ring. The *ledger* is a database outside the
+//! queue. When a consumer processes a message, the ledger *books* (records) the effect of that
+//! work.
 
 use lockstep_kernel::process::NodeId;
 
 use super::record::Id;
 use super::ring::Ring;
 
-/// A trace event. Its name in results is frozen, even if the variant is renamed.
+/// A trace event. The results of a run identify it by the string that [`Note::name`] returns. That
+/// string must never change, even if the variant is renamed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A broker has accepted a message.
     Accepted(Id),
     /// A broker has recognised a repeated put.
     Deduplicated(Id),
-    /// A broker passes a new message on to this node, because its own queue is full (bounded
-    /// loads).
+    /// A broker's queue is full, so it passes a new message on to the broker in the second field.
+    /// This happens only under the placement *bounded loads*, which limits each broker's queue to
+    /// a little more than the average length.
     PassedOn(Id, NodeId),
     /// A broker delivers a message to a consumer, with the delivery's number.
     Delivered(Id, NodeId, u32),

@@ -1,5 +1,5 @@
-//! Leases, which let a line's *home* (the node that tracks its copies) reclaim it from a
-//! silent cache.
+//! Leases, which let a home take a line back from a silent cache. A line's *home* is the node that
+//! tracks which caches have a copy of the line.
 //!
 //! Without leases, a home waits for ever for a crashed cache. It cannot simply take the line back,
 //! because the cache may only be cut off and still be using its copy. So a cache uses lines from a

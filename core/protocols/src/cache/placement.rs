@@ -16,12 +16,16 @@ pub struct Placement {
     /// The number of homes: at least one. A bus counts as one.
     pub homes: u8,
     /// The number of node IDs between the last cache and the first home. Other parts of the system
-    /// use them.
+    /// use these IDs.
+    ///
+    /// This field is also the switch for co-location: if it is above 0, the homes run on the
+    /// caches' nodes (see [`Self::node_of`]).
     pub gap: u8,
 }
 
 impl Placement {
-    /// Returns a line's initial home, or the bus. A store may [move](super::assignment) the line.
+    /// Returns a line's initial home, or the bus. If that home fails, the line may
+    /// [move to another home](super::assignment).
     #[must_use]
     pub const fn home_of(&self, line: Line) -> NodeId {
         match self.interconnect {
@@ -30,8 +34,9 @@ impl Placement {
         }
     }
 
-    /// Returns the node that runs `home`. If `gap` is 0, each home is a node of its own. Otherwise
-    /// homes share nodes with caches: the first home runs on the first cache's node, and so on.
+    /// Returns the node that runs `home`. Besides counting IDs, `gap` is the switch for
+    /// co-location. If it is 0, each home is a node of its own. Otherwise the first home runs on
+    /// the first cache's node, the second home on the second cache's node, and so on.
     #[must_use]
     pub const fn node_of(&self, home: NodeId) -> NodeId {
         if self.gap == 0 { home } else { NodeId(home.0 - self.caches - self.gap) }

@@ -46,9 +46,11 @@ planted_bugs! {
         RandomTarget = "random_target",
         /// Akka's φ ignores its minimum standard deviation.
         FloorIgnored = "floor_ignored",
-        /// All detectors wait for the one with the latest deadline.
+        /// The timeout detector and the three φ detectors each have their own deadline for a silent
+        /// node. With this bug, none declares the node failed until the latest deadline has passed.
         LatestDeadline = "latest_deadline",
-        /// Heartbeats continue although the worker that sends them is stalled.
+        /// A node is set to send heartbeats from its worker, so they should stop when the worker
+        /// stalls. With this bug they continue, and the node still looks healthy.
         BeatsWhileStuck = "beats_while_stuck",
         /// A suspicion timer keeps running after a refutation.
         SuspicionRunsOn = "suspicion_runs_on",

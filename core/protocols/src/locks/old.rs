@@ -5,20 +5,25 @@ use lockstep_kernel::rules::Old;
 /// An old rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OldRule {
-    /// A client's calls and renewals share one guess of the leader. Each failure moved that guess
-    /// to the next server, even if it had already moved since the request was sent. So a failed
-    /// call and a failed renewal together could skip the leader in every round, or leave the leader
-    /// for a crashed server.
+    /// A client sent its calls and its lease renewals to the server that it guessed was the leader.
+    /// Whenever a request got no reply, or a refusal that named no leader, the guess moved to the
+    /// next server. It did so even if another request had already moved it. For example, a call
+    /// and a renewal both timed out at server 1. The call moved the guess to server 2, the leader,
+    /// and the renewal then moved it on to server 3. This could repeat in every round.
     ServersPassedOver,
     /// The collector (the deadlock detector across tables) chose a different victim each time.
     /// Clients that ran into the same deadlock again could be aborted in turn for minutes before
     /// any of them finished.
     VictimsInTurn,
-    /// A renewal with one table postponed the next renewal with all tables. A client that kept
-    /// renewing with one table lost its session with the other.
+    /// A client that used several lock tables had a session with each, and one timer for renewing
+    /// the leases of all these sessions. An answered renewal from any table restarted that timer.
+    /// So frequent renewals with one table could delay the timer until the lease with another
+    /// table expired.
     RenewalsPutOff,
-    /// A client abandoned a shop's order if the vault (the fenced store) did not learn the client's
-    /// token soon enough. That happens during a change of leader.
+    /// In the shop (the `system` lab), a client processes an order by taking a lock and writing to
+    /// the vault (the fenced store). The vault accepts the lock's fencing token only after the Raft
+    /// leader has reported that token to it. If the report was too late, as during a change of
+    /// leader, the client abandoned the order instead of starting it again.
     UnheardOrdersGivenUp,
 }
 

@@ -30,7 +30,8 @@ impl Step<'_> {
     /// requester must be aborted. Under wound-wait, aborts its younger blockers instead.
     pub(super) fn prevent(&mut self, place: Place, asked: &Waiter) -> Option<Cause> {
         match self.rules.policy {
-            // These policies allow every wait. The leader task ends deadlocks later.
+            // These policies allow every wait, so deadlocks can form. A task on the Raft leader
+            // ends them later, by finding the cycle or by timing out a wait (see `leader_task`).
             Policy::Detect | Policy::TimeOut => None,
             // No-wait: without waits there are no cycles.
             Policy::NoWait => Some(Cause::NoWait),
@@ -52,7 +53,9 @@ impl Step<'_> {
     /// Returns the clients that the request would wait for.
     fn in_the_way(&self, place: Place, asked: Waiter) -> impl Iterator<Item = Owner> {
         let lock = self.table.lock(place).expect("places are those of the list");
-        // Start with the nearest waiter, which is the likeliest to decide the comparison.
+        // List the waiters from the back of the queue to the front. Wait-die stops at the first
+        // blocker that is older than the requester. Under that policy a waiter is older than those
+        // that it waits for, so an older blocker is likeliest to be at the back.
         let ahead = lock.ahead_of_newcomer(asked.upgrade);
         let counts = !self.has(Bug::AgesOfHoldersOnly);
         let ahead = ahead.filter(move |other| counts && !other.mode.is_compatible(asked.mode));
