@@ -106,7 +106,7 @@ pub enum Choice<O> {
     },
     /// The activation or deactivation of a planted bug on every node.
     Plant {
-        /// The bug's number in the lab.
+        /// The bug's number, which [`Process::plant`](crate::process::Process::plant) interprets.
         #[serde(with = "compact")]
         bug: u16,
         /// Whether the bug is switched on.
@@ -114,7 +114,7 @@ pub enum Choice<O> {
     },
     /// A change of a protocol setting on every node.
     Set {
-        /// The setting's number in the lab.
+        /// The setting's number, which [`Process::set`](crate::process::Process::set) interprets.
         #[serde(with = "compact")]
         setting: u16,
         /// The new value.
@@ -124,9 +124,10 @@ pub enum Choice<O> {
     Instruct {
         /// The node.
         node: NodeId,
-        /// The instruction's number in the lab.
+        /// The instruction's number, which
+        /// [`Process::instruct`](crate::process::Process::instruct) interprets.
         instruction: u8,
-        /// The instruction's argument, which the lab interprets.
+        /// The instruction's argument, which the process interprets too.
         operand: u64,
     },
     /// New settings for one link, independent of the others, for example to simulate congestion.
@@ -278,7 +279,7 @@ impl Refusal {
 
 impl<O> Choice<O> {
     /// Returns the nodes that the choice names. A node in an instruction's operand is not included,
-    /// because only the lab can interpret the operand.
+    /// because only the protocol can interpret the operand.
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {
         match self {

@@ -56,6 +56,13 @@ impl Digest {
 }
 
 /// A value that can be folded into a digest, field by field, in an order that never changes.
+///
+/// To implement it, pass a distinct number for each enum variant to [`Digest::word`]. Then pass
+/// each field to [`Digest::word`] or [`Digest::text`], with a list's length before its elements.
+/// The [crate's example](crate#example) has an implementation.
+///
+/// Integers and `()` do not implement it: wrap them in a type of your own. A process without
+/// operations uses [`Infallible`].
 pub trait Encode {
     /// Folds this value in.
     fn encode(&self, digest: &mut Digest);

@@ -80,9 +80,10 @@
 //!     let mut world = World::new(vec![Node::default(); 2], surroundings, false);
 //!     // The receiver is down for the first quarter of a second.
 //!     world.apply(&Choice::Crash(RECEIVER));
-//!     while world.now_us() < 250_000 {
+//!     while world.next_time_us().is_some_and(|next_us| next_us < 250_000) {
 //!         world.step();
 //!     }
+//!     world.idle_until(250_000);
 //!     world.apply(&Choice::Restart(RECEIVER));
 //!     while world.step().is_some() {}
 //!     // The acknowledged value survives another crash.
@@ -96,8 +97,10 @@
 //!
 //! A client gets its requests through [`Choice::Operate`](choice::Choice::Operate). If it records
 //! each request and answer with [`true_now_us`](process::Kernel::true_now_us), the crate
-//! `lockstep-histories` can check those records for linearizability. If clients can crash, copy the
-//! records out of the world after each step: a crashed process keeps only its disk.
+//! `lockstep-histories` can check those records for linearizability. Record a request once, at its
+//! first attempt, however often it is retried. If no answer arrives, keep the record and leave its
+//! `returned` and `answer` as `None`. If clients can crash, copy the records out of the world after
+//! each step, or keep them in [`recover`](process::Process::recover).
 //!
 //! # Modules
 //!

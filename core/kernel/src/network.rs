@@ -68,6 +68,9 @@ impl Transport {
 }
 
 /// The behaviour of a link while it is up.
+///
+/// The default is a delay of 5 to 15 ms, with all three probabilities zero. Datagrams can still
+/// overtake each other, because their delays differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct LinkSettings {
     /// The shortest delay, in microseconds.

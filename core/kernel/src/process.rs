@@ -103,8 +103,12 @@ pub trait Process: Clone + Eq + Hash + Debug {
     /// Called when `durable` has reached the disk.
     fn synced(&mut self, _durable: &Self::Durable, _context: &mut Context<'_, Self>) {}
 
-    /// Starts an operation requested by the user or a script. Returns `false` if this node is not a
-    /// client.
+    /// Starts an operation requested by the user or a script. Called even while an earlier one is
+    /// pending: the kernel does not track operations. Not called on crashed or paused nodes.
+    ///
+    /// Returns `false` to refuse the operation, for example if this node is busy or not a client.
+    /// The kernel then reports [`Refusal::NoClient`](crate::choice::Refusal::NoClient) in an event.
+    /// It does not retry the operation, and does not undo what this call did.
     fn operate(&mut self, _operation: Self::Operation, _context: &mut Context<'_, Self>) -> bool {
         false
     }
@@ -150,6 +154,9 @@ pub trait Process: Clone + Eq + Hash + Debug {
     }
 
     /// Returns the process as it restarts after a crash, with only its configuration and `durable`.
+    ///
+    /// Called at the crash, and when the disk is destroyed. `self` is the process at that moment,
+    /// with its volatile state: any field that is copied from it survives the crash.
     #[must_use]
     fn recover(&self, durable: &Self::Durable) -> Self;
 }

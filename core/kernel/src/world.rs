@@ -43,6 +43,9 @@ const LOOPBACK: LinkSettings = LinkSettings {
 };
 
 /// A world's configuration, apart from its processes.
+///
+/// The default has the seed 0, datagrams with the default [`LinkSettings`], disks that sync in
+/// 1 ms, and the current rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Surroundings {
     /// The seed from which all randomness derives.
@@ -533,7 +536,9 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Takes the next step, if one is scheduled.
+    /// Advances time to the next step and takes it. If nothing is scheduled, returns `None` and
+    /// leaves the time unchanged. To stop at a given time, use [`Self::next_time_us`] and
+    /// [`Self::idle_until`].
     pub fn step(&mut self) -> Option<Stepped> {
         self.next().map(|next| self.take(next))
     }

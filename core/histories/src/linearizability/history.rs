@@ -9,7 +9,8 @@ use crate::store::Text;
 /// numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<M: Model> {
-    /// The client. Its operations take effect in the order in which the history lists them.
+    /// The client. It only breaks ties: an operation that is called at the instant when the
+    /// client's previous one in the history returned takes effect after that one.
     pub client: Text,
     /// The requested action.
     pub action: M::Action,
@@ -18,8 +19,21 @@ pub struct Operation<M: Model> {
     /// The time of the return, which is not before `called`. `None` marks an *open* operation: it
     /// may take effect at any time after its call, or never.
     pub returned: Option<u64>,
-    /// The answer, if it is known.
+    /// The answer, or `None` to accept any. An operation that has returned must take effect even if
+    /// its answer is `None`. An open one with an answer must give it only if it takes effect.
     pub answer: Option<M::Answer>,
+}
+
+/// Asserts that no operation returns before it is called.
+pub(super) fn assert_times<M: Model>(history: &[Operation<M>]) {
+    for (index, Operation { client, action, called, returned, .. }) in history.iter().enumerate() {
+        let Some(returned) = returned else { continue };
+        assert!(
+            returned >= called,
+            "operation {index} ({client}: {action}) returns at {returned}, before its call at \
+             {called}"
+        );
+    }
 }
 
 /// Groups the indices of the operations by key.

@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 
 use lockstep_kernel::order::ascending;
 
-use super::history::{Operation, partition};
+use super::history::{Operation, assert_times, partition};
 use super::model::Model;
 use super::search::{Outcome, Search};
 use crate::store::Text;
@@ -162,14 +162,21 @@ pub struct Judge<M: Model> {
 
 impl<M: Model> Judge<M> {
     /// Creates a checker for `history`, with a budget in steps.
+    ///
+    /// # Panics
+    /// If an operation returns before it is called.
     #[must_use]
     pub fn new(history: &[Operation<M>], budget: u64) -> Self {
         Self::beginning_with(&M::State::default(), history, budget)
     }
 
     /// Creates a checker for `history`, with every object starting in the state `initial`.
+    ///
+    /// # Panics
+    /// If an operation returns before it is called.
     #[must_use]
     pub fn beginning_with(initial: &M::State, history: &[Operation<M>], budget: u64) -> Self {
+        assert_times(history);
         let part = |(key, indices): (Option<Text>, Vec<usize>)| {
             let operations = indices.iter().map(|index| history[*index].clone()).collect();
             Part { key, indices, operations }

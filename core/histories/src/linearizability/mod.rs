@@ -14,6 +14,11 @@
 //! CCPE 2017) adds memoization: two orders that linearised the same set of operations and reached
 //! the same state have the same continuations, so only the first is explored.
 //!
+//! **Zones.** If an object has only reads and writes, and each value is written once, [`judge()`]
+//! usually needs no search. It compares the *zones* of the values (Gibbons and Korach): the
+//! intervals between the first return and the last call of each value's operations. This needs
+//! [`Model::access`]. A [`Judge`] always searches.
+//!
 //! **Partition.** Linearizability is local (Herlihy and Wing §3.1): a history of many objects is
 //! linearizable if and only if the history of each is. A store's keys are such objects.
 //!
@@ -22,7 +27,8 @@
 //! history.
 //!
 //! **Time.** Two events at the same instant are concurrent, since the history does not order them.
-//! The operations of one client always keep their order.
+//! The exception is an operation that is called at the instant when its client's previous one in
+//! the history returned: it takes effect after that one. Otherwise only the times order operations.
 //!
 //! **A violation** ([`Violation`]) is minimal. The checker narrows it down in three steps, which
 //! [`mod@judge`] describes. The last two are not in the papers above.

@@ -2,12 +2,13 @@
 //!
 //! *Zones* (`zones.rs`) decide a history of reads and writes quickly if each value is written once.
 
-use super::history::{Operation, partition};
+use super::history::{Operation, assert_times, partition};
 use super::judge::{Judge, Verdict, Violation};
 use super::model::Model;
 use super::zones::Zones;
 
-/// Returns the default budget, in steps, for a history of this many operations.
+/// Returns the default budget, in steps, for a history of this many operations: ten for each
+/// operation, and at least two million.
 ///
 /// Two million steps take a second with small states, and half a minute and a gigabyte with long
 /// queues. A history that needs no search takes three steps for each operation.
@@ -19,18 +20,25 @@ pub fn default_budget(operations: usize) -> u64 {
 /// Checks a history in one call. A search costs at most twice `budget` steps: `budget` for the
 /// verdict and as many again to minimize a violation. A step tries one operation and takes a few
 /// hundred bytes of memory.
+///
+/// # Panics
+/// If an operation returns before it is called.
 #[must_use]
 pub fn judge<M: Model>(history: &[Operation<M>], budget: u64) -> Verdict {
     judge_beginning_with(&M::State::default(), history, budget)
 }
 
 /// Checks a history like `judge`, with every object starting in the state `initial`.
+///
+/// # Panics
+/// If an operation returns before it is called.
 #[must_use]
 pub fn judge_beginning_with<M: Model>(
     initial: &M::State,
     history: &[Operation<M>],
     budget: u64,
 ) -> Verdict {
+    assert_times(history);
     // Zones cost two steps per operation: one for the operation, and one for its value's zone.
     if budget < 2 * history.len() as u64 {
         return search(initial, history, budget);
@@ -80,4 +88,27 @@ fn search<M: Model>(initial: &M::State, history: &[Operation<M>], budget: u64) -
     let mut judge = Judge::beginning_with(initial, history, budget);
     while !judge.work(u64::MAX) {}
     judge.verdict().expect("the checker has finished").clone()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::model::{Register, RegisterAction};
+    use super::*;
+
+    fn backwards() -> [Operation<Register>; 1] {
+        let (client, action) = ("c1".into(), RegisterAction::Read);
+        [Operation { client, action, called: 20, returned: Some(10), answer: None }]
+    }
+
+    #[test]
+    #[should_panic(expected = "operation 0 (c1: read) returns at 10, before its call at 20")]
+    fn a_return_before_its_call_panics_in_one_call() {
+        let _ = judge(&backwards(), default_budget(1));
+    }
+
+    #[test]
+    #[should_panic(expected = "operation 0 (c1: read) returns at 10, before its call at 20")]
+    fn a_return_before_its_call_panics_in_a_new_checker() {
+        let _ = Judge::new(&backwards(), default_budget(1));
+    }
 }
