@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
+use web_sys::File;
+
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::words::Language;
+use crate::words::{Language, append_sentence, sentences, tr};
 use crate::worker::{Answer, Errand, catalogue};
 
 /// An input about languages.
@@ -45,6 +47,15 @@ impl Offer {
     }
 }
 
+/// The text of the notice about dropped catalogues.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Report {
+    /// A sentence or two for each file.
+    pub text: String,
+    /// Whether a file has a fault.
+    pub has_fault: bool,
+}
+
 /// The menu of languages.
 #[derive(Clone, Debug, Default)]
 pub struct Languages {
@@ -52,6 +63,8 @@ pub struct Languages {
     pub offers: Rc<Vec<Offer>>,
     /// The place of the language that the user has chosen and that is still on its way.
     awaited: Option<usize>,
+    /// The reports on the catalogues that were last dropped together.
+    report: Report,
 }
 
 impl Languages {
@@ -60,7 +73,7 @@ impl Languages {
         let english = Language::ENGLISH;
         let mut offers = vec![Offer::new(english.tag(), english.own_name(), Some(english))];
         offers.extend(published.map(|(tag, name)| Offer::new(tag, name, None)));
-        Self { offers: Rc::new(offers), awaited: None }
+        Self { offers: Rc::new(offers), ..Self::default() }
     }
 
     fn place(&self, tag: &str) -> Option<usize> {
@@ -76,6 +89,24 @@ impl Languages {
 pub(crate) fn is_catalogue(name: &str) -> bool {
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
     extension.eq_ignore_ascii_case("po") || extension.eq_ignore_ascii_case("pot")
+}
+
+/// Starts to read dropped catalogues.
+pub(crate) fn read(model: &mut Model, files: Vec<File>) -> Vec<Effect> {
+    model.languages.report = Report::default();
+    let text = tr!(model.preferences.language, "Reading the translation …").to_owned();
+    let mut effects = say(model, Notice::Catalogue(Report { text, has_fault: false }));
+    effects.push(Effect::ReadCatalogues(files));
+    effects
+}
+
+/// Adds one file's sentences to the notice, so that they hide no fault of another file.
+fn report(model: &mut Model, text: &str, has_fault: bool) -> Vec<Effect> {
+    let report = &mut model.languages.report;
+    append_sentence(&mut report.text, text);
+    report.has_fault |= has_fault;
+    let notice = Notice::Catalogue(report.clone());
+    say(model, notice)
 }
 
 /// Applies an action.
@@ -104,7 +135,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             vec![Effect::Ask(Errand::Catalogue { name, bytes }, current)]
         }
         Action::Compiled(Ok(answer)) => add_draft(model, &answer),
-        Action::Compiled(Err(problem)) => say(model, Notice::BadFile(problem)),
+        // An empty answer means that the web worker could not be loaded.
+        Action::Compiled(Err(cause)) if cause.is_empty() => say(model, Notice::BadFile(cause)),
+        Action::Compiled(Err(cause)) => report(model, &cause, true),
     }
 }
 
@@ -122,7 +155,7 @@ fn choose(model: &mut Model, place: usize) -> Vec<Effect> {
 
 /// Lays a dropped catalogue over the language with its tag, and shows that language.
 fn add_draft(model: &mut Model, answer: &str) -> Vec<Effect> {
-    let Some((tag, report, table)) = catalogue::unpack(answer) else { return Vec::new() };
+    let Some([tag, shown, left_out, table]) = catalogue::unpack(answer) else { return Vec::new() };
     let languages = &mut model.languages;
     let place = languages.place(tag).unwrap_or_else(|| {
         Rc::make_mut(&mut languages.offers).push(Offer::new(tag, tag, Some(Language::ENGLISH)));
@@ -138,7 +171,7 @@ fn add_draft(model: &mut Model, answer: &str) -> Vec<Effect> {
         None => offer.waiting += table,
     }
     let mut effects = choose(model, place);
-    effects.extend(say(model, Notice::Catalogue(report.to_owned())));
+    effects.extend(report(model, &sentences([shown, left_out]), !left_out.is_empty()));
     effects
 }
 
@@ -216,10 +249,12 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_catalogue_is_refused_with_its_line() {
+    fn a_broken_catalogue_is_refused_with_its_line_even_beside_a_good_one() {
         let mut model = with_indonesian();
         drop_file(&mut model, "es.po", "msgid \"Share\"\nmsgstr Compartir\n");
-        let Some(Notice::BadFile(problem)) = &model.notice else { panic!("{:?}", model.notice) };
-        assert!(problem.starts_with("es.po, line 2: "), "{problem}");
+        drop_file(&mut model, "es.po", "msgid \"New run\"\nmsgstr \"Nueva\"\n");
+        let Some(Notice::Catalogue(report)) = &model.notice else { panic!("{:?}", model.notice) };
+        assert!(report.has_fault && report.text.contains("line 2: "), "{report:?}");
+        assert!(report.text.ends_with("1 translation is shown, in this tab only."), "{report:?}");
     }
 }

@@ -9,7 +9,7 @@ use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::{Cursor, Problem, Scenario};
 use lockstep_core::sim::choice::Ignored;
 
-use crate::app::languages::Languages;
+use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening};
@@ -222,8 +222,8 @@ pub enum Notice {
     Tuning(tuning::Opened),
     /// The language with this name could not be fetched.
     NoLanguage(String),
-    /// The report on a catalogue that a translator has dropped.
-    Catalogue(String),
+    /// The report on the catalogues that a translator has dropped.
+    Catalogue(Report),
 }
 
 impl Notice {
@@ -257,6 +257,7 @@ impl Notice {
             | Self::NoLanguage(_)
             | Self::CannotShare(_) => true,
             Self::Saved(said) => said.is_trouble(),
+            Self::Catalogue(report) => report.has_fault,
             Self::LinkCopied { .. }
             | Self::CannotDo(_)
             | Self::Branched
@@ -267,7 +268,6 @@ impl Notice {
             | Self::Counting
             | Self::Received(_)
             | Self::Tuning(_)
-            | Self::Catalogue(_)
             | Self::Search(_) => false,
         }
     }

@@ -72,7 +72,7 @@ impl Language {
             Notice::NoLanguage(name) => {
                 say!(self, "{name} could not be loaded. Check the connection, and choose it again.")
             }
-            Notice::Catalogue(report) => report.clone(),
+            Notice::Catalogue(report) => report.text.clone(),
             Notice::AtLimit(problem) => {
                 let problem = self.problem(problem);
                 say!(self, "This run cannot continue — {problem}.")

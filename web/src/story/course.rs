@@ -279,8 +279,12 @@ fn phases(
 }
 
 /// Lowers the first letter of a question, for use inside a sentence. Only ASCII letters change,
-/// because Unicode's case table would add 5 KB to the first chunk.
+/// because Unicode's case table would add 5 KB to the first chunk. In Chinese, a Latin letter is
+/// part of a name, and stays.
 fn lowered(question: &str) -> String {
+    if columns(question) > question.chars().count() {
+        return question.to_owned();
+    }
     let mut letters = question.chars();
     let first = letters.next().map(|letter| letter.to_ascii_lowercase());
     first.into_iter().chain(letters).collect()
@@ -310,6 +314,11 @@ fn is_answered_write(view: &OperationView) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_at_the_start_of_a_chinese_question_keeps_its_capital() {
+        assert_eq!([lowered("Who wins?"), lowered("R 够大吗？")], ["who wins?", "R 够大吗？"]);
+    }
 
     /// Draws a lane that changes every 10 µs, and returns where each band begins and ends.
     fn drawn(count: u64, seen_us: u64) -> Vec<(u64, u64)> {

@@ -82,7 +82,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         }
         Open::Visit(state, fragment) => visit(model, state.as_deref(), &fragment),
         Open::Chosen(files, _) if files.iter().any(|it| languages::is_catalogue(&it.name())) => {
-            vec![Effect::ReadCatalogues(files)]
+            languages::read(model, files)
         }
         Open::Chosen(files, bytes) if let Some(name) = writing::program_in(&files) => {
             writing::load(model, &name, bytes)

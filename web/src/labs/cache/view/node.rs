@@ -217,12 +217,14 @@ pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     let is_hit = one.hit || one.completed_us == Some(one.invoked_us);
     let hit = language.stage(if is_hit { StageWord::Hit } else { StageWord::Miss });
     let said = outcome.unwrap_or(if one.is_access { hit } else { language.word(Word::Done) });
-    match one.value {
-        Some(value) => format!("{said} → {value}"),
+    let value = match one.value {
+        Some(value) => value.to_string(),
         // A bare "miss" would read as if the write had failed.
-        None if one.is_access && outcome.is_none() => format!("{said} → ok"),
-        None => said.to_owned(),
-    }
+        None if one.is_access && outcome.is_none() => "ok".to_owned(),
+        None => return said.to_owned(),
+    };
+    // Translators: {said} is a word such as "miss". The card has room for about ten letters.
+    say!(language, "{said} → {value}", context = "result of a cache access")
 }
 
 /// A line: its name, the tile, and what is to be said of it.
