@@ -110,7 +110,7 @@ test("ticks in the catalogue and in a search make one list, and a week of the co
   }));
 
 test("letters go into the search and not to the hidden run, arrows choose, and Enter plays", () =>
-  withPage(laptop, async (page) => {
+  withPage({ ...laptop, language: "id" }, async (page) => {
     await open(page, { fragment: "#find", told: true });
     const { digest } = await state(page);
     await page.keyboard.type("dua kali");
@@ -198,7 +198,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
 
 test("what was opened and closed again is not on the way back, and takes nothing from the run", () =>
   withPage(laptop, async (page) => {
-    await open(page, { fragment: "#find=mayoritas", told: true });
+    await open(page, { fragment: "#find=majority", told: true });
     await page.locator("#smallest-cluster").click();
     await tells(page, "smallest-cluster");
     const entry = (view) => waitFor(page, (view) => history.state.endsWith(view), view);

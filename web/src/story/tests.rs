@@ -128,6 +128,14 @@ fn the_shell_says_what_the_first_story_begins_with() {
     assert!(include_str!("../../language.js").contains(&format!(".length > {LONG})")));
 }
 
+/// The page with a run that was sent as a link.
+fn sent(scenario: &Scenario) -> Model {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Visit(None, scenario.encode()))]);
+    settle(&mut model);
+    model
+}
+
 #[test]
 fn every_run_in_which_somebody_says_something_is_told() {
     let story = Story::ALL[0].scenario();
