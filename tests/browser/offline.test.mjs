@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFile, mkdtemp, readFile as read, readdir, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, readFile as read, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -245,7 +245,9 @@ async function withListed(index, names, use, contents = {}) {
   const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
   try {
     for (const name of names) await writeFile(join(folder, name), contents[name] ?? JSON.stringify(name));
-    await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="">${index}`);
+    await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="" data-texts="">${index}`);
+    await mkdir(join(folder, "texts"));
+    await writeFile(join(folder, "texts/index.json"), JSON.stringify({ languages: [], parts: [] }));
     await copyFile("web/service-worker.js", join(folder, "service-worker.js"));
     execFileSync("node", ["web/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
     const worker = await read(join(folder, "service-worker.js"), "utf8");
