@@ -185,7 +185,7 @@ test("each file is fetched once, ahead by its preload", () =>
 test("a file's name changes with its content, so that no cache mixes two versions", async () => {
   const html = await (await fetch(site.url)).text();
   const files = [...html.matchAll(/(?:href|src)="?\.\/([^"\s>]+)/g)].map((match) => match[1]);
-  assert.equal(files.length, 6, `two style sheets, start script, loader, program, and what loads its parts: ${files}`);
+  assert.equal(files.length, 7, `two style sheets, the scripts for start and language, loader, program, and what loads its parts: ${files}`);
   // A number of 16 digits, less the zeros that it begins with.
   for (const file of files) assert.match(file, /-[0-9a-f]{8,16}[._]/);
 });
