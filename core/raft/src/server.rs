@@ -522,7 +522,7 @@ impl<S: StateMachine> Process for Server<S> {
             Timer::Election => self.stand_for_election(context),
             // A leader sends heartbeats; a candidate repeats its unanswered vote requests.
             Timer::Heartbeat => self.repeat(context),
-            // The leader task is due. Clear `leader_task_due_us`, so that the task can set the timer again.
+            // The leader task is due. Forget that time, so that the task can set the timer again.
             // Old saved runs skip this step, because they must replay as they were recorded.
             Timer::Duty => {
                 if !context.rules().has(OldRule::EarlyDutiesForgotten) {
