@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, chooseLanguage, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertNoComplaints } from "./host.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const shownLanguage = (page) => page.getAttribute("html", "lang");
@@ -38,7 +39,7 @@ test("the browser's language is shown, and no other is downloaded until the menu
   }));
 
 test("the address sets the language for one visit, and the menu overrules it", () =>
-  withPage({ fresh: true }, async (page) => {
+  withPage({ fresh: true }, async (page, complaints) => {
     const requested = requestedTexts(page);
     await open(page, { told: true, url: `${site.subPathUrl}?lang=tlh` });
     assert.deepEqual([await shownLanguage(page), requested], ["en", []]);
@@ -49,6 +50,7 @@ test("the address sets the language for one visit, and the menu overrules it", (
     await button(page, "Share").waitFor();
     await page.reload();
     await button(page, "Share").waitFor();
+    assertNoComplaints(complaints);
   }));
 
 test("a language whose files do not come falls back to English", () =>
@@ -65,7 +67,7 @@ test("a language whose files do not come falls back to English", () =>
   }));
 
 test("dropped catalogues are shown as text, in their tab only", () =>
-  withPage({ fresh: true }, async (page) => {
+  withPage({ fresh: true }, async (page, complaints) => {
     await open(page, { told: true });
     const caption = await page.locator(".sentence").innerText();
     await drop(page, {
@@ -80,6 +82,7 @@ test("dropped catalogues are shown as text, in their tab only", () =>
     await page.reload();
     await started(page);
     assert.equal(await shownLanguage(page), "en");
+    assertNoComplaints(complaints);
   }));
 
 test("Chinese is searched without spaces, and the keys of an input method are no shortcuts", () =>

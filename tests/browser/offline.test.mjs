@@ -69,7 +69,7 @@ test("the JavaScript engine is kept only once it has been used, and then works w
   }));
 
 test("the visitor's language is kept, and no other", () =>
-  withPage({ ...WITH_WORKER, language: "zh" }, async (page) => {
+  withPage({ ...WITH_WORKER, language: "zh" }, async (page, complaints) => {
     const languages = async () => {
       const requests = await (await caches.open((await caches.keys())[0])).keys();
       return requests.flatMap(({ url }) => /\w+(?=\/rest\.txt)/.exec(url) ?? []).join();
@@ -82,6 +82,7 @@ test("the visitor's language is kept, and no other", () =>
     await page.goto(`${site.url}?offline#story=lock-phantom`);
     await page.locator(".sentence:not(#shell *)", { hasText: /\p{Script=Han}/u }).waitFor();
     await page.context().setOffline(false);
+    assertNoComplaints(complaints);
   }));
 
 // As hosts do that count visits or speed pages up: what they add differs each time.
