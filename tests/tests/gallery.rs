@@ -342,7 +342,7 @@ fn the_page_has_the_stories_that_their_files_tell() {
         std::fs::write(&path, gallery::payloads::build()).expect("the stories are written");
     }
     let held = std::fs::read(&path).expect("the stories that the page has");
-    assert!(held == gallery::payloads::build(), "to be written anew, as the gallery's module says");
+    assert!(held == gallery::payloads::build(), "stories.bin is outdated: see the gallery's docs");
 }
 
 #[test]

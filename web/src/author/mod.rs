@@ -222,8 +222,8 @@ impl Author {
         *self = Self { answers: self.answers, ..Self::default() };
     }
 
-    /// What a field shows of a text: what is written in this language; and in its place, in grey,
-    /// what is written in the other. A language without a slot edits the text that its reader sees.
+    /// Returns a field's value and its grey placeholder. The placeholder is the text in the other
+    /// stored language, if this one has none yet. A language without a slot edits the shown text.
     #[must_use]
     pub fn shown<'a>(
         &self,

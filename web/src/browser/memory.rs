@@ -6,9 +6,12 @@
 //! Earlier versions left it out. What they kept is read all the same, and stays where it is, for
 //! whoever opens such a version again.
 //!
-//! `web/start.js` reads the keys of the preferences before the first paint. A run's key is `run:`
-//! and its name; its value is when it was kept, a space, and its link's fragment. The key of one of
-//! the last runs is `last:` and its [`Place`]; its value is when it was left.
+//! `web/start.js` reads the keys of the preferences before the first paint, and `web/language.js`
+//! reads and writes that of the language.
+//!
+//! A run's key is `run:` and its name; its value is when it was kept, a space, and its link's
+//! fragment. The key of one of the last runs is `last:` and its [`Place`]; its value is when it was
+//! left.
 
 use js_sys::Date;
 use lockstep_core::lab::Lab;

@@ -199,7 +199,7 @@ impl Language {
         Self::all().into_iter().find(|language| language.tag() == tag).expect(tag)
     }
 
-    /// Returns the two languages that have every text.
+    /// Returns the two languages that must have every text.
     pub(crate) fn complete() -> [Self; 2] {
         [Self::ENGLISH, Self::indonesian()]
     }
