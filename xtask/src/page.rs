@@ -6,7 +6,7 @@
 
 use crate::engine;
 use crate::estimate::{self, Records};
-use crate::shell::{cargo, command, find, root, run, target_folder, timed};
+use crate::shell::{cargo, command, find, own_program, root, run, target_folder, timed};
 use crate::tools::{self, WASM_TARGET};
 use crate::translations;
 use anyhow::{Context, Result, bail};
@@ -116,7 +116,7 @@ pub(crate) fn trunk(subcommand: &str, variant: Variant) -> Result<Command> {
     let metered = target_folder()?.join("metered-engine.wasm");
     engine::write(&metered)?;
     trunk.env(engine::VARIABLE, metered);
-    trunk.env(translations::publish::VARIABLE, std::env::current_exe()?);
+    trunk.env(translations::publish::VARIABLE, own_program()?);
     Ok(trunk)
 }
 

@@ -23,9 +23,21 @@ pub(crate) fn root() -> PathBuf {
 /// Where cargo builds: `target/`, or wherever this machine's settings say. Whatever decided that
 /// for this very program decides it for the others, so its own place tells.
 pub(crate) fn target_folder() -> Result<PathBuf> {
-    let own = std::env::current_exe().context("where is this program?")?;
+    let own = own_program()?;
     let target = own.ancestors().nth(2).context("xtask is run from a target folder")?;
     Ok(target.to_path_buf())
+}
+
+/// Returns the path from which this program can be started again.
+pub(crate) fn own_program() -> Result<PathBuf> {
+    Ok(program_beside(&std::env::current_exe().context("where is this program?")?))
+}
+
+/// Returns the path of xtask in the folder of the running file.
+///
+/// `cargo test` replaces the file while xtask runs, and Linux then names it `xtask (deleted)`.
+fn program_beside(running: &Path) -> PathBuf {
+    running.with_file_name(env!("CARGO_PKG_NAME"))
 }
 
 /// Cargo's folder of packages and installed programs, usually `~/.cargo`.
@@ -183,6 +195,13 @@ mod tests {
         assert!(place("node_modules/.bin") < place(".cargo/bin"));
         assert!(place(".cargo/lockstep/page-tools") < place(".cargo/bin"));
         assert!(place(".cargo/bin") < place("/usr/bin"));
+    }
+
+    #[test]
+    fn xtask_is_found_after_cargo_has_replaced_its_file() {
+        for running in ["/target/debug/xtask", "/target/debug/xtask (deleted)"] {
+            assert_eq!(program_beside(Path::new(running)), Path::new("/target/debug/xtask"));
+        }
     }
 
     #[test]
