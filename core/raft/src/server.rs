@@ -165,8 +165,8 @@ pub struct Server<S: StateMachine> {
     pub(super) role_since_us: u64,
     /// The local time of the last message from a leader, or of a restart.
     pub(super) heard_us: Option<u64>,
-    /// The time for which the server refuses votes after `heard_us`, if `check_quorum` is on. It
-    /// equals the minimum election timeout, configured or tuned, that applied at `heard_us`.
+    /// How long after `heard_us` the server refuses votes, if `check_quorum` is on. This is the
+    /// minimum election timeout: the tuned one if the last leader sent one, or else the configured.
     pub(super) vote_refusal_us: u64,
     /// The range from which election timeouts are drawn: the configured one, or one tuned to
     /// measured round-trip times.
@@ -423,9 +423,8 @@ impl<S: StateMachine> Server<S> {
             self.dirty = true;
         } else {
             // Higher term: become a follower (Raft §5.1). A leader first records in the trace any
-            // transfer or membership change that it abandons. For that it guesses its successor:
-            // the sender of a request probably leads next, but the sender of a reply could be any
-            // server.
+            // transfer or membership change that it abandons. To tell whether a transfer failed, it
+            // guesses the next leader: the sender of a request. A reply gives no such hint.
             let is_answer = matches!(
                 message,
                 Message::Appended { .. } | Message::Vote { .. } | Message::PreVoteAnswer { .. }
@@ -522,8 +521,8 @@ impl<S: StateMachine> Process for Server<S> {
             Timer::Election => self.stand_for_election(context),
             // A leader sends heartbeats; a candidate repeats its unanswered vote requests.
             Timer::Heartbeat => self.repeat(context),
-            // The leader task is due. Forget that time, so that the task can set the timer again.
-            // Old saved runs skip this step, because they must replay as they were recorded.
+            // Clear the due time, so that the leader task can set its timer again, and run the
+            // task. Old saved runs do not clear it, because they must replay as they were recorded.
             Timer::Duty => {
                 if !context.rules().has(OldRule::EarlyDutiesForgotten) {
                     self.leader_task_due_us = None;

@@ -182,7 +182,7 @@ pub struct Record {
     pub state: State,
     /// The broker that accepted it.
     pub by: NodeId,
-    /// Whether replication is complete: every broker that needs a copy from this broker has
-    /// confirmed the message in its current state.
+    /// Whether this broker has finished replicating the message: every broker that it must send the
+    /// message to has confirmed the current `state`.
     pub is_replicated: bool,
 }

@@ -1,5 +1,5 @@
-//! The shop's settings and planted bugs. Shared URLs of runs store their positions in `ALL`:
-//! **never reorder them, and add new ones at the end.**
+//! The shop's settings and planted bugs. A link to a saved run identifies each by its position in
+//! `Setting::ALL` or `Bug::ALL`: **never reorder them, and add new ones at the end.**
 //!
 //! The *till* is a shop's checkout, and the *post* ships parcels. The *store* is the node that
 //! records sales. The store also assigns each cache line a *home*, the machine that tracks the
@@ -114,7 +114,7 @@ planted_bugs! {
         HomeNeverMoves = "home_never_moves",
         /// A shop answers "sold out" while one piece is left.
         LastPieceRefused = "last_piece_refused",
-        /// A shop's till does not run the script's `ask` steps after the shop has restarted.
+        /// After a shop restarts, its till no longer reads prices or enqueues orders.
         TillNotRestarted = "till_not_restarted",
         /// The store forgets in a crash which brokers it removed on a failure detector's report.
         RemovalsForgotten = "removals_forgotten",

@@ -54,8 +54,8 @@ impl CacheController {
                 self.copy_payload(line, event, &what);
                 self.execute_cell(line, event, (actions, next), transaction, outlet);
                 if event == CacheEvent::DataFromOwner && next == CacheState::M {
-                    // The previous owner's data may be newer than memory, so the write-back
-                    // deadline starts now, even if this cache never writes.
+                    // The previous owner's data may be newer than memory. So any time limit for
+                    // writing it back applies from now, even if this cache never writes the line.
                     self.set_write_back_deadline(line, outlet.now_us());
                 }
                 // With leases, the home blocks the line until it receives `Done`.
