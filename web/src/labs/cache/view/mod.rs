@@ -203,7 +203,7 @@ fn state_text(state: &'static str) -> Html {
 
 /// Words in a text of the stage. `room`: for so many letters.
 fn words(language: Language, words: &[Word], stale: &[bool], room: usize) -> Html {
-    let parts = worded(language.stage(StageWord::Stale), words, stale, room);
+    let parts = worded(language, words, stale, room);
     let part = |(nth, (text, class)): (usize, (String, &'static str))| {
         html! { <tspan key={nth} {class}>{ text }</tspan> }
     };
@@ -213,9 +213,14 @@ fn words(language: Language, words: &[Word], stale: &[bool], room: usize) -> Htm
 /// The parts of such a text, each with its class. Words that are out of date have another colour,
 /// and the last of them that is shown is said to be; where there is too little room even for that
 /// word, they are struck out.
-fn worded(sign: &str, words: &[Word], stale: &[bool], room: usize) -> Vec<(String, &'static str)> {
+fn worded(
+    language: Language,
+    words: &[Word],
+    stale: &[bool],
+    room: usize,
+) -> Vec<(String, &'static str)> {
     let is_stale = |nth: usize| stale.get(nth).copied().unwrap_or(false);
-    let sign = format!(" ({sign})");
+    let sign = language.with_aside("", language.stage(StageWord::Stale));
     let first = words.first().map_or(0, |word| word.to_string().len());
     let says = stale.contains(&true) && first + columns(&sign) <= room;
     let mut left = if says { room - columns(&sign) } else { room };
@@ -285,7 +290,7 @@ mod tests {
     use super::*;
 
     fn text(words: &[Word], stale: &[bool], room: usize) -> String {
-        worded("stale", words, stale, room).into_iter().map(|(text, _)| text).collect()
+        worded(Language::ENGLISH, words, stale, room).into_iter().map(|(text, _)| text).collect()
     }
 
     #[test]
@@ -294,8 +299,14 @@ mod tests {
         assert_eq!(text(&[7], &[false], 20), "7");
         assert_eq!(text(&[1, 2, 3], &[true, false, false], 20), "1 (stale) 2 3");
         assert_eq!(text(&[1, 2, 3], &[true, true, true], 20), "1 2 3 (stale)");
-        let narrow = worded("stale", &[0], &[true], 6);
+        let narrow = worded(Language::ENGLISH, &[0], &[true], 6);
         assert_eq!(narrow, [("0".to_owned(), "stale struck")], "no room for more");
+    }
+
+    #[test]
+    fn a_stale_word_has_the_brackets_of_the_language() {
+        let parts = worded(Language::of_tag("zh"), &[0], &[true], 20);
+        assert_eq!(parts, [("0（过期）".to_owned(), "stale")]);
     }
 
     #[test]
