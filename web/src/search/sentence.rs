@@ -38,7 +38,9 @@ impl Language {
             Relation::Is => self.statement(lab, query, answer),
             Relation::IsNot if answer == NOBODY => {
                 // Translators: This stands in a clause in place of a node's name.
-                self.statement(lab, query, tr!(self, "some node"))
+                let some_node = tr!(self, "some node");
+                // In an answer, a plain space separates the names of several nodes.
+                self.statement(lab, query, &some_node.replace(' ', "\u{a0}"))
             }
             Relation::IsNot => {
                 let statement = self.statement(lab, query, answer);
@@ -77,6 +79,7 @@ mod tests {
         let names = LabConfig::default().names();
         for (text, english, indonesian) in [
             ("leader is n3", "n3 leads", "n3 memimpin"),
+            ("leader is not nobody", "some\u{a0}node leads", "suatu\u{a0}node memimpin"),
             ("commit 3 times", "commit, for the 3rd time", "commit, untuk ke-3 kalinya"),
             (
                 "leader is nobody for 500ms",
