@@ -29,6 +29,13 @@ async function saved(page, name) {
   return readFileSync(await download.path(), "utf8");
 }
 
+test("the legend names the roles in the page's language", () =>
+  withPage({ language: "zh" }, async (page) => {
+    await open(page);
+    await drop(page, killed);
+    await page.locator(".recorded-legend").getByText("领导者", { exact: true }).waitFor();
+  }));
+
 test("logs that are dropped on the first page show who led when, and a colleague opens the saved file", async () => {
   const file = await withPage({ fresh: true, height: 720 }, async (page) => {
     await open(page, { told: true });

@@ -218,8 +218,11 @@ fn legend(shown: &Shown, page: &Page<Action>) -> Html {
             <li key={format!("{class}/{text}")}>{ sample(class.clone(), shape) }{ text }</li>
         }
     };
-    let states =
-        shown.looks.states.iter().map(|it| entry(format!("stretch {}", it.class), LINE, &it.name));
+    let states = shown
+        .looks
+        .states
+        .iter()
+        .map(|it| entry(format!("stretch {}", it.class), LINE, language.role_named(&it.name)));
     let spans = || excerpt.summary.lanes.iter().flat_map(|lane| &lane.spans);
     let has_mark =
         |class| excerpt.events.iter().any(|it| mark(&it.what).is_some_and(|it| it.1 == class));
