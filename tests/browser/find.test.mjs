@@ -198,7 +198,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
 
 test("what was opened and closed again is not on the way back, and takes nothing from the run", () =>
   withPage(laptop, async (page) => {
-    await open(page, { fragment: "#find=majority", told: true });
+    await open(page, { fragment: "#find=mayoritas", told: true });
     await page.locator("#smallest-cluster").click();
     await tells(page, "smallest-cluster");
     const entry = (view) => waitFor(page, (view) => history.state.endsWith(view), view);

@@ -34,7 +34,7 @@ pub struct Offer {
     pub name: String,
     /// Whether a dropped catalogue has added or changed it.
     pub is_draft: bool,
-    /// All its texts, once it has been chosen.
+    /// All its texts, once they have been fetched.
     loaded: Option<Language>,
     /// The tables of dropped catalogues that wait for the published ones, which they override.
     waiting: String,
@@ -74,6 +74,17 @@ impl Languages {
         let mut offers = vec![Offer::new(english.tag(), english.own_name(), Some(english))];
         offers.extend(published.map(|(tag, name)| Offer::new(tag, name, None)));
         Self { offers: Rc::new(offers), ..Self::default() }
+    }
+
+    /// Returns all texts of the language with this tag, if they have loaded.
+    pub(crate) fn loaded(&self, tag: &str) -> Option<Language> {
+        self.offers[self.place(tag)?].loaded
+    }
+
+    /// Returns the effect that loads a language without showing it, unless it has loaded.
+    pub(crate) fn fetch(&self, tag: &str) -> Option<Effect> {
+        let offer = &self.offers[self.place(tag)?];
+        offer.loaded.is_none().then(|| Effect::FetchLanguage(offer.tag.clone()))
     }
 
     fn place(&self, tag: &str) -> Option<usize> {

@@ -271,6 +271,11 @@ impl Hits {
         self.count() + links::found(&self.query).len()
     }
 
+    /// Tells whether the search has neither a result nor a subject that no story covers.
+    pub(super) fn is_empty(&self) -> bool {
+        self.count_with_links() == 0 && self.absent.is_none()
+    }
+
     pub(super) fn first(&self) -> Option<Story> {
         self.best.first()?.1.first().copied()
     }

@@ -63,6 +63,9 @@ pub struct Find {
     pub shown: Option<Shown>,
     /// What the search has found.
     hits: Hits,
+    /// Whether a link's search has found nothing, and is still to be repeated in Indonesian.
+    /// Released versions searched both languages, so their links can have Indonesian words.
+    pub(crate) awaits_indonesian: bool,
     /// The hit that is previewed, and that Enter plays.
     pub chosen: Option<Story>,
     /// The story that was opened from here last. Who comes back finds the focus on it.

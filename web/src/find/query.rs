@@ -7,7 +7,8 @@
 //! Chinese has no spaces, so a run of wide characters counts as one word. It matches anywhere in a
 //! text, and also in pieces: see [`Words::has_pieces_of`].
 //!
-//! A search covers English and the page's language.
+//! A search covers English and the page's language. A link's search that finds nothing is repeated
+//! in Indonesian.
 
 use crate::words::{Language, Text, is_wide, text};
 

@@ -5,6 +5,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;
+use crate::app::languages::{self, Languages};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
 use crate::find::absent::Absent;
@@ -254,6 +255,30 @@ fn a_search_covers_english_and_the_language_of_the_page() {
     model.preferences.language = Language::indonesian();
     act(&mut model, [Action::Page(Page::OtherTheme)]);
     assert_eq!(model.find.chosen, deadlock, "the search is repeated in the new language");
+}
+
+#[test]
+fn a_link_s_search_that_finds_nothing_is_repeated_in_indonesian() {
+    let fetch = Effect::FetchLanguage("id".to_owned());
+    let visit = |fragment: &str| [Action::Open(Open::Visit(None, fragment.to_owned()))];
+    for language in [Language::ENGLISH, Language::of_tag("zh")] {
+        let mut model = page();
+        model.languages = Languages::of([("id", "Bahasa Indonesia")].into_iter());
+        model.preferences.language = language;
+        assert!(!act(&mut model, visit("find=deadlock")).contains(&fetch));
+        let deadlock = model.find.chosen.expect("a story is about deadlocks");
+        let typing = || [Action::Find(find::Action::Type("kebuntuan".to_owned()))];
+        assert!(!act(&mut model, typing()).contains(&fetch));
+
+        assert!(act(&mut model, visit("find=kebuntuan")).contains(&fetch));
+        let tables = Some(Language::indonesian().tables());
+        let fetched = languages::Action::Fetched("id".to_owned(), tables);
+        act(&mut model, [Action::Page(Page::Language(fetched)), Action::Page(Page::OtherTheme)]);
+        assert_eq!((model.find.chosen, model.preferences.language), (Some(deadlock), language));
+
+        act(&mut model, typing());
+        assert_eq!(model.find.chosen, None, "typing searches only the page's languages");
+    }
 }
 
 #[test]

@@ -14,7 +14,9 @@ use crate::words::Language;
 pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec<Request> {
     match action {
         Action::Show(shown) => {
+            let is_search = matches!(shown, Shown::Search(_));
             show(find, language, shown);
+            find.awaits_indonesian = is_search && find.hits.is_empty() && !language.is_indonesian();
             // What was pressed is gone, so the focus needs a new place.
             let mut requests = vec![Request::Focus(BODY)];
             find.returned_from = find.played.take();
@@ -105,7 +107,20 @@ pub(crate) fn cover(find: &mut Find, language: Language) {
     }
 }
 
+/// Repeats the search that is shown in Indonesian, and keeps the result if it has found anything.
+pub(crate) fn try_indonesian(find: &mut Find, indonesian: Language) {
+    find.awaits_indonesian = false;
+    let Some(Shown::Search(text)) = &find.shown else { return };
+    let hits = Hits::of(indonesian, text);
+    if !hits.is_empty() {
+        // The page's language has been searched too, so `cover` need not repeat that.
+        find.hits = Hits { language: find.hits.language, ..hits };
+        find.chosen = find.hits.first();
+    }
+}
+
 fn show(find: &mut Find, language: Language, shown: Shown) {
+    find.awaits_indonesian = false;
     find.hits = match &shown {
         Shown::Search(text) => Hits::of(language, text),
         _ => Hits::default(),

@@ -9,7 +9,7 @@ use lockstep_translations::{END_OF_CONTEXT, LANGUAGE_NAME, STORY, placeholders};
 use crate::words::text;
 
 /// The tag of the second language that links and files can hold.
-const INDONESIAN: &str = "id";
+pub(crate) const INDONESIAN: &str = "id";
 
 /// An English text whose translation is looked up later. `text!` creates one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -36,6 +36,7 @@ pub(crate) mod stories;
 pub use crate::words::fixed::Word;
 pub(crate) use crate::words::lab::words;
 pub use crate::words::lab::{LabWords, WORDS};
+pub(crate) use crate::words::language::INDONESIAN;
 pub use crate::words::language::{Language, Text};
 pub(crate) use crate::words::macros::{plural, say, text, tr};
 

@@ -17,9 +17,11 @@ use crate::playback::update as playback;
 use crate::run::stories;
 use crate::run::{Origin, Surroundings};
 use crate::story;
+use crate::words::INDONESIAN;
 
 /// Something that a person does to find a story.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let is_link = matches!(action, Action::Show(_));
     let asked = find::update::update(&mut model.find, model.preferences.language, action);
     // That notice is about the run, which the list covers.
     model.notice.take_if(|notice| matches!(notice, Notice::Received(_)));
@@ -27,7 +29,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if model.find.shown.is_some() && model.story.is_none() {
         story::update::tell_here(&mut model.story, &mut model.run);
     }
-    asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+    let needs_indonesian = is_link && model.find.awaits_indonesian;
+    let fetch = model.languages.fetch(INDONESIAN).filter(|_| needs_indonesian);
+    asked.into_iter().flat_map(|request| carry_out(model, request)).chain(fetch).collect()
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
@@ -61,6 +65,11 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
         model.find.shown = None;
     }
     find::update::cover(&mut model.find, model.preferences.language);
+    if model.find.awaits_indonesian
+        && let Some(indonesian) = model.languages.loaded(INDONESIAN)
+    {
+        find::update::try_indonesian(&mut model.find, indonesian);
+    }
     record_progress(model).into_iter().chain(open_preview(model)).collect()
 }
 
