@@ -236,8 +236,8 @@ impl Author {
             return (notes::as_typed(text, language), "");
         }
         let own = language.text(text);
-        let is_translating = language != self.first
-            && [language, self.first].map(Slot::of).iter().all(|slot| *slot != Slot::Both);
+        let slots = [language, self.first].map(Slot::of);
+        let is_translating = slots[0] != slots[1] && !slots.contains(&Slot::Both);
         let is_own = !is_translating || text.english != text.indonesian || own != text.english;
         if is_own { (own, "") } else { ("", own) }
     }

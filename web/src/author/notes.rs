@@ -5,7 +5,7 @@ use lockstep_core::scenario::{Caption, Question, Wording, Words};
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment, SECOND_US};
 
 use crate::run::Run;
-use crate::words::Language;
+use crate::words::{INDONESIAN, Language};
 
 /// The place of the note at a moment of the branch that is shown.
 pub(crate) fn at(run: &Run, moment: Moment) -> Option<usize> {
@@ -63,7 +63,7 @@ impl Slot {
     pub(super) fn of_tag(tag: &str) -> Self {
         match tag {
             "en" => Self::English,
-            "id" => Self::Indonesian,
+            INDONESIAN => Self::Indonesian,
             _ => Self::Both,
         }
     }

@@ -129,6 +129,17 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
 }
 
 #[test]
+fn a_text_stays_the_author_s_own_when_its_language_is_loaded_again() {
+    let mut model = silent(1_000_000);
+    model.preferences.language = Language::indonesian();
+    does(&mut model, Action::Write(true));
+    says(&mut model, "milikku");
+    let (text, reloaded) =
+        (Wording::one("milikku"), Language::ENGLISH.with(Language::indonesian().tables()));
+    assert_eq!(model.author.shown(&model.run, Field::Sentence, &text, reloaded), ("milikku", ""));
+}
+
+#[test]
 fn a_language_without_a_slot_replaces_the_text_in_both() {
     assert_eq!(
         ["en", "id", "zh-Hans"].map(Slot::of_tag),
