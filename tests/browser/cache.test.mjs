@@ -180,6 +180,7 @@ test("what really has to wait counts as seen, and leads to where it had to", () 
     await panel(page).getByRole("button", { name: "S_D × GetS: seen" }).click();
     await panel(page).getByRole("button", { name: "Earlier example" }).click();
     await waitFor(page, () => globalThis.lockstep.state().time_us === 55_000);
+    await settled(page);
     assert.match(await page.locator(".home-card [data-line=x] .waits").textContent(), /n3 GetS/);
   }));
 

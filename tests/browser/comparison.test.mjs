@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, started, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
@@ -41,6 +42,7 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
     const { time_us } = await state(page);
     assert.ok(time_us > 3_400_000 && time_us < 5_000_000, "while two servers are down");
+    await settled(page);
     assert.match(await page.locator(".chooser > button").innerText(), /^PBFT\b/);
     await page.goBack();
     assert.equal(await slider.inputValue(), "100");

@@ -250,7 +250,8 @@ export async function commandLine(...parameters) {
 // What the page says of itself: see web/src/browser/api.rs.
 export const state = (page) => page.evaluate(() => globalThis.lockstep.state());
 
-// Waits until something is so in the page.
+// Waits until something is so in the page. `lockstep.state()` can be ahead of the drawing, because Yew pauses after a slow
+// update: call `settled` before reading an element.
 export async function waitFor(page, what, argument) {
   await page.waitForFunction(what, argument, { timeout: 20_000 });
 }

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { assertAccessible, choose, chooseLanguage, chooseScenario, open, seek, shoot, show, showTab, site, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -68,6 +69,7 @@ test("acting in the past grows a branch, and the other future is kept", () =>
     await waitFor(page, () => globalThis.lockstep.state().branches === 2);
     const { branch, state: partitioned } = await state(page);
     assert.deepEqual([branch, partitioned.cuts.length], [1, 12]);
+    await settled(page);
     assert.equal(await page.locator(".cut").count(), 6);
     await page.getByRole("button", { name: "A", exact: true }).click();
     await waitFor(page, () => globalThis.lockstep.state().branch === 0);
@@ -145,6 +147,7 @@ test("the keyboard is enough to watch and to intervene", () =>
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("ArrowRight");
     await waitFor(page, () => globalThis.lockstep.state().steps === 2);
+    await settled(page);
     assert.notEqual(await page.locator(".last-step").innerText(), "");
     await page.keyboard.press("Shift+ArrowRight");
     await page.keyboard.press("ArrowLeft");
@@ -407,6 +410,7 @@ test("a run is said to lose as many messages as it was set to", () =>
     await page.locator("input[name=loss]").fill("15");
     await page.getByRole("button", { name: "Begin", exact: true }).click();
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
+    await settled(page);
     assert.match(await page.locator(".about .facts").innerText(), /messages lost\s+15 %/);
   }));
 

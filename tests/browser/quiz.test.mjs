@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
+import { settled } from "./legibility.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -35,6 +36,7 @@ test("a bug is planted at random, and nothing on the page names it @quick", () =
     await page.keyboard.press("!");
     await page.getByRole("heading", { name: "Find the planted bug" }).waitFor();
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
+    await settled(page);
     assert.match(await page.locator(".quiz").innerText(), /No check has failed yet\./);
     await assertAccessible(page);
     await page.keyboard.press("n");
