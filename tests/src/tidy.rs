@@ -10,7 +10,7 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 14] = [
+pub const ORDER: [&str; 15] = [
     "raft",
     "registry",
     "check",
@@ -25,6 +25,7 @@ pub const ORDER: [&str; 14] = [
     "list",
     "marking",
     "bench",
+    "test_support",
 ];
 
 /// The crates that the core re-exports as modules. Cargo keeps them from importing the core.
@@ -233,6 +234,24 @@ pub fn left_behind(text: &str) -> Vec<Finding> {
         .collect()
 }
 
+/// Finds unit tests, and code that is compiled only for them. The core's library and its
+/// command line have `test = false`, so neither would ever run.
+#[must_use]
+pub fn unit_tests(text: &str) -> Vec<Finding> {
+    const ADVICE: &str = "core/src is never built as a test: put tests in core/tests, \
+        and reach private items through `test_support`";
+    let mut found = Vec::new();
+    for (line, content) in numbered(text) {
+        // Each line starts outside a text, so that a misread raw string cannot hide later lines.
+        let content = outside_texts(content, &mut false);
+        let is_condition = ["cfg(", "cfg!(", "cfg_attr("].iter().any(|it| content.contains(it));
+        if content.contains("#[test]") || is_condition && has_word(&content, "test") {
+            found.push(Finding::new(line, ADVICE));
+        }
+    }
+    found
+}
+
 /// Finds imports of the core that go against [`ORDER`]. `place` is the file's path below
 /// `core/src`, like `lab/query.rs`.
 #[must_use]
@@ -340,7 +359,8 @@ fn imports_of_others(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool)
     found
 }
 
-/// Tells whether a file may name labs: true for a lab's own files, registries and tests.
+/// Tells whether a file may name labs: true for a lab's own files, registries, tests and their
+/// support.
 #[must_use]
 pub fn may_name_labs(place: &str) -> bool {
     let is_own = |lab: &[&str]| place.split('/').any(|part| lab.contains(&part));
@@ -352,6 +372,7 @@ pub fn may_name_labs(place: &str) -> bool {
     LABS.into_iter().chain([DECLARED_LABS]).any(is_own)
         || REGISTRIES.iter().any(is_register)
         || stem.ends_with("tests")
+        || place.starts_with("core/src/test_support/")
 }
 
 /// Names in code, before its tests, of which a lab's name is a part: `LockTable` or `cache_view`.
@@ -456,6 +477,17 @@ mod tests {
     }
 
     #[test]
+    fn unit_tests_and_their_conditions_are_found() {
+        let text = "#[cfg(test)]\nmod tests {\n    #[test]\n    fn it_works() {}\n}\n";
+        assert_eq!(lines(&unit_tests(text)), [1, 3]);
+        assert!(unit_tests(text)[0].what.contains("core/tests"));
+        let text = "#[cfg(all(unix, test))]\n#[cfg_attr(test, derive(Debug))]\ncfg!(test)\n";
+        assert_eq!(lines(&unit_tests(text)), [1, 2, 3]);
+        let text = "#[cfg(feature = \"test-support\")]\n// #[test]\nlet test = 1;\n";
+        assert_eq!(unit_tests(text), []);
+    }
+
+    #[test]
     fn imports_go_down_only() {
         let check = |place, text| lines(&imports_upwards(place, text));
         assert_eq!(check("raft/log.rs", "use crate::sim::digest::Digest;\n"), [0; 0]);
@@ -472,6 +504,8 @@ mod tests {
         assert_eq!(check("lab/mod.rs", "pub use crate::compat::lab::*;\n"), [0; 0]);
         assert_eq!(check("lab/mod.rs", "use crate::compat::lab::raft;\n"), [1]);
         assert_eq!(check("bench.rs", "use crate::scenario::Scenario;\n"), [0; 0]);
+        assert_eq!(check("test_support/lab.rs", "use crate::bench::config;\n"), [0; 0]);
+        assert_eq!(check("bench.rs", "use crate::test_support::lab::Rng;\n"), [1]);
         assert_eq!(check("nowhere/mod.rs", ""), [1]);
     }
 
@@ -530,6 +564,7 @@ mod tests {
             assert!(may_name_labs(place), "{place}");
         }
         assert!(may_name_labs("core/src/registry/facts.rs"));
+        assert!(may_name_labs("core/src/test_support/labs.rs"));
         assert!(!may_name_labs("core/src/lab/session.rs") && !may_name_labs("web/src/mainly.rs"));
         let text = "let table: LockTable = 1; // locks\nlet clock = \"lock\";\nview.locks();\n";
         assert_eq!(lines(&names_of_labs(text)), [1, 3]);

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use lockstep_tests::tidy::{
     BROWSER_CRATES, DECLARED_LABS, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES,
     imports_between_protocols, imports_upwards, left_behind, may_name_labs, missing_opening,
-    names_of_labs, page_imports_upwards, protocol_imports, wide_lines, words,
+    names_of_labs, page_imports_upwards, protocol_imports, unit_tests, wide_lines, words,
 };
 
 /// Where a forbidden word must stand: the file, the word, and why.
@@ -87,6 +87,12 @@ fn nothing_is_left_behind() {
 #[test]
 fn the_core_has_no_clock_no_io_no_floats_and_no_unordered_collections() {
     assert_tidy(in_core, |_, text| words(text, &FORBIDDEN_IN_CORE));
+}
+
+#[test]
+fn the_core_has_no_unit_tests() {
+    // The command line has `test = false` too.
+    assert_tidy(|place| place.starts_with("core/src/"), |_, text| unit_tests(text));
 }
 
 #[test]

@@ -98,29 +98,3 @@ pub fn between_mistakes_ms(bound_ms: u64, hours: u64) -> u64 {
 pub fn mistakes_by_loss(per_mille: u64) -> u64 {
     mistakes(1, per_mille, Detector::Phi, |own| own.features.window = 1_000)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_crash_is_first_noticed_as_soon_as_published() {
-        // 1 / (1 − (1 − 1 / (n − 1))ⁿ⁻¹), for five nodes and for eight.
-        for (nodes, expected) in [(5, 1_463), (8, 1_516)] {
-            let measured = first_detection(nodes, 400);
-            assert!(measured.abs_diff(expected) < 100, "{nodes}: {measured}");
-        }
-    }
-
-    #[test]
-    fn each_further_period_of_patience_makes_mistakes_ten_times_as_rare() {
-        let measured = [150, 250].map(|bound_ms| between_mistakes_ms(bound_ms, 1));
-        assert!(measured[0].abs_diff(1_111) < 110 && measured[1].abs_diff(11_111) < 2_200);
-    }
-
-    #[test]
-    fn a_worse_link_is_trusted_more() {
-        let [better, worse] = [20, 40].map(mistakes_by_loss);
-        assert!(better > 4 * worse, "{better} and {worse}");
-    }
-}

@@ -166,18 +166,3 @@ pub const PHASES: [Phase; 6] = [
     ("wait in a queue, and detection", Work::wait_in_a_queue),
     ("release in the queue", Work::release_the_queue),
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_work_can_be_done_by_few_and_by_many_and_twice() {
-        for clients in [2, 3, 100] {
-            let mut work = Work::new(clients);
-            for _ in 0..2 {
-                PHASES.iter().for_each(|(_, phase)| phase(&mut work));
-            }
-        }
-    }
-}

@@ -22,7 +22,7 @@ pub mod recipe;
 mod review;
 mod taps;
 pub mod trial;
-mod variant;
+pub(crate) mod variant;
 
 pub use built_in::BuiltIn;
 pub use review::{Difference, Objection, Review};

@@ -56,8 +56,8 @@ pub struct Variant {
     /// The exercise's value, and the variant's.
     pub value: Option<(u32, u32)>,
     /// For each node, the node that takes its role.
-    roles: Vec<NodeId>,
-    delay_from_us: u64,
+    pub(crate) roles: Vec<NodeId>,
+    pub(crate) delay_from_us: u64,
 }
 
 impl Variant {
@@ -94,7 +94,7 @@ impl Variant {
         Ask::parse(lab, &verb, &self.with_value(&arguments))
     }
 
-    fn with_value(&self, text: &str) -> String {
+    pub(crate) fn with_value(&self, text: &str) -> String {
         let Some((old, new)) = self.value else { return text.to_owned() };
         replace_words(text, |word| (word == old.to_string()).then(|| new.to_string()))
     }
@@ -108,7 +108,7 @@ impl Variant {
 
     /// Replaces the names and the value in a sentence. An East Asian character ends a word here,
     /// but not in a request or a condition, on which the run and its marking depend.
-    fn sentence(&self, text: &str, names: Names) -> String {
+    pub(crate) fn sentence(&self, text: &str, names: Names) -> String {
         let replace = |part: &str| {
             let words = part.trim_end_matches(is_east_asian);
             self.with_value(&self.with_names(words, names)) + &part[words.len()..]
@@ -156,7 +156,7 @@ const fn is_east_asian(letter: char) -> bool {
 
 /// Replaces the words for which `replace` returns a text. A word is a run of letters and digits,
 /// which may have a decimal point or comma between two digits.
-fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
+pub fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> String {
     let bytes = text.as_bytes();
     let is_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
     let is_gap = |&(index, letter): &(usize, char)| match letter {
@@ -253,37 +253,5 @@ impl Assignment {
             requirement.words = variant.wording(&requirement.words, names);
         }
         own
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn punctuation_case_and_leading_zeros_do_not_change_a_student() {
-        assert_eq!(student_key(" a11.2021.007 "), "A112021007");
-        assert_eq!(student_key("21/473210/TK"), student_key("21-473210-tk"));
-        assert_eq!(student_key("0012345"), student_key("12345"));
-        assert_eq!([student_key("000"), student_key(" ./")], ["0", ""]);
-    }
-
-    #[test]
-    fn names_and_values_are_found_between_chinese_characters() {
-        let roles = [2, 0, 1, 3, 4].map(NodeId).into();
-        let variant =
-            Variant { seed: 0, delay_us: 0, value: Some((7, 42)), roles, delay_from_us: 0 };
-        let text = |text| variant.sentence(text, LabConfig::default().names());
-        assert_eq!(text("让n1崩溃，n2、n3写入7。"), "让n3崩溃，n1、n2写入42。");
-        assert_eq!(text("n1の後、n2가 7을"), "n3の後、n1가 42을");
-        assert_eq!(text("在7.5秒或17秒，n12和én1"), "在7.5秒或17秒，n12和én1");
-        assert_eq!(variant.with_value("x 值7"), "x 值7", "a request keeps its released variant");
-    }
-
-    #[test]
-    fn only_whole_words_are_replaced() {
-        let replace = |word: &str| (word == "7").then(|| "42".to_owned());
-        let replaced = replace_words("x=7, “7”, 7. Not 17, 7.5, 0,7, 7ms, n7 or é7", replace);
-        assert_eq!(replaced, "x=42, “42”, 42. Not 17, 7.5, 0,7, 7ms, n7 or é7");
     }
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 type Items<'a> = Box<dyn Iterator<Item = Value> + 'a>;
 
 /// A JSON value that serializes to the same text as the equal [`Value`], with sorted keys.
-pub(crate) enum LazyJson<'a> {
+pub enum LazyJson<'a> {
     /// A value that is in memory.
     Value(Value),
     /// An object with fields that may be lazy.
@@ -25,12 +25,12 @@ pub(crate) enum LazyJson<'a> {
 
 impl<'a> LazyJson<'a> {
     /// Makes an array that calls `items` when it is serialized.
-    pub(crate) fn stream<I: Iterator<Item = Value> + 'a>(items: impl Fn() -> I + 'a) -> Self {
+    pub fn stream<I: Iterator<Item = Value> + 'a>(items: impl Fn() -> I + 'a) -> Self {
         Self::Stream(Box::new(move || Box::new(items())))
     }
 
     /// Makes an array that converts each item of `list` to JSON when it is serialized.
-    pub(crate) fn of_list<T: 'a>(list: Vec<T>, json: impl Fn(&T) -> Value + Copy + 'a) -> Self {
+    pub fn of_list<T: 'a>(list: Vec<T>, json: impl Fn(&T) -> Value + Copy + 'a) -> Self {
         let list = std::rc::Rc::new(list);
         Self::stream(move || {
             let list = list.clone();
@@ -52,7 +52,7 @@ impl<'a> LazyJson<'a> {
     }
 
     /// Adds a field to an object, or replaces it.
-    pub(crate) fn set(&mut self, name: &str, value: Self) {
+    pub fn set(&mut self, name: &str, value: Self) {
         self.fields().insert(name.to_owned(), value);
     }
 }
@@ -65,32 +65,5 @@ impl Serialize for LazyJson<'_> {
             Self::Array(items) => serializer.collect_seq(items),
             Self::Stream(items) => serializer.collect_seq(items()),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::cell::Cell;
-
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn keys_are_sorted_and_lazy_fields_replace_others() {
-        let mut object = LazyJson::Value(json!({ "c": 1, "b": null }));
-        object.set("b", LazyJson::of_list(vec![1, 2], |item| json!({ "y": item, "x": 0 })));
-        object.set("a", LazyJson::Array(vec![LazyJson::stream(std::iter::empty)]));
-        let text = serde_json::to_string(&object).expect("it serializes");
-        assert_eq!(text, r#"{"a":[[]],"b":[{"x":0,"y":1},{"x":0,"y":2}],"c":1}"#);
-    }
-
-    #[test]
-    fn an_item_is_made_only_when_those_before_it_are_written() {
-        let made = Cell::new(0);
-        let items = || (0..1_000).inspect(|_| made.set(made.get() + 1)).map(|_| json!(7));
-        let mut room = [0; 6];
-        assert!(serde_json::to_writer(&mut room[..], &LazyJson::stream(items)).is_err());
-        assert_eq!((&room, made.get()), (b"[7,7,7", 4));
     }
 }

@@ -6,16 +6,16 @@
 /// The longest word that is compared letter by letter: no name is as long.
 const LONGEST_NAME: usize = 60;
 /// The most names that are offered.
-const MAX_OFFERED: usize = 24;
+pub const MAX_OFFERED: usize = 24;
 
 /// A word without what is written now one way and now another: capitals, `_`, `-` and spaces.
-pub(crate) fn plain(word: &str) -> String {
+pub fn plain(word: &str) -> String {
     let letters = word.chars().filter(|letter| !matches!(letter, '_' | '-' | ' '));
     letters.flat_map(char::to_lowercase).collect()
 }
 
 /// Which of the known names a word means.
-pub(crate) fn meant(word: &str, known: &[&str]) -> Option<usize> {
+pub fn meant(word: &str, known: &[&str]) -> Option<usize> {
     let exact = known.iter().position(|name| *name == word);
     exact.or_else(|| {
         let word = plain(word);
@@ -25,7 +25,7 @@ pub(crate) fn meant(word: &str, known: &[&str]) -> Option<usize> {
 
 /// What to offer for a word that means nothing: the known names that are nearest to it, or all of
 /// them if none is near.
-pub(crate) fn instead(word: &str, known: &[&str]) -> Vec<String> {
+pub fn instead(word: &str, known: &[&str]) -> Vec<String> {
     let word = plain(word);
     let letters = word.chars().count();
     let distance = |name: &&str| strsim::osa_distance(&word, &plain(name));
@@ -53,34 +53,5 @@ pub(crate) fn shortened(word: &str) -> String {
     match word.char_indices().nth(LONGEST_NAME) {
         Some((end, _)) => format!("{}…", &word[..end]),
         None => word.to_owned(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_word_is_known_however_it_is_written() {
-        let known = ["raft", "pre_vote", "not reached"];
-        for word in ["pre_vote", "Pre-Vote", "preVote", "PREVOTE", "pre vote"] {
-            assert_eq!(meant(word, &known), Some(1), "{word}");
-        }
-        assert_eq!(meant("not_reached", &known), Some(2));
-        assert_eq!(meant("post_vote", &known), None);
-    }
-
-    #[test]
-    fn the_nearest_names_are_offered_and_all_if_none_is_near() {
-        let nodes = ["n1", "n2", "c1", "vault"];
-        assert_eq!(instead("valut", &nodes), ["vault"]);
-        assert_eq!(instead("n12", &nodes), ["n1", "n2"]);
-        assert_eq!(instead("n9", &nodes), nodes);
-        assert!(instead("server", &nodes[..1]).is_empty());
-        assert_eq!(instead("server", &nodes), nodes);
-        assert_eq!(instead(&"n".repeat(1 << 22), &nodes), nodes);
-        let many: Vec<String> = (100..200).map(|number| format!("name{number}")).collect();
-        let many: Vec<&str> = many.iter().map(String::as_str).collect();
-        assert_eq!(instead("x", &many).len(), MAX_OFFERED + 1);
     }
 }

@@ -167,24 +167,3 @@ impl Session {
         self.history.steps_before(branch, moment)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::LabConfig;
-
-    #[test]
-    fn a_reader_tells_what_a_fresh_replay_does_but_keeps_no_second_copy_of_the_logs() {
-        let config = LabConfig { load_us: Some(5_000), ..LabConfig::default() };
-        let mut session = Session::open(&config, 1, Vec::new());
-        let without_keyframes = session.events(0, 5_000);
-        session.go(Goal::Steps(5_000));
-        let mut reader = session.reader(0, 0);
-        assert!(session.read(&mut reader, 5_000, u64::MAX) == without_keyframes);
-        let [replayed, played] = [reader.run(), session.history.run()].map(|run| {
-            let server = run.world.nodes()[0].process.server().expect("n1 is a server");
-            server.log().entry(1).expect("its log has entries")
-        });
-        assert!(std::ptr::eq(replayed, played));
-    }
-}

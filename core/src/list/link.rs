@@ -21,15 +21,18 @@ pub const LINK_PREFIX: &str = "list=";
 
 /// The first bytes of a payload. A reader of scenarios takes them for a fact of a newer version, so
 /// it tells a whole link of this kind from a damaged one.
-const MARKER: [u8; 3] = [1, 0xff, 0x7f];
-const VERSION: u8 = 1;
+pub const MARKER: [u8; 3] = [1, 0xff, 0x7f];
+/// The version of the format that is written.
+pub const VERSION: u8 = 1;
 /// The characters of a link that are kept free, so that naming never makes it too long.
 const NAMES_CHARS: usize = (MAX_ITEMS + 1) * MAX_NAME_CHARS * 6;
 
 /// The kind of a payload.
 #[derive(Clone, Copy)]
-pub(super) enum Kind {
+pub enum Kind {
+    /// A list.
     List = 1,
+    /// The hand-in of a list.
     HandIn = 2,
 }
 
@@ -79,7 +82,7 @@ impl List {
 }
 
 /// Writes a payload as the code of a link.
-pub(super) fn pack(kind: Kind, payload: &impl Serialize) -> String {
+pub fn pack(kind: Kind, payload: &impl Serialize) -> String {
     let body = postcard::to_allocvec(payload).expect("plain values can be written");
     written(&[&MARKER[..], &[kind as u8, VERSION], &body].concat())
 }
@@ -103,47 +106,4 @@ pub(super) fn check_count(place: &str, count: usize, max: usize) -> Result<(), P
 pub(super) fn checked_name(name: String) -> Result<String, Problem> {
     let too_long = || Problem::new("name", Wrong::TooLong(MAX_NAME_CHARS as u64, Unit::Characters));
     if name.chars().count() > MAX_NAME_CHARS { Err(too_long()) } else { Ok(name) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn opened(name: &str, fragments: &[&str]) -> Result<List, Problem> {
-        let items = fragments.iter().map(|it| ((*it).to_owned(), String::new())).collect();
-        let payload: Payload = (name.to_owned(), items);
-        List::decode(&pack(Kind::List, &payload))
-    }
-
-    #[test]
-    fn an_unknown_item_names_its_cause_and_stays_in_the_link() {
-        let newer_run = written(&[1, 0xf0, 0x01]);
-        let fragments = ["story=next-year", &newer_run, "film=Abc", "a b#c", "story=split-vote"];
-        let list = opened("", &fragments).unwrap();
-        let wrong = |item: &Item| match &item.target {
-            Target::Unknown(_, problem) => Some(problem.wrong.clone()),
-            _ => None,
-        };
-        let (unknown, newer) = (Some(Wrong::NoSuchName("next-year".into())), Some(Wrong::Newer));
-        let expected = [unknown, newer.clone(), newer.clone(), newer, None];
-        assert_eq!(Vec::from_iter(list.items.iter().map(wrong)), expected);
-        assert_eq!(List::read(&list.link()), Some(Ok(list)));
-    }
-
-    #[test]
-    fn a_link_past_a_limit_is_refused() {
-        let names = Vec::from_iter((0..=MAX_ITEMS).map(|number| format!("story=s{number}")));
-        let names = Vec::from_iter(names.iter().map(String::as_str));
-        assert!(opened("", &names[1..]).is_ok());
-        assert_eq!(opened("", &names).unwrap_err().place, "items");
-        assert!(opened(&"é".repeat(MAX_NAME_CHARS), &[]).is_ok());
-        assert_eq!(opened(&"é".repeat(MAX_NAME_CHARS + 1), &[]).unwrap_err().place, "name");
-        assert_eq!(opened("", &["write=echo", "write=echo"]).unwrap_err().wrong, Wrong::Altered);
-    }
-
-    #[test]
-    fn a_later_version_of_the_format_says_so() {
-        let code = written(&[&MARKER[..], &[Kind::List as u8, VERSION + 1, 0, 0]].concat());
-        assert_eq!(List::decode(&code).unwrap_err().wrong, Wrong::Newer);
-    }
 }

@@ -7,7 +7,7 @@
 //! - `target`: the thing that an item opens.
 
 mod hand_in;
-mod link;
+pub(crate) mod link;
 mod target;
 
 pub use hand_in::ListHandIn;

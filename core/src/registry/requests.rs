@@ -132,27 +132,3 @@ fn access(verb: &str, words: &[&str]) -> Option<Access> {
         _ => return None,
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
-        for lab in Lab::ALL {
-            let config = LabConfig::usual(lab);
-            for RequestForm { verb, example } in config.request_forms() {
-                let ask = Ask::parse(lab, verb, &example).expect("the example parses");
-                assert!(lab.setup().has(&config, &ask), "{lab:?}: {verb} {example}");
-                assert_eq!(ask.typed(), (verb.to_owned(), example));
-            }
-        }
-    }
-
-    #[test]
-    fn arguments_that_do_not_fit_are_refused() {
-        assert_eq!(Ask::parse(Lab::Raft, "put", "x"), None);
-        assert_eq!(Ask::parse(Lab::Cache, "write", "x seven"), None);
-        assert_eq!(Ask::parse(Lab::Generals, "put", "x 1"), None);
-    }
-}

@@ -51,7 +51,7 @@ fn sentence(name: &str) -> String {
 }
 
 /// A value as one word, or in quotes.
-fn text(value: &Value) -> String {
+pub fn text(value: &Value) -> String {
     match value {
         Value::Null => UNKNOWN.to_owned(),
         Value::String(text) => {
@@ -65,79 +65,5 @@ fn text(value: &Value) -> String {
             fields.collect::<Vec<_>>().join(",")
         }
         Value::Bool(_) | Value::Number(_) => value.to_string(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::Note;
-    use crate::raft::note::VoteRefusal;
-    use crate::sim::event::EventId;
-    use crate::sim::process::NodeId;
-
-    const NAMES: Names = Names {
-        servers: 3,
-        clients: 1,
-        vault: false,
-        collector: false,
-        homes: 0,
-        bus: false,
-        producers: 0,
-        keeper: false,
-        ledger: false,
-        coordinator: false,
-        acceptors: 0,
-        has_named_timers: false,
-    };
-
-    fn line(what: What) -> Option<String> {
-        let event = Event {
-            id: EventId::new(7, 0),
-            time_us: 1_000_340,
-            node: NodeId(1),
-            what,
-            causes: vec![],
-        };
-        log_line(&event, NAMES)
-    }
-
-    #[test]
-    fn a_line_says_when_where_what_and_on_what_it_rests() {
-        let (node, peer) = (NodeId(2), NodeId(0));
-        for (what, expected) in [
-            (What::Started, "Started"),
-            (What::Noted(Note::LostTouch), "Lost touch"),
-            (What::Noted(Note::BecameLeader { term: 2, votes: 3 }), "Became leader term=2 votes=3"),
-            (
-                What::Noted(Note::BecameFollower { term: 2, leader: None }),
-                "Became follower leader=- term=2",
-            ),
-            (
-                What::Noted(Note::RefusedVote {
-                    candidate: node,
-                    reason: VoteRefusal::Voted(peer),
-                }),
-                "Refused vote candidate=n3 reason=voted_for:n1",
-            ),
-            (What::Disconnected { peer, epoch: 4 }, "Disconnected epoch=4 peer=n1"),
-        ] {
-            assert_eq!(line(what), Some(format!("1.000340 n2 {expected}")));
-        }
-    }
-
-    #[test]
-    fn a_node_writes_nothing_down_that_it_cannot_know() {
-        assert_eq!(line(What::Queued), None);
-        assert_eq!(line(What::Persisted), None);
-    }
-
-    #[test]
-    fn a_value_of_several_words_stands_in_quotes() {
-        for (value, expected) in
-            [("n1", "n1"), ("n1 n2", "\"n1 n2\""), ("", "\"\""), ("a\nb", "\"a\\nb\"")]
-        {
-            assert_eq!(text(&value.into()), expected);
-        }
     }
 }

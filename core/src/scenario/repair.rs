@@ -11,14 +11,14 @@
 use super::link::LONGEST_LINK;
 
 /// How many characters are read in search of the right link.
-const MAX_READ: usize = 20 * LONGEST_LINK;
+pub const MAX_READ: usize = 20 * LONGEST_LINK;
 /// What may have been cut off.
 const ENDINGS: [&str; 7] = ["", "_", "-", "__", "_-", "-_", "--"];
 /// The longest name of a character in HTML that is looked for, with `&` and `;`.
 const LONGEST_ENTITY: usize = 10;
 
 /// Returns the result of `open` for the link in `text`, if there is one that can be repaired.
-pub(super) fn repaired<T>(text: &str, open: impl Fn(&str) -> Option<T>) -> Option<T> {
+pub fn repaired<T>(text: &str, open: impl Fn(&str) -> Option<T>) -> Option<T> {
     // Some programs escape what is escaped already.
     let text = unescaped(&unescaped(text));
     let mut left = MAX_READ;
@@ -47,7 +47,7 @@ pub(super) fn repaired<T>(text: &str, open: impl Fn(&str) -> Option<T>) -> Optio
 }
 
 /// A text with the characters that `%` and two digits stand for.
-fn unescaped(text: &str) -> String {
+pub fn unescaped(text: &str) -> String {
     let mut parts = text.split('%');
     let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
     for part in parts {
@@ -60,7 +60,7 @@ fn unescaped(text: &str) -> String {
 
 /// The characters of a text that a link can be made of, and after how many of them there stood
 /// something else.
-fn sifted(text: &str) -> (String, Vec<usize>) {
+pub fn sifted(text: &str) -> (String, Vec<usize>) {
     let (mut kept, mut ends) = (String::new(), Vec::new());
     let mut characters = text.char_indices();
     while let Some((at, character)) = characters.next() {
@@ -88,43 +88,4 @@ fn sifted(text: &str) -> (String, Vec<usize>) {
         }
     }
     (kept, ends)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_search_is_short_whatever_the_text_is_like() {
-        let mut longest = 0;
-        for part in ["#", "a", "#a", "a b", "a&b;c", "%23", "_", "a\u{2014}", "AQ \n"] {
-            let text = part.repeat(LONGEST_LINK / part.len());
-            let read = std::cell::Cell::new(0);
-            let count = |link: &str| read.set(read.get() + link.len());
-            assert_eq!(
-                repaired(&text, |link| -> Option<()> {
-                    count(link);
-                    None
-                }),
-                None
-            );
-            longest = longest.max(read.get());
-            assert!(read.get() <= MAX_READ, "{part:?}: {} characters", read.get());
-        }
-        assert!(longest > MAX_READ / 2, "some texts have more links in them than are tried");
-    }
-
-    #[test]
-    fn what_cannot_be_of_a_link_is_sifted_out() {
-        for (text, kept, ends) in [
-            ("ab.", "ab", vec![2]),
-            ("a&amp;b&shy;c & d;", "abcd", vec![1, 2, 3, 4]),
-            ("a&x=1;b", "ax1b", vec![1, 2, 3]),
-            ("a\u{2013}b\u{2011}", "a--b-", vec![1, 4]),
-            ("&", "", vec![0]),
-        ] {
-            assert_eq!(sifted(text), (kept.to_owned(), ends), "{text}");
-        }
-        assert_eq!(unescaped("a%5Fb%2d%%4%zz%5"), "a_b-%%4%zz%5");
-    }
 }

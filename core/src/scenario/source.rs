@@ -5,7 +5,7 @@ use std::fmt;
 use super::{Kind, Problem, Wrong, check_length};
 
 /// The longest address of a report, in characters.
-const LONGEST_ADDRESS: usize = 500;
+pub const LONGEST_ADDRESS: usize = 500;
 
 /// Something that has happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct Source {
 impl Source {
     /// Whether a page can lead its reader there: by https, and to a host that is called by its name
     /// alone, so that what stands before it cannot pass for another one.
-    pub(super) fn check(&self) -> Result<(), Problem> {
+    pub(crate) fn check(&self) -> Result<(), Problem> {
         check_length("source.url", &self.url, LONGEST_ADDRESS)?;
         let after = self.url.strip_prefix("https://").unwrap_or_default();
         let host = after.split(['/', '?', '#']).next().unwrap_or_default();
@@ -57,7 +57,7 @@ impl Date {
     }
 
     /// Reads a day such as `2020-11-02`.
-    pub(super) fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let mut parts = text.splitn(3, '-');
         let year = parts.next()?.parse().ok()?;
         let mut part = || parts.next()?.parse().ok();
@@ -76,48 +76,5 @@ impl fmt::Display for Date {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { year, month, day } = self;
         write!(f, "{year:04}-{month:02}-{day:02}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_date_is_a_day_of_the_calendar_in_its_one_spelling() {
-        for right in ["2020-11-02", "2024-02-29", "2000-02-29", "0999-12-31"] {
-            assert_eq!(Date::parse(right).map(|date| date.to_string()).as_deref(), Some(right));
-        }
-        let wrong = ["2020-11-2", "2023-02-29", "1900-02-29", "2020-13-01", "2020-04-31"];
-        for wrong in wrong.into_iter().chain(["2020-01-00", "2020-11", "+020-11-02", "2 Nov", ""]) {
-            assert_eq!(Date::parse(wrong), None, "{wrong}");
-        }
-    }
-
-    #[test]
-    fn a_report_is_on_a_host_that_its_address_shows() {
-        let checked = |url: &str| {
-            let date = Date::new(2020, 11, 2).expect("a day");
-            Source { date, url: url.to_owned() }.check()
-        };
-        for right in ["https://a.example", "https://a.example/x?y=1#z", "https://a.example#z"] {
-            assert_eq!(checked(right), Ok(()), "{right}");
-        }
-        for wrong in [
-            "http://a.example/",
-            "javascript:alert(1)",
-            "https://",
-            "https:///x",
-            "https://a.example@b.example/",
-            "https://a.example\\@b.example/",
-            "https://a.example/x y",
-            "https://a.example/\u{202e}",
-            " https://a.example/",
-        ] {
-            let refused = Problem::new("source.url", Wrong::NotA(Kind::WebPage));
-            assert_eq!(checked(wrong), Err(refused), "{wrong}");
-        }
-        let long = format!("https://a.example/{}", "x".repeat(LONGEST_ADDRESS));
-        assert!(matches!(checked(&long), Err(Problem { wrong: Wrong::TooLong(..), .. })));
     }
 }

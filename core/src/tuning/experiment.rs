@@ -16,12 +16,12 @@ use crate::sim::time::LONGEST_RUN_US;
 /// A unit of work: one setting on a range of seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
-    pub(super) setting: Setting,
-    pub(super) seeds: Range<u64>,
+    pub(crate) setting: Setting,
+    pub(crate) seeds: Range<u64>,
     /// Whether the remaining seeds are skipped after a failed run.
-    pub(super) gives_up: bool,
+    pub(crate) gives_up: bool,
     /// The number of runs of the whole script for each seed.
-    pub(super) replays: u64,
+    pub(crate) replays: u64,
 }
 
 /// The result of a [`Job`].
@@ -32,7 +32,7 @@ pub struct Measurement {
 }
 
 impl Measurement {
-    pub(super) fn metrics(&self) -> Metrics {
+    pub(crate) fn metrics(&self) -> Metrics {
         Metrics::of(&self.trials)
     }
 }

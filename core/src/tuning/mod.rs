@@ -36,11 +36,9 @@ mod replay;
 mod script;
 mod search;
 mod setting;
-#[cfg(test)]
-mod tests;
 mod timeouts;
-mod trial;
-mod verdict;
+pub(crate) mod trial;
+pub(crate) mod verdict;
 
 pub use experiment::{Experiment, Job, Measurement, example_run, example_run_with};
 pub use metrics::{Example, Metrics, ScriptMetrics};

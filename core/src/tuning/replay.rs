@@ -25,7 +25,7 @@ pub(super) struct Script {
 
 /// The totals over some runs of the whole script.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Replay {
+pub(crate) struct Replay {
     pub(super) runs: u64,
     /// The number of terms that began.
     pub(super) elections: u64,

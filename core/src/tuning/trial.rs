@@ -55,25 +55,25 @@ pub struct Crash {
 
 /// The result of a trial.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Trial {
-    pub(super) seed: u64,
+pub struct Trial {
+    pub(crate) seed: u64,
     /// Whether the cluster stayed without a leader at some point. The trial ends there.
-    pub(super) failed: bool,
+    pub(crate) failed: bool,
     /// The time for which a leader is awaited, in microseconds.
-    pub(super) patience_us: u64,
-    pub(super) crashes: Vec<Crash>,
+    pub(crate) patience_us: u64,
+    pub(crate) crashes: Vec<Crash>,
     /// The number of terms that began in the watched time.
-    pub(super) needless: u64,
+    pub(crate) needless: u64,
     /// The number of rounds of heartbeats in the watched time, timed ones included.
-    pub(super) heartbeats: u64,
-    pub(super) watched_us: u64,
-    pub(super) watched_steps: u64,
+    pub(crate) heartbeats: u64,
+    pub(crate) watched_us: u64,
+    pub(crate) watched_steps: u64,
     /// Whether the slowest majority elected nobody.
-    pub(super) majority_failed: bool,
+    pub(crate) majority_failed: bool,
     /// The runs of the whole script, unless that is empty.
-    pub(super) replay: Option<Replay>,
+    pub(crate) replay: Option<Replay>,
     /// The number of steps of all runs.
-    pub(super) steps: u64,
+    pub(crate) steps: u64,
 }
 
 impl Trial {

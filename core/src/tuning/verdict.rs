@@ -79,7 +79,7 @@ fn is_too_short(plan: &Plan, timeouts: Timeouts, present: &[Trial]) -> bool {
 
 /// Tells whether a setting beats the present one beyond noise in some metric, with no longer an
 /// outage and no more needless elections.
-pub(super) fn is_better(trials: &[Trial], present: &[Trial]) -> bool {
+pub fn is_better(trials: &[Trial], present: &[Trial]) -> bool {
     let gains = |cost| is_lower(trials, present, cost);
     if total(trials, FAILED) > 0 {
         return false;

@@ -3,11 +3,13 @@
 //! The judge here is written apart from the laboratory's checks, and more simply.
 
 mod bench;
+mod bug_areas;
 mod bugs;
 mod checks;
 mod failures;
 mod fault_free;
 mod leases;
+mod lost_lines;
 mod rates;
 mod streams;
 mod trio;

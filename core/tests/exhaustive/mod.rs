@@ -8,6 +8,7 @@ mod bus;
 mod failure;
 mod lines;
 mod primer;
+mod stepping;
 
 use lockstep_core::labs::cache::checks::exhaustive::{Channels, Model, Report, Violation, explore};
 use lockstep_core::labs::cache::protocol::address::{Address, Line};

@@ -3,6 +3,7 @@
 mod generated;
 mod oracle;
 mod reported;
+mod small_budgets;
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::tuning::{Experiment, Options, Plan, Report, Search};

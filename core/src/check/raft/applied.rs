@@ -176,8 +176,9 @@ struct Account {
 
 /// The commands that should have been executed.
 #[derive(Clone, Debug, Default)]
-struct Ledger {
-    effects: u64,
+pub struct Ledger {
+    /// The number of executions.
+    pub effects: u64,
     /// One account per client, indexed by node.
     accounts: Vec<Account>,
     /// Requests that were not executed, although a later request of the same client was.
@@ -187,7 +188,7 @@ struct Ledger {
 impl Ledger {
     /// Adds an entry to the ledger. Returns `true` if its command is executed a second time,
     /// because one of the two executions was outside the client's session.
-    fn enter(&mut self, asks: Asks) -> bool {
+    pub fn enter(&mut self, asks: Asks) -> bool {
         let (client, request, in_session) = match asks {
             Asks::Nothing => return false,
             Asks::Preset => {
@@ -216,47 +217,5 @@ impl Ledger {
             return false;
         }
         self.skipped.remove(&(client, request)).is_none()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn of(client: u8, request: u64, in_session: bool) -> Asks {
-        Asks::Client { client: NodeId(client), request, in_session }
-    }
-
-    #[test]
-    fn in_a_session_each_request_counts_once_and_late_ones_do_not() {
-        let mut ledger = Ledger::default();
-        for (asks, effects) in [
-            (Asks::Preset, 1),
-            (of(5, 1, true), 2),
-            (of(5, 1, true), 2),
-            (Asks::Nothing, 2),
-            (of(5, 3, true), 3),
-            (of(5, 2, true), 3),
-            (of(6, 1, true), 4),
-        ] {
-            assert!(!ledger.enter(asks), "{asks:?}");
-            assert_eq!(ledger.effects, effects, "{asks:?}");
-        }
-    }
-
-    #[test]
-    fn without_sessions_what_arrives_twice_is_carried_out_twice() {
-        let mut ledger = Ledger::default();
-        for (asks, twice) in [
-            (of(5, 1, false), false),
-            (of(5, 3, false), false),
-            (of(5, 2, false), false),
-            (of(5, 2, false), true),
-            (of(5, 3, true), true),
-            (of(5, 3, true), false),
-        ] {
-            assert_eq!(ledger.enter(asks), twice, "{asks:?}");
-        }
-        assert_eq!(ledger.effects, 5);
     }
 }

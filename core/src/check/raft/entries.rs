@@ -16,14 +16,16 @@ use crate::sim::shared::SharedList;
 
 /// The content of an entry, reduced to what the checks need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Asks {
+pub enum Asks {
     /// No command: a no-op or a configuration.
     Nothing,
     /// A command from the initial log.
     Preset,
     /// A client's command.
     Client {
+        /// The client.
         client: NodeId,
+        /// The client's number for the request.
         request: u64,
         /// Whether the leader accepted the command within the client's session.
         in_session: bool,

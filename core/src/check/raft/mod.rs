@@ -20,16 +20,16 @@
 //! - `seen`: a server's state before and after a step.
 //! - `monitor`: calls all the checks.
 
-mod applied;
+pub(crate) mod applied;
 mod changes;
 mod circumstances;
 mod elections;
-mod entries;
+pub(crate) mod entries;
 mod figure_3;
 mod hearing;
 mod honest;
 mod liveness;
-mod majority;
+pub(crate) mod majority;
 mod membership;
 mod monitor;
 mod office;
@@ -37,7 +37,7 @@ mod reads;
 mod seen;
 mod settled;
 mod terms;
-mod tuning;
+pub(crate) mod tuning;
 
 use strum::VariantArray;
 

@@ -64,22 +64,9 @@ fn reaches(&Sums { count, total_us, squares, .. }: &Sums, time_us: u64) -> bool 
 }
 
 /// Tells whether this many heartbeats per timeout are enough for the measured loss.
-fn are_enough(&Sums { count, sent, .. }: &Sums, heartbeats: u64) -> bool {
+pub fn are_enough(&Sums { count, sent, .. }: &Sums, heartbeats: u64) -> bool {
     const ALLOWED: u64 = 1 << 32;
     let lose_one = |chance: u64, _| chance * (sent - count) / sent;
     let all_lost = (0..heartbeats.min(WINDOW as u64)).fold(ALLOWED * ALL_LOST_ONCE_IN, lose_one);
     heartbeats >= MIN_HEARTBEATS && all_lost <= ALLOWED
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn loss_calls_for_more_heartbeats() {
-        for (count, fewest) in [(32, 2), (31, 2), (30, 3), (24, 5), (16, 10), (10, 19)] {
-            let sums = Sums { count, sent: 32, ..Sums::default() };
-            assert!(are_enough(&sums, fewest) && !are_enough(&sums, fewest - 1), "{count}");
-        }
-    }
 }

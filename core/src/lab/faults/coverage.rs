@@ -191,15 +191,3 @@ pub(crate) fn prefixed(branches: &[&'static str], group: &str, name: &str) -> Op
     let mut all = branches.iter().copied();
     all.find(|branch| branch.split_once(':') == Some((group, name)))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn branches_are_in_order_and_each_there_once() {
-        for lab in Lab::ALL {
-            assert!(lab.fault_model().branches().is_sorted_by(|one, other| one < other), "{lab:?}");
-        }
-    }
-}

@@ -8,7 +8,7 @@
 
 /// A kind of fault or other intervention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fault {
+pub enum Fault {
     /// A server crashes, and usually restarts.
     Crash,
     /// A server with unsynced writes crashes, and loses them.
@@ -108,10 +108,10 @@ impl Fault {
     ];
 
     /// The maximum number of kinds.
-    pub(crate) const MAX: usize = Self::OF_RAFT.len() + 4 + MAX_OWN as usize;
+    pub const MAX: usize = Self::OF_RAFT.len() + 4 + MAX_OWN as usize;
 
     /// Returns every kind, in index order.
-    pub(crate) fn all() -> impl Iterator<Item = Self> {
+    pub fn all() -> impl Iterator<Item = Self> {
         let own = (0..MAX_OWN).map(Self::Own);
         let others = [Self::DestroyDisk, Self::Lie, Self::SlowDisk, Self::Manual];
         Self::OF_RAFT.into_iter().chain(others).chain(own)
@@ -119,7 +119,7 @@ impl Fault {
 
     /// Returns this kind's index among all kinds.
     #[must_use]
-    pub(crate) fn place(self) -> usize {
+    pub fn place(self) -> usize {
         match self {
             Self::DestroyDisk => Self::OF_RAFT.len(),
             Self::Lie => Self::OF_RAFT.len() + 1,
@@ -128,16 +128,5 @@ impl Fault {
             Self::Own(number) => Self::OF_RAFT.len() + 4 + usize::from(number),
             shared => Self::OF_RAFT.iter().position(|other| *other == shared).unwrap_or(0),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn faults_stand_at_their_places() {
-        assert!((0..).zip(Fault::all()).all(|(place, fault)| fault.place() == place));
-        assert_eq!(Fault::all().count(), Fault::MAX);
     }
 }

@@ -13,8 +13,8 @@ const CLASSES: u64 = 64;
 
 /// The samples of one class in one time bucket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Few {
-    bucket: u32,
+pub(crate) struct Few {
+    pub(crate) bucket: u32,
     class: u16,
     count: u32,
     longest_us: u32,
@@ -24,11 +24,11 @@ struct Few {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Durations {
     /// The samples, sorted by time bucket and then by class.
-    few: Vec<Few>,
+    pub(crate) few: Vec<Few>,
     /// The number of samples.
-    pub(super) count: u64,
+    pub(crate) count: u64,
     /// The sum of all samples, in microseconds.
-    pub(super) sum_us: u64,
+    pub(crate) sum_us: u64,
 }
 
 /// The count and percentiles of a set of durations.
@@ -46,7 +46,7 @@ pub struct Spread {
 
 impl Durations {
     /// Records a duration that ended in `bucket`, the latest bucket so far.
-    pub(super) fn add(&mut self, bucket: u32, took_us: u64) {
+    pub(crate) fn add(&mut self, bucket: u32, took_us: u64) {
         self.count += 1;
         self.sum_us += took_us;
         let class = class_of(took_us);
@@ -62,7 +62,7 @@ impl Durations {
     }
 
     /// Merges each pair of adjacent buckets.
-    pub(super) fn halve(&mut self) {
+    pub(crate) fn halve(&mut self) {
         self.few.iter_mut().for_each(|few| few.bucket /= 2);
         arrange(&mut self.few, |few| (few.bucket.into(), few.class.into()));
         self.few.dedup_by(|later, few| {
@@ -76,7 +76,7 @@ impl Durations {
     }
 
     /// Summarizes the durations that ended in `buckets`.
-    pub(super) fn spread(&self, buckets: std::ops::Range<u32>) -> Spread {
+    pub(crate) fn spread(&self, buckets: std::ops::Range<u32>) -> Spread {
         let first = self.few.partition_point(|few| few.bucket < buckets.start);
         let end = self.few.partition_point(|few| few.bucket < buckets.end);
         let mut seen = self.few[first..end.max(first)].to_vec();
@@ -96,52 +96,8 @@ impl Durations {
 }
 
 /// Returns the class of a duration.
-fn class_of(took_us: u64) -> u16 {
+pub(crate) fn class_of(took_us: u64) -> u16 {
     // The number of halvings that bring the duration below `2 * CLASSES`.
     let halvings = u64::from((took_us / CLASSES).checked_ilog2().unwrap_or(0));
     u16::try_from(halvings * CLASSES + (took_us >> halvings)).unwrap_or(u16::MAX)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::sim::time::LONGEST_RUN_US;
-
-    #[test]
-    fn classes_are_exact_for_short_times_and_narrow_for_long_ones() {
-        let mut first_us = 0;
-        for took_us in 1..100_000 {
-            let (before, class) = (class_of(took_us - 1), class_of(took_us));
-            assert!(class == before || class == before + 1, "{took_us}");
-            first_us = if class == before { first_us } else { took_us };
-            assert!(took_us - first_us <= first_us / 64, "{took_us}");
-            assert!(took_us >= 128 || class > before, "{took_us}");
-        }
-        assert!(class_of(LONGEST_RUN_US) < 2_000);
-    }
-
-    #[test]
-    fn percentiles_are_those_of_the_buckets_that_are_asked_for() {
-        let mut durations = Durations::default();
-        (1..=100).rev().for_each(|took_us| durations.add(0, took_us));
-        (1..=100).for_each(|nth| durations.add(7, 5_000 + nth % 2));
-        let spread = durations.spread(0..1);
-        assert_eq!(spread, Spread { count: 100, p50_us: 50, p95_us: 95, p99_us: 99 });
-        let all = durations.spread(0..u32::MAX);
-        assert_eq!((all.count, all.p50_us), (200, 100));
-        assert_eq!(all.p95_us, 5_001, "the longest of its class");
-        assert_eq!(durations.spread(1..7), Spread::default());
-        assert_eq!((durations.count, durations.sum_us), (200, 505_100));
-    }
-
-    #[test]
-    fn wider_buckets_hold_the_same() {
-        let mut durations = Durations::default();
-        (0..1_000).for_each(|nth| durations.add(nth / 10, u64::from(nth % 7)));
-        let before = durations.spread(0..u32::MAX);
-        let few = durations.few.len();
-        durations.halve();
-        assert_eq!(durations.spread(0..u32::MAX), before);
-        assert!(durations.few.len() < few && durations.few.iter().all(|few| few.bucket < 50));
-    }
 }

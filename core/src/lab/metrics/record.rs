@@ -9,7 +9,7 @@ use super::durations::{Durations, Spread};
 use super::{Kind, Metric, Split};
 
 /// The maximum number of buckets. It must be even.
-const MAX_BUCKETS: u32 = 4_096;
+pub(crate) const MAX_BUCKETS: u32 = 4_096;
 /// The initial width of a bucket, in microseconds.
 const FIRST_WIDTH_US: u64 = 512;
 
@@ -76,14 +76,14 @@ impl Series {
 pub struct Record {
     width_us: u64,
     /// The number of closed buckets.
-    over: u32,
+    pub(crate) over: u32,
     end_us: u64,
     series: Vec<Series>,
 }
 
 impl Record {
     /// Creates an empty record for a run with `nodes` nodes.
-    pub(super) fn new(metrics: impl Iterator<Item = &'static Metric>, nodes: usize) -> Self {
+    pub(crate) fn new(metrics: impl Iterator<Item = &'static Metric>, nodes: usize) -> Self {
         let series = |metric: &'static Metric| {
             let lines = match metric.split {
                 _ if metric.kind == Kind::Duration => 0,
@@ -115,7 +115,7 @@ impl Record {
     }
 
     /// Returns the end time of the open bucket, in microseconds.
-    pub(super) const fn next_end_us(&self) -> u64 {
+    pub(crate) const fn next_end_us(&self) -> u64 {
         (self.over as u64 + 1) * self.width_us
     }
 
@@ -185,7 +185,7 @@ impl Record {
     }
 
     /// Closes the open bucket.
-    pub(super) fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         for line in self.series.iter_mut().flat_map(|series| &mut series.lines) {
             line.ends.push(line.now);
         }
@@ -205,59 +205,6 @@ impl Record {
                 line.since = line.since.map(|since| since / 2);
             }
             series.durations.halve();
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    static COUNTED: Metric = Metric::count("counted", "");
-    static TOOK: Metric = Metric::duration("took", "");
-
-    /// Records one event per millisecond, of which the nth takes n microseconds.
-    fn recorded(times: u64) -> Record {
-        let mut record = Record::new([&COUNTED, &TOOK].into_iter(), 0);
-        for nth in 1..=times {
-            while record.next_end_us() <= nth * 1_000 {
-                record.close();
-            }
-            record.count(&COUNTED, 0);
-            record.took(&TOOK, nth);
-        }
-        record
-    }
-
-    #[test]
-    fn nothing_is_lost_where_buckets_become_wider() {
-        for times in [10, 5_000, 200_000] {
-            let record = recorded(times);
-            let [counted, took] = record.series() else { panic!("two were measured") };
-            assert!(record.over < MAX_BUCKETS);
-            assert_eq!(record.at(counted, 0, u64::MAX), times);
-            let sum = times * (times + 1) / 2;
-            assert_eq!((counted.now(0), took.total()), (times, (times, sum)));
-            // Use ranges of eight buckets, whatever their width.
-            let stretch_us = record.width_us() * 8;
-            let ends = (0..).map(|nth| nth * stretch_us);
-            let ends = ends.take_while(|from_us| *from_us <= times * 1_000);
-            let (mut growth, mut count) = (0, 0);
-            for from_us in ends {
-                growth += record.growth(counted, 0, from_us, from_us + stretch_us);
-                count += record.spread(took, from_us, from_us + stretch_us).count;
-            }
-            assert_eq!((growth, count), (times, times));
-        }
-    }
-
-    #[test]
-    fn a_time_has_what_was_so_at_the_end_of_its_bucket() {
-        let record = recorded(200_000);
-        for time_us in [0, 77_777_000, 199_000_000] {
-            let value = record.at(&record.series()[0], 0, time_us);
-            let end_us = (time_us / record.width_us() + 1) * record.width_us();
-            assert_eq!(value, (end_us - 1) / 1_000, "{time_us}");
         }
     }
 }

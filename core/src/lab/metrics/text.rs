@@ -72,38 +72,18 @@ fn write(text: &mut String, record: &Record, series: &Series, names: Names) {
     }
 }
 
-fn head(text: &mut String, name: &str, sort: &str, help: &str) {
+pub(crate) fn head(text: &mut String, name: &str, sort: &str, help: &str) {
     let help = help.replace('\\', r"\\").replace('\n', r"\n");
     let _ = writeln!(text, "# HELP {name} {help}\n# TYPE {name} {sort}");
 }
 
-fn label(name: &str, value: &str) -> String {
+pub(crate) fn label(name: &str, value: &str) -> String {
     let value = value.replace('\\', r"\\").replace('"', "\\\"").replace('\n', r"\n");
     format!("{{{name}=\"{value}\"}}")
 }
 
 /// Formats a time in seconds, without trailing zeros.
-fn seconds(time_us: u64) -> String {
+pub(crate) fn seconds(time_us: u64) -> String {
     let text = format!("{}.{:06}", time_us / SECOND_US, time_us % SECOND_US);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn seconds_are_exact() {
-        let times = [0, 1, 1_500, 2_000_000, 10_000_000, 3_600_000_001];
-        let expected = ["0", "0.000001", "0.0015", "2", "10", "3600.000001"];
-        assert_eq!(times.map(seconds), expected);
-    }
-
-    #[test]
-    fn no_text_can_end_a_line_or_a_label() {
-        assert_eq!(label("a", "b\"c\\d\ne"), r#"{a="b\"c\\d\ne"}"#);
-        let mut text = String::new();
-        head(&mut text, "a", "gauge", "one\\two\nthree");
-        assert_eq!(text, "# HELP a one\\\\two\\nthree\n# TYPE a gauge\n");
-    }
 }

@@ -53,21 +53,3 @@ fn first_conflict(one: &Server<Machine>, other: &Server<Machine>) -> Option<Inde
     let last = one.last_index().min(other.last_index());
     (first..=last).find(|index| one.term_at(*index) != other.term_at(*index))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::LabConfig;
-    use crate::sim::run::Goal;
-
-    #[test]
-    fn an_outline_holds_few_entries_however_long_the_logs_are() {
-        let config = LabConfig { clients: 3, load_us: Some(5_000), ..LabConfig::default() };
-        let mut session = Session::open(&config, 1, Vec::new());
-        session.go(Goal::Steps(30_000));
-        let outline = session.outline();
-        assert!(session.log_entries(NodeId(0)).count() > 1_000);
-        let held: usize = outline.servers.iter().map(|server| server.log.len()).sum();
-        assert!(held <= 3, "{held} entries, of three clients with one request each");
-    }
-}

@@ -71,7 +71,7 @@ fn is_of(lines: &BTreeSet<String>, address: &Text) -> bool {
 
 /// Finds a violation that the loss of the lines in `lost` does not explain, and returns it with the
 /// history that shows it. The loss of one line does not excuse a violation on another.
-fn unexplained(
+pub fn unexplained(
     history: Vec<Operation<Memory>>,
     violation: &Violation,
     lost: &BTreeSet<String>,
@@ -91,7 +91,7 @@ fn unexplained(
 
 /// Converts a coherence verdict to a linearizability verdict, for callers that handle only the
 /// latter.
-fn as_verdict(verdict: &coherence::Verdict, history: &[Operation<Memory>]) -> Verdict {
+pub fn as_verdict(verdict: &coherence::Verdict, history: &[Operation<Memory>]) -> Verdict {
     let violation = match verdict {
         coherence::Verdict::Coherent => return Verdict::Linearizable,
         coherence::Verdict::Undecided => return Verdict::Undecided,
@@ -185,48 +185,5 @@ impl Histories for MemoryHistories {
         let of = |place: &usize| names.id(history.get(*place)?.client.parse::<NodeName>().ok()?);
         let nodes = violation.unorderable.iter().filter_map(of).collect();
         Charge { conviction: violation, nodes, explained }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Returns a history in which one processor writes each address, reads the new value, and then
-    /// reads the old one.
-    fn history() -> Vec<Operation<Memory>> {
-        let does = |address: &str| {
-            let at = || Text::from(address.to_owned());
-            [
-                (MemoryAction::Write(at(), 1), MemoryAnswer::Done),
-                (MemoryAction::Read(at()), MemoryAnswer::Value(1)),
-                (MemoryAction::Read(at()), MemoryAnswer::Value(0)),
-            ]
-        };
-        let all = ["x.1", "y"].into_iter().flat_map(does);
-        let operation = |(time_us, (action, answer))| Operation {
-            client: Text::from("n1".to_owned()),
-            action,
-            called: time_us,
-            returned: Some(time_us),
-            answer: Some(answer),
-        };
-        (0..).zip(all).map(operation).collect()
-    }
-
-    #[test]
-    fn loss_of_one_line_does_not_excuse_another() {
-        let detected = |lost: &[&str]| {
-            let history = history();
-            let verdict = as_verdict(&coherence::judge(&history, 1_000), &history);
-            let Verdict::NotLinearizable(violation) = verdict else { panic!("it contradicts") };
-            let lost = lost.iter().map(|line| (*line).to_owned()).collect();
-            let (_, violation) = unexplained(history, &violation, &lost, 1_000)?;
-            violation.key.map(|address| address.to_string())
-        };
-        assert_eq!(detected(&[]).as_deref(), Some("x.1"));
-        assert_eq!(detected(&["y"]).as_deref(), Some("x.1"));
-        assert_eq!(detected(&["x"]).as_deref(), Some("y"));
-        assert_eq!(detected(&["x", "y"]), None);
     }
 }

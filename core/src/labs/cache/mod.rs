@@ -10,7 +10,7 @@ pub mod config;
 mod copies;
 mod faults;
 pub mod fields;
-mod history;
+pub(crate) mod history;
 mod json_codec;
 mod link;
 mod memory;

@@ -7,8 +7,8 @@
 mod challenge;
 mod checks;
 mod faults;
-mod names;
-mod node;
+pub(crate) mod names;
+pub(crate) mod node;
 mod picture;
 pub mod search;
 

@@ -10,12 +10,13 @@ use super::MessageKind;
 use crate::lab::declared::{Label, Shape};
 
 /// The most characters of a name.
-const MAX_CHARS: usize = 32;
+pub const MAX_CHARS: usize = 32;
 
 /// The most names, and the most labels, that are stored. Further ones are shown as [`UNNAMED`].
 const MAX_STORED: usize = 20_000;
 
-const UNNAMED: &str = "unnamed";
+/// The name that stands for an empty one.
+pub const UNNAMED: &str = "unnamed";
 
 /// The shapes for a program's types of messages. Handlers tend to come in pairs of a request and
 /// its answer, and so do these.
@@ -45,7 +46,7 @@ static LABELS: Mutex<BTreeMap<(&str, u8), &Label<Shape>>> = Mutex::new(BTreeMap:
 
 /// Returns the stored form of a name. It is short, and has no character that a format could take
 /// for syntax.
-pub(super) fn stored(name: &str) -> &'static str {
+pub fn stored(name: &str) -> &'static str {
     let plain = |it: char| if it.is_alphanumeric() || " -.".contains(it) { it } else { '_' };
     let name: String = name.trim().chars().take(MAX_CHARS).map(plain).collect();
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
@@ -73,11 +74,11 @@ pub(super) fn label(name: &str, shape: Shape) -> &'static Label<Shape> {
 /// The shapes of a program's messages. They follow from its text, so they are the same on all
 /// nodes and branches.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Palette(Vec<String>);
+pub struct Palette(Vec<String>);
 
 impl Palette {
     /// Finds the types that stand as literals in calls of `on`.
-    pub(super) fn of(source: &str) -> Self {
+    pub fn of(source: &str) -> Self {
         let mut types = Vec::new();
         for (start, call) in source.match_indices("on(") {
             let is_whole_word = !source[..start].ends_with(char::is_alphanumeric);
@@ -93,7 +94,7 @@ impl Palette {
     }
 
     /// Returns the shape of a type. All types that were not found share the last one.
-    pub(super) fn shape(&self, name: &str) -> Shape {
+    pub fn shape(&self, name: &str) -> Shape {
         let index = || self.0.iter().position(|known| known == name).unwrap_or(SHAPES.len() - 1);
         fixed_shape(name).unwrap_or_else(|| SHAPES[index()])
     }
@@ -108,25 +109,4 @@ fn fixed_shape(name: &str) -> Option<Shape> {
 pub fn message_kinds(source: &str) -> Vec<&'static Label<Shape>> {
     let palette = Palette::of(source);
     palette.0.iter().map(|name| label(name, palette.shape(name))).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_name_is_short_and_has_no_syntax() {
-        assert_eq!(stored("<b>\"vote\";\n"), "_b__vote__");
-        assert_eq!(stored(&"é".repeat(99)), "é".repeat(MAX_CHARS));
-        assert_eq!((stored(""), stored("投票 2")), (UNNAMED, "投票 2"));
-    }
-
-    #[test]
-    fn shapes_follow_the_order_of_the_handlers() {
-        let source = "on('request', f); on( \"vote\", f); function('x'); on(`voted`); on('vote')";
-        let kinds: Vec<_> = message_kinds(source).iter().map(|it| (it.name, it.look)).collect();
-        assert_eq!(kinds, [("vote", Shape::Diamond), ("voted", Shape::TickedDiamond)]);
-        let palette = Palette::of(source);
-        assert_eq!((palette.shape("reply"), palette.shape("x")), (Shape::Tick, Shape::List));
-    }
 }

@@ -10,7 +10,7 @@ use crate::scenario::Scenario;
 /// The payloads in the order of [`Story::ALL`], each preceded by its length as a little-endian
 /// `u16`. A link repeats a caption that is the same in both languages, so here the Indonesian of
 /// each caption is empty.
-pub(super) const ALL: &[u8] = include_bytes!("stories.bin");
+pub(crate) const ALL: &[u8] = include_bytes!("stories.bin");
 
 /// The size of the length before each payload.
 const LENGTH_BYTES: usize = size_of::<u16>();
@@ -86,7 +86,7 @@ const fn split_entry(payloads: &[u8]) -> Option<(&[u8], &[u8])> {
 }
 
 /// Counts the bytes of a lab's entries, and copies them to `target` if there is one.
-const fn copy(lab: Lab, mut target: Option<&mut [u8]>) -> usize {
+pub(crate) const fn copy(lab: Lab, mut target: Option<&mut [u8]>) -> usize {
     let (mut stories, mut payloads, mut size_bytes) = (Story::ALL.as_slice(), ALL, 0);
     while let (Some((story, later)), Some((entry, rest))) =
         (stories.split_first(), split_entry(payloads))
@@ -101,21 +101,4 @@ const fn copy(lab: Lab, mut target: Option<&mut [u8]>) -> usize {
         (stories, payloads) = (later, rest);
     }
     size_bytes
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_story_is_among_the_payloads_of_its_lab_and_no_other() {
-        assert_eq!(Lab::ALL.map(size_bytes).iter().sum::<usize>(), ALL.len());
-        for lab in Lab::ALL {
-            let mut payloads = vec![0; size_bytes(lab)];
-            copy(lab, Some(&mut payloads));
-            for story in Story::ALL.into_iter().filter(|story| story.section().lab() == lab) {
-                assert_eq!(scenario(story, &payloads), story.in_english(), "{story:?}");
-            }
-        }
-    }
 }

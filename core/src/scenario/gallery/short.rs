@@ -112,7 +112,7 @@ fn quoted(text: &str) -> String {
 }
 
 /// The moments of the steps on a story's first branch.
-fn steps(scenario: &Scenario) -> Vec<Moment> {
+pub fn steps(scenario: &Scenario) -> Vec<Moment> {
     let notes = scenario.notes();
     notes.iter().filter(|note| note.branch == 0).map(|note| note.at).collect()
 }
@@ -136,49 +136,6 @@ impl fmt::Display for Unknown {
             Self::Step { story, step, steps } => {
                 write!(out, "{} has steps 1 to {steps}, and no step {step:?}", story.name())
             }
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const THIRD: ShortLink = ShortLink { story: Story::MinorityLeader, step: 2 };
-
-    #[test]
-    fn every_step_of_every_story_has_a_link_that_leads_back_to_it() {
-        for story in Story::ALL {
-            for (step, at) in steps(&story.scenario()).into_iter().enumerate() {
-                let link = ShortLink { story, step };
-                assert_eq!(ShortLink::read(&link.to_string()), Some(Ok(link)));
-                assert_eq!(link.scenario().cursor, Some(Cursor { branch: 0, at }));
-            }
-        }
-    }
-
-    #[test]
-    fn a_link_is_read_as_people_and_chats_pass_it_on() {
-        assert_eq!(THIRD.to_string(), "story=minority-leader&step=3");
-        for link in [
-            "https://example.edu/lockstep/#story=minority-leader&step=3",
-            "#Story=Minority-Leader&step=3).",
-            "step=3&story=minority-leader&utm_source=chat",
-            "#story=minority-leader&amp;step=3",
-        ] {
-            assert_eq!(ShortLink::read(link), Some(Ok(THIRD)), "{link}");
-        }
-        assert_eq!(ShortLink::read(&THIRD.scenario().encode()), None);
-    }
-
-    #[test]
-    fn what_does_not_exist_is_named() {
-        let unknown = |link: &str| ShortLink::read(link).and_then(Result::err);
-        assert_eq!(unknown("story=paxos"), Some(Unknown::Story("paxos".to_owned())));
-        assert_eq!(unknown("tour=11"), Some(Unknown::Part("11".to_owned())));
-        for step in ["0", "99", "-1", "three", ""] {
-            let found = unknown(&format!("story=split-vote&step={step}"));
-            assert!(matches!(found, Some(Unknown::Step { step: said, .. }) if said == step));
         }
     }
 }

@@ -17,9 +17,6 @@ mod settings;
 mod syntax;
 mod write;
 
-#[cfg(test)]
-mod tests;
-
 use jsonc_parser::ast::Value;
 
 use super::{Origin, Problem, Scenario, Unit, Wrong};

@@ -8,7 +8,7 @@ mod effect;
 mod halt;
 mod message;
 mod server;
-mod shown;
+pub(crate) mod shown;
 mod timers;
 
 pub use activity::{Activity, Change, Line, Trigger};

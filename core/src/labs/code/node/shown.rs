@@ -27,11 +27,11 @@ pub struct Entry {
     /// The values of the clients' writes that it holds.
     pub writes: Rc<[Text]>,
     /// A digest of the terms and writes up to this entry. Other contents may differ between nodes.
-    pub(in crate::labs::code) prefix: Digest,
+    pub(crate) prefix: Digest,
 }
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::labs::code) struct Shown {
+pub(crate) struct Shown {
     /// Each field with its shortened JSON. The field `log` stands here as an empty list.
     fields: Rc<Vec<(&'static str, Text)>>,
     /// The field `role`, if it is one of Raft's.
@@ -42,7 +42,7 @@ pub(in crate::labs::code) struct Shown {
     pub(in crate::labs::code) commit: Option<u32>,
     /// Whether the field `log` is an array.
     pub(in crate::labs::code) has_log: bool,
-    pub(in crate::labs::code) log: SharedList<Entry>,
+    pub(crate) log: SharedList<Entry>,
 }
 
 impl Shown {
@@ -74,7 +74,7 @@ impl Shown {
         *self = Self { log: self.log.clone(), ..Self::default() };
     }
 
-    pub(super) fn append(&mut self, term: &str, json: &str) -> Result<(), Limit> {
+    pub(crate) fn append(&mut self, term: &str, json: &str) -> Result<(), Limit> {
         let term = term.parse().unwrap_or(0);
         let writes: Rc<[Text]> = writes_in(json).map(Text::from).collect();
         let mut prefix = self.log.last().map_or_else(Digest::new, |entry| entry.prefix);
@@ -123,30 +123,11 @@ pub(super) fn displayed(json: &str) -> Value {
 }
 
 /// Finds the values that the store's clients write, such as `a17;`, anywhere in a text.
-pub(in crate::labs::code) fn writes_in(text: &str) -> impl Iterator<Item = &str> {
+pub fn writes_in(text: &str) -> impl Iterator<Item = &str> {
     text.split_inclusive(';').filter_map(|part| {
         let number = part.strip_suffix(';')?;
         let before = number.trim_end_matches(|it: char| it.is_ascii_digit());
         let is_write = before.len() < number.len() && before.ends_with(['a', 'b', 'c']);
         is_write.then(|| &part[before.len() - 1..])
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn entries_are_compared_by_term_and_writes_alone() {
-        let prefix = |term, json| {
-            let mut shown = Shown::default();
-            shown.append(term, json).unwrap();
-            shown.log.last().unwrap().prefix
-        };
-        let entry = prefix("2", r#"{"term":2,"value":"a17;"}"#);
-        assert_eq!(entry, prefix("2", r#"{"cmd":"put é a17;","acks":3,"term":2}"#));
-        assert_ne!(entry, prefix("2", r#"{"term":2,"value":"a117;"}"#));
-        assert_ne!(entry, prefix("3", r#"{"term":3,"value":"a17;"}"#));
-        assert_eq!(writes_in("a1;b22;x3;c;;é4;").collect::<Vec<_>>(), ["a1;", "b22;"]);
-    }
 }

@@ -65,7 +65,9 @@ impl BrokerMonitor {
         stale.dedup();
         self.reviews += stale.len() as u64;
         stale.into_iter().for_each(|id| self.review(id, nodes, &mut backlog));
-        debug_assert_eq!(backlog, self.whole_backlog(nodes), "a change was not reviewed");
+        // Only in tests: this recomputes the whole backlog, which the tracking is there to avoid.
+        #[cfg(feature = "test-support")]
+        assert_eq!(backlog, self.whole_backlog(nodes), "a change was not reviewed");
 
         let mut tracked =
             Tracked { backlog: backlog.clone(), stale: volatile, ..Tracked::default() };
@@ -87,6 +89,7 @@ impl BrokerMonitor {
     }
 
     /// Computes the backlog from every waiting message.
+    #[cfg(feature = "test-support")]
     fn whole_backlog(&self, nodes: Nodes<'_>) -> Backlog {
         let mut backlog = Backlog::default();
         self.undone().for_each(|(id, _)| self.review(id, nodes, &mut backlog));

@@ -64,8 +64,6 @@ mod search;
 mod state;
 mod step;
 mod table;
-#[cfg(test)]
-mod tests;
 
 pub use global::Violation;
 pub use search::{Report, explore};

@@ -1,13 +1,17 @@
 //! Tests of the search, on small budgets.
 
-use super::trial::Trial;
-use super::*;
-use crate::lab::{Choice, Lab, LabConfig, Session};
-use crate::raft::server::Role;
-use crate::scenario::Scenario;
-use crate::sim::process::NodeId;
-use crate::sim::run::Goal;
-use crate::sim::time::{MILLISECOND_US, Moment, SECOND_US};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
+use lockstep_core::raft::server::Role;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
+use lockstep_core::test_support::lab::session_run;
+use lockstep_core::test_support::tuning::{Trial, is_better, job, metrics, trial};
+use lockstep_core::tuning::{
+    Crash, Experiment, Metrics, Options, Plan, Point, Report, ScriptUse, Search, Stage,
+    Unsearchable, Verdict, example_run_with,
+};
 
 const SMALL: Options = Options { steps: 300_000, first_seed: 1, min_heartbeat_us: None };
 
@@ -47,10 +51,11 @@ fn search(scenario: &Scenario, options: Options) -> Report {
 }
 
 /// Measures the scenario's own setting.
-fn measure(scenario: &Scenario, seeds: std::ops::Range<u64>) -> Measurement {
-    let plan = Plan::new(scenario, Options::default()).unwrap();
-    let job = Job { setting: plan.present.into(), seeds, gives_up: false, replays: 1 };
-    Experiment::new(scenario, &Plan { watch_us: 3 * SECOND_US, ..plan }).measure(&job)
+fn measure(scenario: &Scenario, seeds: std::ops::Range<u64>) -> Metrics {
+    let mut plan = Plan::new(scenario, Options::default()).unwrap();
+    plan.watch_us = 3 * SECOND_US;
+    let job = job(plan.present.into(), seeds);
+    metrics(&Experiment::new(scenario, &plan).measure(&job))
 }
 
 #[test]
@@ -84,8 +89,7 @@ fn a_search_is_repeatable_and_its_recommendation_holds_on_yet_other_seeds() {
     assert_eq!(report, search(&scenario, SMALL));
     let best = report.points[report.recommended().unwrap()].setting();
     assert!(best.timeouts.heartbeats_per_timeout() >= 5, "2 % loss needs a margin: {best:?}");
-    let [own, tuned] =
-        [&scenario, &best.apply(&scenario)].map(|it| measure(it, 500..510).metrics());
+    let [own, tuned] = [&scenario, &best.apply(&scenario)].map(|it| measure(it, 500..510));
     assert!(2 * tuned.outage_us.unwrap() < own.outage_us.unwrap());
     assert_eq!(tuned.needless, 0);
 }
@@ -117,7 +121,7 @@ fn a_cluster_that_can_never_elect_gets_no_front_and_no_recommendation() {
 
 /// Tells whether a running server leads, and another has answered it.
 fn has_answered_leader(session: &Session) -> bool {
-    let nodes = session.history().run().world.nodes().iter().filter(|node| node.up);
+    let nodes = session_run(session).world.nodes().iter().filter(|node| node.up);
     nodes.filter_map(|node| node.process.server()).any(|server| match server.role() {
         Role::Leader { progress } => progress.iter().any(|peer| peer.heard_us > 0),
         _ => false,
@@ -148,7 +152,7 @@ fn the_run_of_a_point_reproduces_its_outage() {
 fn the_metrics_agree_with_arithmetic() {
     // The last heartbeat arrives 25 - 10 ms before the crash on average, the earlier of two timers
     // expires after 1 s + 1/3 s, and votes and the first answer take two round trips.
-    let metrics = measure(&scenario("election_timeout: ['1s', '2s']", ""), 0..60).metrics();
+    let metrics = measure(&scenario("election_timeout: ['1s', '2s']", ""), 0..60);
     assert!(metrics.outage_us.unwrap().abs_diff(1_360_000) < 60_000, "{metrics:?}");
     assert_eq!((metrics.needless, metrics.watched_us), (0, 180 * SECOND_US));
     assert_eq!(metrics.heartbeats_per_ten_seconds(), 200);
@@ -160,7 +164,7 @@ fn the_watched_runs_keep_conditions_and_stalls_and_no_faults() {
         let scenario = scenario("", choices);
         let ScriptUse { kept, faults, run_specific, too_late } =
             Plan::new(&scenario, Options::default()).unwrap().script;
-        (measure(&scenario, 0..8).metrics().needless > 0, [kept, faults, run_specific, too_late])
+        (measure(&scenario, 0..8).needless > 0, [kept, faults, run_specific, too_late])
     };
     let pause = |until| format!("{{ at: '1s', pause: 'n1' }}, {{ at: '{until}', resume: 'n1' }}");
     assert_eq!(needless(&pause("1.5s")), (true, [2, 0, 0, 0]));
@@ -196,7 +200,7 @@ fn places_and_slow_disks_lengthen_the_round_trip_and_their_faults_are_left_out()
 fn the_whole_script_is_measured_to_its_last_choice() {
     let script = |choices: &str| {
         let choices = format!("{{ at: 0, timeout: 'n1' }}, {choices}");
-        measure(&scenario("", &choices), 0..4).metrics().script.unwrap()
+        measure(&scenario("", &choices), 0..4).script.unwrap()
     };
     // The only leader is cut off for 50 ms, which is too short for an election.
     let blip =
@@ -228,15 +232,15 @@ fn a_long_script_is_tried_whole() {
 #[test]
 fn noise_and_trade_offs_are_not_better() {
     let trials = |outage_ms: fn(u64) -> u64, needless| -> Vec<Trial> {
-        let trial = |seed| {
+        let of_seed = |seed| {
             let outage_us = Some(outage_ms(seed) * MILLISECOND_US);
             let crash = Crash { node: NodeId(0), at: Moment::START, digest: 0, outage_us };
-            Trial { seed, crashes: vec![crash; 4], needless, ..Trial::default() }
+            trial(seed, vec![crash; 4], needless)
         };
-        (0..16).map(trial).collect()
+        (0..16).map(of_seed).collect()
     };
     let present = trials(|_| 200, 1);
-    let is_better = |trials: Vec<Trial>| verdict::is_better(&trials, &present);
+    let is_better = |trials: Vec<Trial>| is_better(&trials, &present);
     assert!(is_better(trials(|seed| 170 + seed % 2 * 20, 1)));
     assert!(is_better(trials(|_| 200, 0)));
     assert!(!is_better(trials(|seed| 100 + seed % 2 * 160, 1)), "the same mean, within noise");
@@ -249,7 +253,7 @@ fn every_lab_with_raft_is_measured_and_others_are_refused() {
     for lab in Lab::ALL {
         let scenario = Scenario { config: LabConfig::usual(lab), ..Scenario::default() };
         if lab.has_raft() {
-            assert!(measure(&scenario, 0..1).metrics().outage_us.is_some(), "{lab:?}");
+            assert!(measure(&scenario, 0..1).outage_us.is_some(), "{lab:?}");
         } else {
             assert_eq!(Plan::new(&scenario, SMALL), Err(Unsearchable::NoRaft));
         }

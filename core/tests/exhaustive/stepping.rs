@@ -1,8 +1,9 @@
 //! Stepping from state to state finds what the search finds.
 
-use super::{Cells, Model, State, explore};
-use crate::labs::cache::protocol::setting::Features;
 use std::collections::BTreeSet;
+
+use lockstep_core::labs::cache::checks::exhaustive::{Cells, Model, State, explore};
+use lockstep_core::labs::cache::protocol::setting::Features;
 
 #[test]
 fn stepping_from_state_to_state_finds_what_the_search_finds() {

@@ -1,9 +1,9 @@
 //! Random fault injection detects a general who breaks the rule, and blames no other.
 
-use crate::check::Check;
-use crate::lab::faults::{Demand, draw};
-use crate::labs::generals::checks::GeneralsCheck;
-use crate::labs::generals::protocol::rules::Bug;
+use lockstep_core::check::Check;
+use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::labs::generals::checks::GeneralsCheck;
+use lockstep_core::labs::generals::protocol::rules::Bug;
 
 #[test]
 fn an_unconfirmed_attack_is_detected() {

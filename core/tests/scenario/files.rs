@@ -1,10 +1,10 @@
 //! Scenario files as people write them, right and wrong.
 
-use crate::lab::{Lab, LabConfig};
-use crate::scenario::{Answer, Caption, Expected, Question, Scenario, Wording, Words};
-use crate::sim::network::Transport;
-use crate::sim::random::Probability;
-use crate::sim::rules::Rules;
+use lockstep_core::lab::{Lab, LabConfig};
+use lockstep_core::scenario::{Answer, Caption, Expected, Question, Scenario, Wording, Words};
+use lockstep_core::sim::network::Transport;
+use lockstep_core::sim::random::Probability;
+use lockstep_core::sim::rules::Rules;
 
 fn read(fields: &str) -> Scenario {
     let text = format!(r#"{{ "lockstep": 1, "lab": "raft"{fields} }}"#);

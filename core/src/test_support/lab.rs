@@ -1,0 +1,37 @@
+//! Private parts of sessions and of fault injection.
+
+use crate::lab::machine::Machine;
+use crate::lab::reader::EventReader;
+use crate::lab::view::EntryView;
+use crate::lab::{Lab, LabMonitor, LabView, Session};
+use crate::raft::Participant;
+use crate::sim::process::NodeId;
+use crate::sim::run::Run;
+
+pub use crate::lab::faults::fault::Fault;
+pub use crate::lab::faults::rng::{Apart, Rng};
+
+/// Returns the branches that a lab's fault injection should reach, as the lab lists them.
+pub fn branches(lab: Lab) -> &'static [&'static str] {
+    lab.fault_model().branches()
+}
+
+/// Returns the run at a session's cursor.
+pub fn session_run(session: &Session) -> &Run<Participant<Machine>, LabMonitor> {
+    session.history().run()
+}
+
+/// Returns the run that a reader replays.
+pub const fn reader_run(reader: &EventReader) -> &Run<Participant<Machine>, LabMonitor> {
+    reader.run()
+}
+
+/// Calls `Session::outline`.
+pub fn outline(session: &Session) -> LabView {
+    session.outline()
+}
+
+/// Calls `Session::log_entries`.
+pub fn log_entries(session: &Session, node: NodeId) -> impl Iterator<Item = EntryView> {
+    session.log_entries(node)
+}

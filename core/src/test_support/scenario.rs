@@ -1,0 +1,47 @@
+//! Private parts of links, exports and the gallery.
+
+use crate::lab::Lab;
+use crate::scenario::export::{self, mermaid};
+use crate::scenario::gallery::payloads;
+use crate::scenario::{Date, Problem, Source, link};
+
+pub use crate::scenario::gallery::short::steps;
+pub use crate::scenario::log::text;
+pub use crate::scenario::repair::{MAX_READ, repaired, sifted, unescaped};
+pub use crate::scenario::source::LONGEST_ADDRESS;
+
+/// The last line of a Mermaid diagram that was cut short.
+pub const CUT_SHORT: &str = mermaid::CUT_SHORT;
+
+/// The contents of `stories.bin`.
+pub const PAYLOADS: &[u8] = payloads::ALL;
+
+/// Copies the payloads of a lab's stories to `target`.
+pub const fn copy_payloads(lab: Lab, target: &mut [u8]) {
+    payloads::copy(lab, Some(target));
+}
+
+/// Calls `mermaid::escape`.
+pub fn escape(text: &str) -> String {
+    mermaid::escape(text)
+}
+
+/// Calls `export::comment`.
+pub fn comment(sign: &str, text: &str) -> String {
+    export::comment(sign, text)
+}
+
+/// Calls `link::written`.
+pub fn written(payload: &[u8]) -> String {
+    link::written(payload)
+}
+
+/// Calls `Date::parse`.
+pub fn parse_date(text: &str) -> Option<Date> {
+    Date::parse(text)
+}
+
+/// Calls `Source::check`.
+pub fn check_source(source: &Source) -> Result<(), Problem> {
+    source.check()
+}

@@ -1,0 +1,4 @@
+//! Analyses that work in every lab.
+
+mod conditions;
+mod shares;

@@ -1,0 +1,6 @@
+//! The record of a run's findings, and parts of Raft's checks.
+
+mod findings;
+mod heartbeats;
+mod ledger;
+mod majority;

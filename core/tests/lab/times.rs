@@ -1,0 +1,13 @@
+//! Percentiles of measured times.
+
+use lockstep_core::lab::times::Times;
+
+#[test]
+fn percentiles_are_times_that_were_measured() {
+    assert_eq!(Times::of(Vec::new()), Times::default());
+    let times = Times::of((1..=100).rev().collect());
+    let Times { count, p50_us, p95_us, p99_us, longest_us } = times;
+    assert_eq!((count, p50_us, p95_us, p99_us, longest_us), (100, 50, 95, 99, 100));
+    let one = Times::of(vec![7]);
+    assert_eq!((one.p50_us, one.p99_us), (7, 7));
+}

@@ -1,0 +1,5 @@
+//! The recording and the export of metrics.
+
+mod durations;
+mod prometheus;
+mod record;

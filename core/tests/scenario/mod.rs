@@ -1,0 +1,11 @@
+//! Scenario files, links, exports and the gallery.
+
+mod export;
+mod files;
+mod gallery;
+mod log;
+mod mermaid;
+mod payloads;
+mod repair;
+mod short_links;
+mod source;
