@@ -12,7 +12,7 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::browser::surroundings;
-use crate::saved::trail::{Entry, Step, with_edited_story};
+use crate::saved::trail::{Entry, Step};
 
 fn history() -> Option<History> {
     web_sys::window()?.history().ok()
@@ -22,13 +22,7 @@ fn history() -> Option<History> {
 #[must_use]
 pub fn visited() -> Option<Open> {
     let state = history().and_then(|history| history.state().ok());
-    let mut visit = visit(&state.unwrap_or_default());
-    if cfg!(development)
-        && let Open::Visit(Some(state), _) = &mut visit
-        && let Some(edited) = with_edited_story(state)
-    {
-        *state = edited;
-    }
+    let visit = visit(&state.unwrap_or_default());
     (visit != Open::Visit(None, String::new())).then_some(visit)
 }
 

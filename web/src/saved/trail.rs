@@ -158,6 +158,7 @@ impl Held {
 /// moment. Returns `None` for any other state.
 ///
 /// The state holds the whole run, so a reload after an edit would otherwise show the old story.
+/// The story's lab must have loaded.
 #[must_use]
 pub fn with_edited_story(state: &str) -> Option<String> {
     let Held { place, view } = Held::of_text(state.strip_prefix(FOLLOWS_FILE)?)?;

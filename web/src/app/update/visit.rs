@@ -13,7 +13,7 @@ use crate::app::update::open::{decoded, of_short, open, show, tell};
 use crate::exercise;
 use crate::find::{self, Shown};
 use crate::run::{Origin, stories};
-use crate::saved::trail::{Held, View};
+use crate::saved::trail::{Held, View, with_edited_story};
 use crate::story::{Telling, begins_at_a_step, is_story};
 
 /// Shows the run and the view that the entry's state holds, else what its address says.
@@ -23,7 +23,9 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     }
     let is_embedded = model.run.window.embed.is_some();
     let was_in_laboratory = model.trail.view == Some(View::Laboratory);
-    let held = state.and_then(Held::of_text);
+    let is_reload = cfg!(development) && model.trail.here.is_none();
+    let edited = state.filter(|_| is_reload).and_then(with_edited_story);
+    let held = edited.as_deref().or(state).and_then(Held::of_text);
     let list = Shown::of_fragment(fragment).filter(|_| !is_embedded);
     (model.dialog, model.find.shown) = (None, None);
     model.uncover();
