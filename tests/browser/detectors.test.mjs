@@ -3,8 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const crash = {
   lockstep: 1,
@@ -37,21 +36,6 @@ test("one detector after the other finds a crash out @quick", () =>
     assert.equal(await page.locator("#headline").innerText(), "n3 is down, detected by all");
     assert.equal(await page.locator(".detector-card .given-up").count(), 3);
     await shoot(page, "detectors-crash");
-  }));
-
-test("a card shows its node's local health penalty", () =>
-  withPage({ fresh: true }, async (page) => {
-    await open(page, { told: true, fragment: "#story=detector-bug-doubt-stays&step=3" });
-    await node(page, "n1").getByText("health penalty: 4 of 7").waitFor();
-    await seek(page, 0.4);
-    assert.match(await node(page, "n1").textContent(), /thinks/);
-  }));
-
-test("the chart shows the φ by which a node with a planted bug judges", () =>
-  withPage({ fresh: true }, async (page) => {
-    await open(page, { told: true, fragment: "#story=detector-bug-floor-ignored&step=3" });
-    await page.locator(".watch .reading").getByText("= 16.0").waitFor();
-    await page.locator(".watch").getByText("interval 100 ± 0 ms").waitFor();
   }));
 
 test("no message label hides the text of a card", () =>

@@ -389,7 +389,7 @@ pub fn names_of_labs(text: &str) -> Vec<Finding> {
             .fold(content, |content, standard| content.replace(standard, ""));
         let is_part = |letter: char| letter.is_alphanumeric() || letter == '_';
         for name in content.split(|letter| !is_part(letter)) {
-            if LABS.into_iter().flatten().any(|lab| parts_of(name).any(|part| part == *lab)) {
+            if parts_of(name).any(|part| LABS.into_iter().flatten().any(|lab| part == *lab)) {
                 found.push(Finding::new(line, format!("`{name}` names a lab")));
             }
         }

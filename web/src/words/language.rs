@@ -93,7 +93,7 @@ impl Language {
     pub fn own_name(self) -> &'static str {
         // Translators: not a translation of "English". Write your language's name, for the menu.
         let name = text!("English", context = "the name of this language, in this language");
-        debug_assert_eq!(name.0, LANGUAGE_NAME);
+        assert_eq!(name.0, LANGUAGE_NAME);
         self.0.map_or(name.english(), |_| self.translation(&[name.0], None).unwrap_or(self.tag()))
     }
 

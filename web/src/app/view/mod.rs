@@ -21,6 +21,8 @@ pub(crate) mod panel;
 pub(crate) mod paper;
 pub(crate) mod picker;
 pub(crate) mod practice;
+#[cfg(test)]
+pub(crate) mod rendered;
 pub(crate) mod run_bar;
 pub(crate) mod sentence;
 pub(crate) mod stage_card;

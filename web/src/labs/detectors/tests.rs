@@ -9,8 +9,9 @@ use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
-use crate::app::update::tests::{of_lab, open_file, page, seek};
+use crate::app::update::tests::{of_lab, open_file, page, seek, settle};
 use crate::app::update::update;
+use crate::app::view::rendered::Rendered;
 use crate::interventions::{Command, Deed};
 use crate::labs;
 use crate::labs::detectors::own;
@@ -145,4 +146,28 @@ fn a_story_about_one_detector_colours_the_timeline_by_it() {
     let shown = of_step(&model.shown());
     assert_eq!(shown.len(), 1);
     assert_eq!(chosen(&model.shown()), Some(shown[0]));
+}
+
+fn opened(link: &str) -> Model {
+    let mut model = page();
+    update(&mut model, Action::Open(Open::Link(link.to_owned())));
+    settle(&mut model);
+    model
+}
+
+#[test]
+fn a_card_shows_its_nodes_local_health_penalty() {
+    let mut model = opened("story=detector-bug-doubt-stays&step=3");
+    let card = |model: &Model| Rendered::of(model).text(".detector-card[data-node=n1]");
+    assert!(card(&model).contains("health penalty: 4 of 7"), "{}", card(&model));
+    seek(&mut model, 400_000);
+    assert!(card(&model).contains("thinks"), "{}", card(&model));
+}
+
+#[test]
+fn the_chart_shows_the_phi_by_which_a_node_with_a_planted_bug_judges() {
+    let shown = Rendered::of(&opened("story=detector-bug-floor-ignored&step=3"));
+    let (readings, chart) = (shown.texts(".watch .reading").concat(), shown.text(".watch"));
+    assert!(readings.contains("= 16.0"), "{readings}");
+    assert!(chart.contains("interval 100 ± 0 ms"), "{chart}");
 }
