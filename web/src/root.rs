@@ -24,6 +24,15 @@ pub struct Props {
     pub fetch: Fetch,
 }
 
+/// A message to the root component.
+#[derive(Debug)]
+pub enum Message {
+    /// An action for the model.
+    Act(Action),
+    /// A browser test's request to begin again with a new model, as after a load.
+    Restart,
+}
+
 /// The page.
 #[derive(Debug)]
 pub struct App {
@@ -33,18 +42,20 @@ pub struct App {
     dispatch: Callback<Action>,
     /// Whether other programs can see the page.
     is_published: bool,
-    /// How often there was something new to draw.
-    changes: u64,
+    /// Whether this model has been drawn.
+    is_drawn: bool,
+    /// The number of restarts so far.
+    restarts: u32,
     /// Listens as long as the page is there.
     _wheel: Option<EventListener>,
 }
 
 impl Component for App {
-    type Message = Action;
+    type Message = Message;
     type Properties = Props;
 
     fn create(context: &Context<Self>) -> Self {
-        let dispatch = context.link().callback(|action: Action| action);
+        let dispatch = context.link().callback(Message::Act);
         let mut model = Model::new(memory::recall(), surroundings::look());
         let embed = model.run.window.embed;
         model.languages = texts::published();
@@ -80,10 +91,26 @@ impl Component for App {
             }),
             None => dispatch,
         };
-        Self { model, runner, dispatch, is_published: false, changes: 0, _wheel: wheel }
+        Self {
+            model,
+            runner,
+            dispatch,
+            is_published: false,
+            is_drawn: false,
+            restarts: 0,
+            _wheel: wheel,
+        }
     }
 
-    fn update(&mut self, context: &Context<Self>, action: Action) -> bool {
+    fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
+        let Message::Act(action) = message else {
+            let mut old = std::mem::replace(self, <Self as Component>::create(context));
+            self.runner.adopt_worker(&mut old.runner);
+            // The language's texts came with the parts, which are not loaded again.
+            self.model.borrow_mut().preferences.language = old.model.borrow().preferences.language;
+            self.restarts = old.restarts + 1;
+            return true;
+        };
         let is_frame = matches!(action, Action::Frame(_));
         if is_frame {
             self.runner.frame_came();
@@ -99,7 +126,8 @@ impl Component for App {
         {
             // The run of the address is open. Not through what is drawn: an embedded page's API is
             // not narrowed.
-            chores.publish(&self.model, &context.link().callback(|action: Action| action));
+            let restart = context.link().callback(|()| Message::Restart);
+            chores.publish(&self.model, &context.link().callback(Message::Act), restart);
             self.is_published = true;
         }
         self.runner.catch_up();
@@ -111,15 +139,15 @@ impl Component for App {
         let is_new = !slice || !self.model.borrow().run.watch.is_judging();
         // Nor has a frame that leaves the cursor to a finger: that has just had the page drawn.
         let is_new = is_new && (!was_led || self.model.borrow().run.player.is_led);
-        self.changes += u64::from(is_new);
+        self.model.borrow_mut().changes += u64::from(is_new);
         is_new
     }
 
-    fn rendered(&mut self, context: &Context<Self>, first: bool) {
+    fn rendered(&mut self, context: &Context<Self>, _first: bool) {
         self.runner.drawn();
         // The run of an address comes first, and asks for the lazy UI when it is open.
-        if first && visits::visited().is_none() {
-            context.link().send_message(Action::Fetch(Part::LazyUi));
+        if !std::mem::replace(&mut self.is_drawn, true) && visits::visited().is_none() {
+            context.link().send_message(Message::Act(Action::Fetch(Part::LazyUi)));
         }
     }
 
@@ -131,11 +159,12 @@ impl Component for App {
             is_whole: lazy_ui().is_some(),
         };
         // For paper everything is made anew. Yew may put changes off until after the browser has
-        // printed, but never what is new.
-        let key = u8::from(self.model.borrow().run.window.prints);
+        // printed, but never what is new. A restart must drop the components' state, too.
+        let key = self.restarts * 2 + u32::from(self.model.borrow().run.window.prints);
+        let change = self.model.borrow().changes;
         html! {
             <ContextProvider<PageContext> {key} context={page.clone()}>
-                <Drawn model={Rc::clone(&self.model)} {page} change={self.changes} />
+                <Drawn model={Rc::clone(&self.model)} {page} {change} />
             </ContextProvider<PageContext>>
         }
     }

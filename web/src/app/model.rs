@@ -12,7 +12,7 @@ use lockstep_core::sim::choice::Ignored;
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
-use crate::app::update::{Arrivals, Opening};
+use crate::app::update::{Arrivals, Opening, is_looking};
 use crate::author::Author;
 use crate::branches::Branches;
 use crate::by_hand::Tray;
@@ -136,6 +136,10 @@ pub struct Model {
     pub speech: Speech,
     /// Parts of the program that are on their way.
     pub arrivals: Arrivals,
+    /// Whether a feature has read only a slice of the run, and goes on in the next frame.
+    pub is_reading: bool,
+    /// The number of updates that had something new to draw.
+    pub changes: u64,
 }
 
 /// A dialog.
@@ -389,6 +393,8 @@ impl Model {
             opening: Opening::default(),
             speech: Speech::default(),
             arrivals: Arrivals::default(),
+            is_reading: false,
+            changes: 0,
         }
     }
 
@@ -467,6 +473,23 @@ impl Model {
     pub fn takes_taps(&self) -> bool {
         let may_act = shows(self.run.window.embed, Control::Act);
         self.story.is_none() && may_act && crate::by_hand::awaits_tap(&self.run)
+    }
+
+    /// Tells whether a request is still to be carried out: a file to be read, a part to be loaded,
+    /// or a run to be replayed.
+    pub(crate) fn is_travelling(&self) -> bool {
+        self.run.session.is_travelling() || self.opening.awaits() || self.arrivals.is_awaited()
+    }
+
+    /// Tells whether the page has unfinished work that will change what it shows.
+    ///
+    /// Playing is no such work, and neither is a web worker's long computation.
+    pub(crate) fn has_pending_work(&self) -> bool {
+        let catches_up = self.is_reading
+            || self.run.watch.is_pending()
+            || self.branches.is_comparing()
+            || is_looking(self);
+        self.is_travelling() || self.arrivals.is_loading() || catches_up && !self.run.player.playing
     }
 
     /// Whether the page must be called at the next frame.

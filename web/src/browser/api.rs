@@ -114,9 +114,7 @@ impl<'a> State<'a> {
             branch: scene.branch,
             branches: scene.branches.len(),
             playing: model.run.player.playing,
-            travelling: model.run.session.is_travelling()
-                || model.opening.awaits()
-                || model.arrivals.is_awaited(),
+            travelling: model.is_travelling(),
             speed: model.run.player.speed.text(),
             origin: model.run.origin.name(),
             replay: match model.run.replay {
@@ -152,7 +150,7 @@ fn told(model: &Model, count: u64) -> Vec<Told> {
     events.iter().filter_map(tell).collect()
 }
 
-fn plain<T: Serialize>(value: &T) -> JsValue {
+pub(super) fn plain<T: Serialize>(value: &T) -> JsValue {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     value.serialize(&serializer).unwrap_or(JsValue::NULL)
 }
@@ -181,11 +179,22 @@ pub(crate) fn order(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>, act
 }
 
 /// Gives an object a function of one argument, which lives as long as the page.
-fn add(object: &js_sys::Object, name: &str, call: impl Fn(Argument) -> JsValue + 'static) {
+pub(super) fn add(
+    object: &js_sys::Object,
+    name: &str,
+    call: impl Fn(Argument) -> JsValue + 'static,
+) {
     let call = move |argument: JsValue| call(Argument::of(&argument));
     let closure = Closure::<dyn Fn(JsValue) -> JsValue>::new(call).into_js_value();
     // An object made a moment ago takes any property.
     let _ = js_sys::Reflect::set(object, &JsValue::from_str(name), &closure);
+}
+
+/// Makes an object a property of the window.
+pub(super) fn expose(name: &str, object: &js_sys::Object) {
+    if let Some(window) = web_sys::window() {
+        let _ = js_sys::Reflect::set(&window, &JsValue::from_str(name), object);
+    }
 }
 
 /// Publishes the page's API as `window.lockstep`, and hears the page around this one.
@@ -204,9 +213,7 @@ pub fn publish(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
         let model = Rc::clone(model);
         add(&object, question, move |argument| answer(&model.borrow(), question, &argument));
     }
-    if let Some(window) = web_sys::window() {
-        let _ = js_sys::Reflect::set(&window, &JsValue::from_str("lockstep"), &object);
-    }
+    expose("lockstep", &object);
     embedder::listen(model, dispatch);
     surroundings::announce("lockstep");
 }

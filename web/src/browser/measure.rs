@@ -30,6 +30,13 @@ fn pixels(length: f64) -> u32 {
     u32::try_from(whole(length)).unwrap_or(0)
 }
 
+impl Drop for Measure {
+    /// Stops the observer, which would otherwise call a closure that is gone.
+    fn drop(&mut self) {
+        self.observer.iter().for_each(ResizeObserver::disconnect);
+    }
+}
+
 impl Measure {
     /// For the timeline and for the stage.
     #[must_use]

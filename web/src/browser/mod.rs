@@ -12,6 +12,7 @@ pub(crate) mod finder;
 pub(crate) mod hidden_run;
 pub mod measure;
 pub mod memory;
+mod probe;
 pub mod runner;
 pub(crate) mod script;
 pub mod surroundings;
@@ -46,8 +47,13 @@ pub trait Chores: Debug + Sync {
     /// Reads dropped files and folders as hand-ins if marking is shown. `false`: it is not.
     fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool;
 
-    /// Shows the page to other programs, and tells it its own address.
-    fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>);
+    /// Shows the page to other programs and to the tests, and tells it its own address.
+    fn publish(
+        &self,
+        model: &Rc<RefCell<Model>>,
+        dispatch: &Callback<Action>,
+        restart: Callback<()>,
+    );
 }
 
 /// All that the browser does.
@@ -70,13 +76,19 @@ impl Chores for AllChores {
         crate::marking::files::take_dropped(dropped, dispatch.reform(Action::Marking))
     }
 
-    fn publish(&self, model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
+    fn publish(
+        &self,
+        model: &Rc<RefCell<Model>>,
+        dispatch: &Callback<Action>,
+        restart: Callback<()>,
+    ) {
         let address = surroundings::for_others(surroundings::plain_address() + "#");
         address.trim_end_matches('#').clone_into(&mut model.borrow_mut().saved.address);
         memory::recall_progress(&mut model.borrow_mut().find.progress);
         if model.borrow().run.window.embed.is_none() {
             work::follow_lists(dispatch);
         }
+        probe::publish(model, restart);
         api::publish(model, dispatch);
     }
 }

@@ -96,6 +96,11 @@ impl Runner {
         }
     }
 
+    /// Takes over another runner's web worker if it is idle, which saves starting one.
+    pub fn adopt_worker(&mut self, other: &mut Self) {
+        self.worker = other.worker.take_if(|worker| !worker.is_busy());
+    }
+
     /// A frame that was asked for has come.
     pub fn frame_came(&mut self) {
         (self.frame, self.later) = (None, None);

@@ -139,6 +139,11 @@ impl Watch {
         self.running.is_some()
     }
 
+    /// Tells whether a slice has been asked for and is not done yet.
+    pub(crate) const fn is_pending(&self) -> bool {
+        self.is_asked
+    }
+
     /// Whether a slice is to be asked for now. True once until [`Self::work`] is called.
     pub fn asks(&mut self, session: &Session) -> bool {
         let idle = self.is_asked || session.is_travelling();

@@ -34,6 +34,11 @@ impl Arrivals {
         self.waiting.iter().any(|(part, action)| self.asked.contains(part) && is_request(action))
     }
 
+    /// Tells whether a part is on its way, even if no action waits for it.
+    pub(crate) const fn is_loading(&self) -> bool {
+        !self.asked.is_empty()
+    }
+
     /// Whether the run that the page's address names is still on its way.
     #[must_use]
     pub fn is_visited(&self) -> bool {
@@ -212,6 +217,27 @@ mod tests {
         let fetch = [Effect::Fetch(Part::LazyUi)];
         assert_eq!(update(&mut model, Action::Fetch(Part::LazyUi)), fetch);
         assert!(!model.arrivals.is_awaited());
+    }
+
+    #[test]
+    fn work_is_pending_until_a_part_has_arrived_and_a_seek_has_ended() {
+        let mut model = page();
+        assert!(!model.has_pending_work());
+        update(&mut model, Action::Fetch(Part::Judge));
+        assert!(model.has_pending_work());
+        update(&mut model, Action::Arrived(Part::Judge));
+        assert!(!model.has_pending_work());
+
+        update(&mut model, Action::Play(Play::Seek(600_000_000)));
+        assert!(model.has_pending_work());
+        for frame in 0..10_000 {
+            if model.has_pending_work() {
+                update(&mut model, Action::Frame(f64::from(frame) * 16.0));
+                update(&mut model, Action::Judge);
+            }
+        }
+        assert!(!model.has_pending_work());
+        assert_eq!(model.run.scene.moment.time_us, 600_000_000);
     }
 
     #[test]

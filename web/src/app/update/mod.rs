@@ -125,6 +125,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     goes_on |= features::branches::keep_up(model);
     goes_on |= metrics::update::measure(&mut model.metrics, &model.run, model.branches.other());
     goes_on |= side_by_side::update::keep_up(&mut model.side_by_side, &mut model.run);
+    model.is_reading = goes_on;
     ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
