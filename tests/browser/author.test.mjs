@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, remembered, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -88,8 +88,7 @@ test("a note is dragged along the timeline, and a draft survives a reload @quick
     assert.ok(moved > 1.43 && moved < 1.5, `${moved} s`);
     await page.keyboard.press("Delete");
     await page.getByRole("button", { name: "Undo" }).click();
-    await waitFor(page, () => history.state?.startsWith("own "));
-    await page.waitForTimeout(1_000);
+    await remembered(page);
     await page.reload();
     await page.locator(".sentence", { hasText: "This is mine." }).waitFor();
   }));

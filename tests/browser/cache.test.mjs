@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
-import { eachStep, openStory, settled } from "./legibility.mjs";
+import { assertAccessible, open, seek, settled, shoot, show, state, waitFor, withPage } from "./harness.mjs";
+import { eachStep, openStory } from "./legibility.mjs";
 
 // Two caches that share x; then one of them writes it. Every message takes 10 ms.
 const upgrade = {

@@ -33,7 +33,7 @@ const MARKS = [
 ];
 
 const onPhone = (use) =>
-  withPage({ width: 390, height: 844, hasTouch: true, fresh: true, reducedMotion: "reduce" }, async (page) => {
+  withPage({ width: 390, height: 844, hasTouch: true, fresh: true }, async (page) => {
     await open(page, { told: true });
     const visit = async (story, step) => {
       await tell(page, story);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GOSSIP, runOf } from "./code-links.mjs";
-import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const file = (code) => JSON.stringify({ lockstep: 1, lab: "code", config: { code }, until: "300ms" });
 
@@ -17,7 +17,7 @@ async function run(page, code) {
 const sentences = (page) => page.evaluate(() => globalThis.lockstep.events(2_000).map(({ text }) => text));
 
 test("a link with code has the command line's digest, and only such a link fetches the engine @quick", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     const fetched = [];
     page.context().on("request", (request) => request.url().endsWith("engine.wasm") && fetched.push(request.url()));
     const { link, digest, steps } = await runOf(GOSSIP);
@@ -84,7 +84,7 @@ test("markup in names, values, console lines and errors stays text", () =>
   }));
 
 test("an engine that does not come is asked for again", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     const { link } = await runOf(GOSSIP);
     await open(page);
     for (const name of [/engine\.js/, /engine\.wasm/]) await page.route(name, (route) => route.abort(), { times: 1 });

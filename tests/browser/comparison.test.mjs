@@ -2,10 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, started, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, open, settled, shoot, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
-const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
+const laptop = { width: 1280, height: 720, fresh: true };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -49,7 +48,7 @@ test("a story shows its verdicts step by step, and Back returns from one of its 
   }));
 
 test("changed faults give a new table, which a reload brings back", () =>
-  withPage({ ...phone, permissions: ["clipboard-write"] }, async (page) => {
+  withOwnPage({ ...phone, permissions: ["clipboard-write"] }, async (page) => {
     // An edit or a reload ends the figures' web worker. A busy worker reports the end of its download late, and the browser
     // calls the download aborted if the worker is ended before that.
     const downloads = [];

@@ -12,7 +12,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Browser, Builder, Capabilities } from "selenium-webdriver";
 import { findFreePort } from "selenium-webdriver/net/portprober.js";
 import { DriverService } from "selenium-webdriver/remote/index.js";
-import { withPage } from "./harness.mjs";
+import { withOwnPage } from "./harness.mjs";
 
 const { LOCKSTEP_GECKODRIVER: geckodriver, LOCKSTEP_WEBKIT_DRIVER: webkitDriver } = process.env;
 
@@ -68,7 +68,7 @@ const withWebKit = async (use) => {
 };
 
 const withChromium = (use) =>
-  withPage({ width: 1000, height: 800 }, async (page, complaints) => {
+  withOwnPage({ width: 1000, height: 800 }, async (page, complaints) => {
     const runIn = (nth) => (what, ...given) => page.frames()[nth].evaluate(`(${what})(...${JSON.stringify(given)})`);
     const result = await use({
       open: (url) => page.goto(url),

@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 
-const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
+const laptop = { width: 1280, height: 720, fresh: true };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
 const clipboard = { permissions: ["clipboard-read", "clipboard-write"] };
 
@@ -243,7 +243,7 @@ test("the lists show which stories were seen and how the guesses went, until tha
   }));
 
 test("the end of the tour says whether every part was seen", () =>
-  withPage(laptop, async (page) => {
+  withOwnPage(laptop, async (page) => {
     const finish = async () => {
       await page.goto("about:blank");
       await open(page, { fragment: "#tour=10", told: true });

@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
-const projector = { width: 1280, height: 720, reducedMotion: "reduce" };
-const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
+const projector = { width: 1280, height: 720 };
+const phone = { width: 390, height: 844, hasTouch: true };
 
 async function openFile(page, path, told) {
   await open(page, { told });

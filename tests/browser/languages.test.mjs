@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLanguage, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLanguage, open, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints } from "./host.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -23,7 +23,7 @@ const drop = (page, files) =>
   }, files);
 
 test("the browser's language is shown, and no other is downloaded until the menu asks for it @quick", () =>
-  withPage({ language: "zh-CN", fresh: true }, async (page) => {
+  withOwnPage({ language: "zh-CN", fresh: true }, async (page) => {
     const requested = requestedTexts(page);
     await open(page, { told: true });
     assert.equal(await shownLanguage(page), "zh");
@@ -39,7 +39,7 @@ test("the browser's language is shown, and no other is downloaded until the menu
   }));
 
 test("the address sets the language for one visit, and the menu overrules it", () =>
-  withPage({ fresh: true }, async (page, complaints) => {
+  withOwnPage({ fresh: true }, async (page, complaints) => {
     const requested = requestedTexts(page);
     await open(page, { told: true, url: `${site.subPathUrl}?lang=tlh` });
     assert.deepEqual([await shownLanguage(page), requested], ["en", []]);
@@ -54,7 +54,7 @@ test("the address sets the language for one visit, and the menu overrules it", (
   }));
 
 test("a language whose files do not come falls back to English", () =>
-  withPage({ language: "zh", fresh: true }, async (page, complaints) => {
+  withOwnPage({ language: "zh", fresh: true }, async (page, complaints) => {
     await page.route(/\/texts-/, (route) => route.abort());
     await open(page, { told: true });
     await button(page, "Start the election").waitFor();
@@ -67,7 +67,7 @@ test("a language whose files do not come falls back to English", () =>
   }));
 
 test("dropped catalogues are shown as text, in their tab only", () =>
-  withPage({ fresh: true }, async (page, complaints) => {
+  withOwnPage({ fresh: true }, async (page, complaints) => {
     await open(page, { told: true });
     const caption = await page.locator(".sentence").innerText();
     await drop(page, {
@@ -86,7 +86,7 @@ test("dropped catalogues are shown as text, in their tab only", () =>
   }));
 
 test("Chinese is searched without spaces, and the keys of an input method are no shortcuts", () =>
-  withPage({ language: "zh", fresh: true }, async (page) => {
+  withOwnPage({ language: "zh", fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#find" });
     const field = page.locator(".finder [role=search] input");
     await field.fill("领导者崩溃");
@@ -100,7 +100,7 @@ test("Chinese is searched without spaces, and the keys of an input method are no
   }));
 
 test("the web worker answers in the page's language", () =>
-  withPage({ language: "zh" }, async (page) => {
+  withOwnPage({ language: "zh" }, async (page) => {
     await open(page);
     await drop(page, { "run.json": '{ "lockstep": 1, "lab": "raft", "sed": 3 }' });
     await page.locator(".notice", { hasText: /第 1 行/ }).waitFor();

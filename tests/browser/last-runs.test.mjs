@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseLab, chooseLanguage, chooseScenario, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, chooseLanguage, chooseScenario, open, remembered, seek, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -25,7 +25,7 @@ async function shows(page, run) {
     const state = globalThis.lockstep.state();
     return !state.travelling && Object.entries(run).every(([name, value]) => state[name] === value);
   };
-  await page.waitForFunction(same, run, { timeout: 5_000 }).catch(() => {});
+  await waitFor(page, same, run).catch(() => {});
   assert.deepEqual(await here(page), run);
 }
 
@@ -53,15 +53,26 @@ test("after a reload everything is as it was @quick", () =>
     await started(page);
     await shows(page, run);
     await page.getByRole("button", { name: "Lab: Raft › Leader crash" }).waitFor();
-    const told = await page.evaluate(() => history.state);
     await seek(page, 0.9);
     const moved = await here(page);
-    // Deeds are taken down at once; where the cursor is, within half a second.
-    await waitFor(page, (told) => history.state !== told, told);
-    await page.waitForTimeout(600);
+    await remembered(page);
     await page.reload();
     await started(page);
     await shows(page, moved);
+  }));
+
+test("a reload shows the story of a lab that has to be loaded first @quick", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { told: true, fragment: "#course" });
+    await page.locator('.finder a[href^="#story=lock-"]').first().dispatchEvent("click");
+    await page.locator(".told .bar .lab").last().click();
+    await remembered(page);
+    const run = await here(page);
+    assert.match(run.origin, /^lock-/);
+    await page.reload();
+    await started(page);
+    await shows(page, run);
+    await page.locator(".stage-card").waitFor();
   }));
 
 test("Back brings a run back at its moment, and Forward the next one", () =>
@@ -202,7 +213,7 @@ for (const [name, deny] of [
   }],
 ]) {
   test(`where the browser's memory ${name}, it is said once, and Back works`, () =>
-    withPage({}, async (page) => {
+    withOwnPage({}, async (page) => {
       await page.addInitScript(deny);
       await open(page);
       await page.keyboard.press("1");
@@ -223,7 +234,7 @@ for (const [name, deny] of [
 }
 
 test("within another page neither the history nor the memory is touched", () =>
-  withPage({ fresh: true }, async (page) => {
+  withOwnPage({ fresh: true }, async (page) => {
     await open(page, { url: `${site.url}?embed&controls=act` });
     await seek(page, 0.5);
     await page.keyboard.press("1");
@@ -231,7 +242,6 @@ test("within another page neither the history nor the memory is touched", () =>
     await page.waitForSelector(".server.down");
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "raft", seed: 7 }));
     await waitFor(page, () => globalThis.lockstep.state().seed === "7");
-    await page.waitForTimeout(700);
     // One entry is the blank page that the window began with.
     const seen = await page.evaluate(() => [history.length, history.state, localStorage.length]);
     assert.deepEqual(seen, [2, null, 0]);
@@ -305,8 +315,9 @@ test("what is asked for after a file is done in that file", () =>
     // Of two files the later one is opened, and a link that comes later still takes their place.
     assert.equal((await after(file(74), ["open", file(75)], ["seek", 0.2])).seed, "75");
     const link = await page.evaluate(() => globalThis.lockstep.link());
+    const answers = await page.evaluate(() => globalThis.workerMessages);
     await after(file(76), ["open", link]);
-    await page.waitForTimeout(500);
+    await waitFor(page, (before) => globalThis.workerMessages > before, answers);
     assert.equal((await state(page)).seed, "75");
     // A file that cannot be read leaves the run where it is.
     const { time_us } = await state(page);

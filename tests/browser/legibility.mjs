@@ -2,6 +2,7 @@
 
 import { readdir, readFile } from "node:fs/promises";
 import { STORY_FOLDERS } from "./story-folders.mjs";
+import { settled } from "./waiting.mjs";
 
 // All stories: { name, lab, text }, where the text is that of the scenario file.
 export const STORIES = [];
@@ -11,17 +12,6 @@ for (const folder of STORY_FOLDERS) {
     STORIES.push({ name: file.replace(".json", ""), lab: JSON.parse(text).lab ?? "raft", text });
   }
 }
-
-// Waits until the run is where it was sent, and drawn there at the size of its room.
-export const settled = (page) =>
-  page.evaluate(async () => {
-    const frame = () => new Promise(requestAnimationFrame);
-    do await frame();
-    while (globalThis.lockstep.state().travelling);
-    // One frame to be drawn in, and one in which a room that has changed is measured.
-    await frame();
-    await frame();
-  });
 
 // Opens a story in the view that the page is in, and says whether the page could read it.
 export async function openStory(page, name) {

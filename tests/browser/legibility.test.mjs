@@ -12,7 +12,7 @@ const SAMPLE = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-l
 const projector = { width: 1280, height: 720 };
 
 const inStories = (window, use) =>
-  withPage({ ...window, fresh: true, reducedMotion: "reduce" }, async (page) => {
+  withPage({ ...window, fresh: true }, async (page) => {
     await open(page, { told: true });
     await use(page);
   });

@@ -3,8 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, commandLine, hold, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
 import { IS_ALL, sampleOf } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -25,7 +24,7 @@ for (const [kind, fragment] of [
   ["full", () => commandLine("link", DEADLOCK)],
 ]) {
   test(`a ${kind} link shows progress, and plays before anything else is requested`, () =>
-    withPage({ ...visitor, reducedMotion: "reduce" }, async (page) => {
+    withOwnPage(visitor, async (page) => {
       const requested = [];
       page.on("request", (request) => requested.push(request.url()));
       const stages = [];
@@ -46,7 +45,7 @@ for (const [kind, fragment] of [
 }
 
 test("a tap before the lazy UI has loaded is carried out when it is there", () =>
-  withPage(visitor, async (page) => {
+  withOwnPage(visitor, async (page) => {
     const release = await hold(page, LAZY_UI);
     await page.goto(`${site.url}#story=first-election&step=3`);
     await page.locator(".server.leader").click();
@@ -56,7 +55,7 @@ test("a tap before the lazy UI has loaded is carried out when it is there", () =
   }));
 
 test("a question is answered by a tap before the lazy UI has loaded", () =>
-  withPage({ ...visitor, reducedMotion: "reduce" }, async (page) => {
+  withOwnPage(visitor, async (page) => {
     await hold(page, LAZY_UI);
     await page.goto(`${site.url}#story=first-election`);
     await page.locator(".server").last().click();
@@ -65,13 +64,13 @@ test("a question is answered by a tap before the lazy UI has loaded", () =>
   }));
 
 test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
-  const link = await withPage({}, async (page) => {
+  const link = await withOwnPage({}, async (page) => {
     await open(page);
     await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "config": { "bugs": ["vote_twice"] } }'));
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");
     return page.evaluate(() => globalThis.lockstep.link());
   });
-  await withPage(visitor, async (page) => {
+  await withOwnPage(visitor, async (page) => {
     const release = await hold(page, LAZY_UI);
     await page.goto(link);
     await page.getByRole("button", { name: "Play" }).click();
@@ -88,13 +87,13 @@ test("a shared run plays in the laboratory before the lazy UI has loaded, and go
 });
 
 test("a link to a quiz opens once the lazy UI has loaded", () =>
-  withPage(visitor, async (page) => {
+  withOwnPage(visitor, async (page) => {
     await page.goto(`${site.url}#tour=9`);
     await page.getByText("Can you find the planted bug?").first().waitFor();
   }));
 
 test("a link whose lab does not load says so, and opens when it is asked for again", () =>
-  withPage(visitor, async (page, complaints) => {
+  withOwnPage(visitor, async (page, complaints) => {
     await page.route(/_split_locks/, (route) => route.abort());
     await page.goto(`${site.url}#story=lock-opposite-order`);
     await started(page);
@@ -130,8 +129,8 @@ function told(expected) {
 
 for (const folder of STORY_FOLDERS) {
   test(`the viewer tells stories as the whole page does: ${folder.pathname.split("/").at(-3)}`, async () => {
-    const window = { ...visitor, reducedMotion: "reduce" };
-    const expected = await withPage(window, async (page) => {
+    const window = { ...visitor };
+    const expected = await withOwnPage(window, async (page) => {
       await open(page, { told: true });
       const texts = new Map();
       for (const link of await linksIn(folder)) {
@@ -143,7 +142,7 @@ for (const folder of STORY_FOLDERS) {
       return texts;
     });
     assert.ok(expected.size > 0);
-    await withPage(window, async (page) => {
+    await withOwnPage(window, async (page) => {
       await hold(page, LAZY_UI);
       for (const [link, text] of expected) {
         await page.goto(site.url + link);

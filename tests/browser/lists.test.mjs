@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, started, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, site, started, withOwnPage, withPage } from "./harness.mjs";
 
-const PHONE = { width: 390, height: 844, fresh: true, hasTouch: true, reducedMotion: "reduce" };
+const PHONE = { width: 390, height: 844, fresh: true, hasTouch: true };
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const titles = (page) => page.locator(".my-list-item bdi").allInnerTexts();
@@ -74,7 +74,7 @@ async function follow(page, link) {
 test("a list is handed out, followed on a phone, and marked as on the command line @quick", () =>
   withPage({ fresh: true }, async (page) => {
     const link = await handOut(page);
-    const text = `Ayu ${await withPage(PHONE, (phone) => follow(phone, link))}\n`;
+    const text = `Ayu ${await withOwnPage(PHONE, (phone) => follow(phone, link))}\n`;
     await page.locator(".my-list").getByRole("button", { name: "Mark a class" }).click();
     await page.getByLabel("Choose files").setInputFiles({ name: "standard input", mimeType: "text/plain", buffer: Buffer.from(text) });
     await page.getByRole("heading", { name: "0 of 1 student solved every task." }).waitFor();

@@ -3,8 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, chooseLab, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
 const opposite = {

@@ -30,7 +30,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
 }
 
 test("a token travels along its arrow, and opens its cache's menu @quick", () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
+  withPage({ width: 1280, height: 720, reducedMotion: "no-preference" }, async (page) => {
     const choices = [{ at: "5ms", client: "n1", read: "x" }, { at: "50ms", client: "n1", write: ["x", 1] }];
     await open(page);
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "cache", choices }));

@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { GOSSIP, runOf } from "./code-links.mjs";
-import { open, site, started, waitFor, withPage } from "./harness.mjs";
+import { until } from "./drivers.mjs";
+import { open, site, started, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints, build, builds, withHost } from "./host.mjs";
 
 const WITH_WORKER = { serviceWorkers: "allow" };
@@ -35,7 +36,7 @@ async function readFile(page) {
 
 for (const [where, url] of Object.entries({ "a host's root": site.url, "a folder": site.subPathUrl })) {
   test(`once opened from ${where}, the page works without a network`, () =>
-    withPage(WITH_WORKER, async (page) => {
+    withOwnPage(WITH_WORKER, async (page) => {
       await open(page, { url });
       await kept(page);
       await page.context().setOffline(true);
@@ -51,7 +52,7 @@ for (const [where, url] of Object.entries({ "a host's root": site.url, "a folder
 }
 
 test("the JavaScript engine is kept only once it has been used, and then works without a network", () =>
-  withPage(WITH_WORKER, async (page) => {
+  withOwnPage(WITH_WORKER, async (page) => {
     const hasEngine = async () => {
       const requests = await (await caches.open((await caches.keys())[0])).keys();
       return requests.some(({ url }) => url.endsWith("/engine.wasm"));
@@ -69,7 +70,7 @@ test("the JavaScript engine is kept only once it has been used, and then works w
   }));
 
 test("the visitor's language is kept, and no other", () =>
-  withPage({ ...WITH_WORKER, language: "zh" }, async (page, complaints) => {
+  withOwnPage({ ...WITH_WORKER, language: "zh" }, async (page, complaints) => {
     const languages = async () => {
       const requests = await (await caches.open((await caches.keys())[0])).keys();
       return requests.flatMap(({ url }) => /\w+(?=\/rest\.txt)/.exec(url) ?? []).join();
@@ -95,7 +96,7 @@ const added = (page) => {
 
 test("so does a page to which the host adds scripts of its own", async () => {
   await withHost(await build("one"), (host) =>
-    withPage(WITH_WORKER, async (page, complaints) => {
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
       host.altered = added;
       host.files.set("counter.js", Buffer.from("globalThis.counted = true;"));
       await open(page, { url: host.url });
@@ -118,7 +119,7 @@ const failures = {
 for (const [failure, broken] of Object.entries(failures)) {
   test(`if the host ${failure}, the cached page opens a link`, async () => {
     await withHost(await build("one"), (host) =>
-      withPage(WITH_WORKER, async (page, complaints) => {
+      withOwnPage(WITH_WORKER, async (page, complaints) => {
         await open(page, { url: host.url });
         await kept(page);
         host.broken = broken;
@@ -134,7 +135,7 @@ test("a host that serves the page only as index.html is not needed again", async
   const files = await build("one");
   files.set("index.html", files.get("")).delete("");
   await withHost(files, (host) =>
-    withPage(WITH_WORKER, async (page, complaints) => {
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
       await open(page, { url: `${host.url}index.html` });
       await kept(page);
       host.down = true;
@@ -148,7 +149,7 @@ test("a host that serves the page only as index.html is not needed again", async
 test("of two versions, the page and its engine are always of the same", async () => {
   const [one, two] = await Promise.all([build("one"), build("two")]);
   await withHost(one, (host) =>
-    withPage(WITH_WORKER, async (page, complaints) => {
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
       await open(page, { url: host.url });
       await kept(page);
       assert.deepEqual(await builds(page), ["one", "one"]);
@@ -174,19 +175,13 @@ test("of two versions, the page and its engine are always of the same", async ()
       await started(page);
       assert.deepEqual(await builds(page), ["two", "two"]);
       await waitUntil(page, waits);
-      // The old worker is there as long as its page is. Then the new one takes its place; unless the next page comes
-      // before the browser has seen to that, and is the old one's, too.
+      // The old worker is there as long as its page is. Then the new one takes its place.
       const context = page.context();
       await page.close();
-      const reopened = async (pages) => {
-        await new Promise((done) => setTimeout(done, 1000));
-        const next = await context.newPage();
-        await open(next, { url: host.url });
-        if (pages === 0 || !(await next.evaluate(waits))) return next;
-        await next.close();
-        return reopened(pages - 1);
-      };
-      const next = await reopened(10);
+      const hasTakenOver = () => !globalThis.registration.waiting && globalThis.serviceWorker.state === "activated";
+      await until(() => context.serviceWorkers().at(-1).evaluate(hasTakenOver));
+      const next = await context.newPage();
+      await open(next, { url: host.url });
       await waitUntil(next, async () => (await caches.keys()).length === 1);
       host.down = true;
       await next.reload();
@@ -200,7 +195,7 @@ test("of two versions, the page and its engine are always of the same", async ()
 test("an open page has its files, however many versions have come since", async () => {
   const [one, two, three] = await Promise.all(["one", "two", "three"].map(build));
   await withHost(one, (host) =>
-    withPage(WITH_WORKER, async (page, complaints) => {
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
       await open(page, { url: host.url });
       await kept(page);
       host.files = two;
@@ -225,7 +220,7 @@ for (const [what, serviceWorkers] of [["a service worker", "allow"], ["no servic
   test(`with ${what}, a page that the browser has kept gives way to the new version`, async () => {
     const [one, two] = await Promise.all([build("one"), build("two")]);
     await withHost(one, (host) =>
-      withPage({ serviceWorkers }, async (page, complaints) => {
+      withOwnPage({ serviceWorkers }, async (page, complaints) => {
         host.caching = keepsPages;
         await open(page, { url: host.url });
         if (serviceWorkers === "allow") await kept(page);
@@ -298,7 +293,7 @@ test("a link to the page has a picture once the page has a home", async () => {
 });
 
 test("where there are no service workers, the page works all the same", () =>
-  withPage(WITH_WORKER, async (page) => {
+  withOwnPage(WITH_WORKER, async (page) => {
     await page.addInitScript(() => {
       Object.defineProperty(Navigator.prototype, "serviceWorker", {
         get() {

@@ -1,6 +1,6 @@
-// No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is checked, in one language for
-// each window. With LOCKSTEP_ALL it checks all stories in English and Indonesian, and with LOCKSTEP_STORIES those whose names match that
-// regular expression. LOCKSTEP_LANGUAGE selects one language, whose fonts must be installed.
+// No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is checked, in some of the
+// languages and fonts. With LOCKSTEP_ALL it checks all stories in all of them, and with LOCKSTEP_STORIES those whose names match that
+// regular expression. LOCKSTEP_LANGUAGE selects one language.
 // LOCKSTEP_SHOTS receives a screenshot of each step that has a finding.
 
 import assert from "node:assert/strict";
@@ -10,8 +10,8 @@ import { STORIES, eachStep, goToStep, tell } from "./legibility.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { IS_ALL } from "./sample.mjs";
 
-const PHONE = { name: "phone", size: { width: 390, height: 844, hasTouch: true }, sampleLanguage: "id" };
-const DESK = { name: "desk", size: { width: 1280, height: 720 }, sampleLanguage: "en" };
+const PHONE = { name: "phone", size: { width: 390, height: 844, hasTouch: true }, sample: [["id", "dejavu"], ["zh", "noto"]] };
+const DESK = { name: "desk", size: { width: 1280, height: 720 }, sample: [["en", "dejavu"], ["id", "noto"]] };
 
 // The tour, and the fullest pictures of each lab.
 const SAMPLE = `^(${[
@@ -30,23 +30,24 @@ const pattern = process.env.LOCKSTEP_STORIES ?? (IS_ALL ? "" : SAMPLE);
 const chosen = STORIES.map(({ name }) => name).filter((name) => name.match(pattern));
 
 const inStories = (options, use) =>
-  withPage({ ...options, fresh: true, reducedMotion: "reduce" }, async (page) => {
+  withPage({ ...options, fresh: true }, async (page) => {
     await open(page, { told: true });
     await use(page);
   });
 
-for (const { name, size, sampleLanguage } of [PHONE, DESK]) {
-  const usual = pattern === SAMPLE ? [sampleLanguage] : ["en", "id"];
-  for (const language of process.env.LOCKSTEP_LANGUAGE ? [process.env.LOCKSTEP_LANGUAGE] : usual) {
-    test(`all text can be read at the steps of stories (${name}, ${language})`, () =>
-      inStories({ ...size, language }, async (page) => {
+for (const { name, size, sample } of [PHONE, DESK]) {
+  const languages = process.env.LOCKSTEP_LANGUAGE ? [process.env.LOCKSTEP_LANGUAGE] : ["en", "id", "zh"];
+  const all = languages.flatMap((language) => [[language, "dejavu"], [language, "noto"]]);
+  for (const [language, font] of pattern === SAMPLE && languages.length > 1 ? sample : all) {
+    test(`all text can be read at the steps of stories (${name}, ${language}, ${font})`, () =>
+      inStories({ ...size, language, font }, async (page) => {
         assert.ok(chosen.length > 0, "no story has such a name");
         const findings = [];
         for (const story of chosen) {
           await tell(page, story);
           await eachStep(page, async (step) => {
             const found = await findUnreadable(page);
-            if (found.length > 0) await shoot(page, `overlaps-${story}-${step}-${name}-${language}`);
+            if (found.length > 0) await shoot(page, `overlaps-${story}-${step}-${name}-${language}-${font}`);
             findings.push(...found.map((finding) => `${story}, step ${step}: ${finding}`));
           });
         }

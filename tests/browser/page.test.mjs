@@ -4,8 +4,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseLanguage, chooseScenario, open, seek, shoot, show, showTab, site, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, choose, chooseLanguage, chooseScenario, open, seek, settled, shoot, show, showTab, site, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -128,7 +127,7 @@ test("a bad link says what is wrong and leaves the run as it was", () =>
   }));
 
 test("where the browser will not copy, the link is shown to be copied", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     await page.addInitScript(() => {
       Object.defineProperty(Navigator.prototype, "clipboard", { value: { writeText: () => Promise.reject(new Error()) } });
     });
@@ -190,12 +189,10 @@ test("Space plays after a click or the choice of a story, and presses what was r
     const story = async () => {
       await show(page, "run");
       await page.getByLabel("Scenario").click();
-      // The browser's own list opens and closes in its own time, and no event tells when.
-      const listMoves = () => page.waitForTimeout(500);
-      await listMoves();
+      await page.locator("select:open").waitFor();
       for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);
       await waitFor(page, () => globalThis.lockstep.state().origin === "split-vote");
-      await listMoves();
+      await page.locator("select:open").waitFor({ state: "detached" });
     };
     for (const touch of [() => server(page, "n2").click(), () => back.click(), story]) {
       await touch();
@@ -418,7 +415,7 @@ test("a run is said to lose as many messages as it was set to", () =>
 const STEPS_A_FRAME = 20_000;
 
 test("at a hundred times real time, nine servers under load, a frame's work is bounded", (t) =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
+  withPage({ width: 1440, height: 900, reducedMotion: "no-preference" }, async (page) => {
     await open(page);
     const config = { servers: 9, clients: 4, load: { every: "50ms" } };
     const scenario = { lockstep: 1, lab: "raft", seed: 5, until: "600s", config };

@@ -3,8 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
-import { assertAccessible, choose, open, publishAt, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, choose, open, publishAt, seek, settled, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const HOME = "https://a.example/course/";
 
@@ -47,7 +46,7 @@ const handout = () => {
 };
 
 test("a story prints each step with its picture, the answers, and a code that leads back @quick", () =>
-  withPage({ theme: "dark", fresh: true }, async (page) => {
+  withOwnPage({ theme: "dark", fresh: true }, async (page) => {
     await publishAt(page, HOME);
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
@@ -106,7 +105,7 @@ test("a run prints its messages before its cursor, where they were sent", () =>
   }));
 
 test("the code for a wall holds the link of the step", () =>
-  withPage({ width: 1280, height: 720, fresh: true, permissions: ["clipboard-write"] }, async (page) => {
+  withOwnPage({ width: 1280, height: 720, fresh: true, permissions: ["clipboard-write"] }, async (page) => {
     await publishAt(page, HOME);
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
     await page.getByRole("button", { name: "Share" }).click();
@@ -118,7 +117,7 @@ test("the code for a wall holds the link of the step", () =>
   }));
 
 test("where only this computer can open the page, handout and wall say so instead of showing a code", () =>
-  withPage({ fresh: true, permissions: ["clipboard-write"] }, async (page) => {
+  withOwnPage({ fresh: true, permissions: ["clipboard-write"] }, async (page) => {
     await publishAt(page, null);
     await open(page, { fragment: "#story=minority-leader", told: true });
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
@@ -139,7 +138,7 @@ test("where only this computer can open the page, handout and wall say so instea
 
 test("the printed list of stories sends nobody to an address of this computer", async () => {
   for (const [home, expected] of [[HOME, `open ${HOME} followed by`], [null, "works only on the computer that serves it"]]) {
-    await withPage({ fresh: true }, async (page) => {
+    await withOwnPage({ fresh: true }, async (page) => {
       await publishAt(page, home);
       await open(page, { fragment: "#course", told: true });
       await page.locator(".own-address", { hasText: expected }).waitFor({ state: "attached" });

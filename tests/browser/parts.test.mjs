@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { fromPairs, toPairs } from "../../web/pairs.js";
 import { fromStreams, toStreams } from "../../web/streams.js";
-import { chooseLab, hold, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { chooseLab, hold, open, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
 
 // Where the large pieces of the page are, in whole pixels.
@@ -18,7 +18,7 @@ const places = (page) =>
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
   test(`nothing moves when the other parts come: ${width} × ${height}`, () =>
-    withPage({ width, height, fresh: true }, async (page) => {
+    withOwnPage({ width, height, fresh: true }, async (page) => {
       const release = await hold(page, /_split_lazy_ui/);
       await page.goto(site.url);
       await page.waitForSelector("#shell", { state: "detached" });
@@ -35,7 +35,7 @@ for (const [language, width, purpose] of [
   ["id", 390, "Simulator sistem terdistribusi: amati, lalu buat gagal."],
 ]) {
   test(`the first page says its name and purpose before and after the program loads: ${language}`, () =>
-    withPage({ width, height: 720, language, fresh: true }, async (page) => {
+    withOwnPage({ width, height: 720, language, fresh: true }, async (page) => {
       const said = async () => (await page.locator(".product").innerText()).split(/\n+/);
       const release = await hold(page, /\.wasm/);
       await page.goto(site.url, { waitUntil: "commit" });
@@ -49,7 +49,7 @@ for (const [language, width, purpose] of [
 }
 
 test("the first part elects a leader, and what needs more waits for it", () =>
-  withPage({ fresh: true }, async (page) => {
+  withOwnPage({ fresh: true }, async (page) => {
     const release = await hold(page, /_split_lazy_ui/);
     await page.goto(site.url);
     await page.waitForSelector("#shell", { state: "detached" });
@@ -65,7 +65,7 @@ test("the first part elects a leader, and what needs more waits for it", () =>
   }));
 
 test("a part that does not come is said, and can be asked for again", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     await page.route(/_split_locks/, (route) => route.abort());
     await open(page);
     await chooseLab(page, "Locks");
@@ -84,7 +84,7 @@ test("a part that does not come is said, and can be asked for again", () =>
   }));
 
 test("exercises are fetched on first use, and asked for again if they do not come", () =>
-  withPage({ fresh: true }, async (page, complaints) => {
+  withOwnPage({ fresh: true }, async (page, complaints) => {
     await page.route(/_split_classroom/, (route) => route.abort());
     await open(page, { told: true });
     await page.locator(".door").first().waitFor();
@@ -101,7 +101,7 @@ test("exercises are fetched on first use, and asked for again if they do not com
 test("where the host has a new version instead of the part, the page is loaded anew", async () => {
   const [one, two] = await Promise.all([build("one"), build("two")]);
   await withHost(one, (host) =>
-    withPage({}, async (page, complaints) => {
+    withOwnPage({}, async (page, complaints) => {
       await open(page, { url: host.url });
       assert.deepEqual(await builds(page), ["one", "one"]);
       host.files = two;
@@ -115,7 +115,7 @@ test("where the host has a new version instead of the part, the page is loaded a
 });
 
 test("an address of the tour asks for its labs before the viewer has come, and for each file once", () =>
-  withPage({ fresh: true }, async (page) => {
+  withOwnPage({ fresh: true }, async (page) => {
     const asked = [];
     page.on("request", (request) => asked.push(request.url()));
     const release = await hold(page, /_split_viewer/);
@@ -156,7 +156,7 @@ const damages = {
 };
 for (const [damage, answer] of Object.entries(damages)) {
   test(`if the first chunk ${damage}, the shell says that the page could not start`, () =>
-    withPage({}, async (page, complaints) => {
+    withOwnPage({}, async (page, complaints) => {
       await page.route(/lockstep-web-.*_bg\.wasm/, answer);
       const [error] = await Promise.all([page.waitForEvent("pageerror"), page.goto(site.url)]);
       assert.match(error.message, /is damaged|status 404/);

@@ -77,7 +77,7 @@ async function film(page, part, { steps_ms, every_ms }) {
 for (const [name, { window, show, part = "body", moving }] of Object.entries(PICTURES)) {
   for (const theme of ["light", "dark"]) {
     test(`${name}, ${theme}`, () =>
-      withPage({ ...window, theme, reducedMotion: "reduce" }, async (page) => {
+      withPage({ ...window, theme }, async (page) => {
         await show(page);
         const picture = await (moving ? film : still)(page, part, moving);
         await mkdir(FOLDER, { recursive: true });
@@ -89,7 +89,7 @@ for (const [name, { window, show, part = "body", moving }] of Object.entries(PIC
 
 // What chats and slides show for a link to the page (index.html), of the size that they ask for. Not all of them read WebP.
 test("preview", () =>
-  withPage({ ...PICTURES.story.window, width: 1200, height: 630, reducedMotion: "reduce" }, async (page) => {
+  withPage({ ...PICTURES.story.window, width: 1200, height: 630 }, async (page) => {
     await PICTURES.story.show(page);
     const path = "web/preview.jpeg";
     const picture = await page.screenshot({ path, type: "jpeg", quality: 60 });

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, started, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, started, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
-const laptop = { width: 1280, height: 720, fresh: true, reducedMotion: "reduce" };
+const laptop = { width: 1280, height: 720, fresh: true };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -76,7 +76,7 @@ test("a question is answered by keyboard, and both ways back from its run lead t
   }));
 
 test("a picture that would give the answer away appears only after the answer", () =>
-  withPage(laptop, async (page) => {
+  withOwnPage(laptop, async (page) => {
     await page.addInitScript(() => sessionStorage.setItem("lockstep/round", "0\tPBFT\nstory=pbft-fast-read"));
     await open(page, { fragment: "#practice", told: true });
     await page.getByRole("heading", { name: "Would two matching replies be enough here?" }).waitFor();

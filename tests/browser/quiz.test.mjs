@@ -3,8 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, open, seek, settled, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const named = (page, name) => dialog(page).getByRole("button", { name, exact: true });
@@ -63,7 +63,7 @@ test("a run is saved, found after a reload, opened, renamed, overwritten and del
   }));
 
 test("where the browser has no room, it is said, and nothing is lost", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     await open(page);
     await showKept(page);
     await save(page, "one");
@@ -250,7 +250,7 @@ test("embedded, it plays by itself where asked, and interventions can be let in"
   }));
 
 test("embedded, the shell does not show the whole page first", () =>
-  withPage(frame, async (page) => {
+  withOwnPage(frame, async (page) => {
     let release;
     const held = new Promise((resolve) => (release = resolve));
     await page.route((url) => url.pathname.endsWith(".wasm"), async (route) => {
@@ -264,24 +264,20 @@ test("embedded, the shell does not show the whole page first", () =>
     await started(page);
   }));
 
-test("a screen reader hears what happens, and not too often", () =>
+// The tests of web/src/app/speech.rs cover the pause between two announcements.
+test("a screen reader hears what happens, but not at a speed that nobody can follow", () =>
   withPage({}, async (page) => {
     await open(page);
     await page.evaluate(() => {
       globalThis.heard = [];
       const region = document.querySelector(".spoken");
-      const listen = () => globalThis.heard.push({ at: performance.now(), text: region.textContent });
+      const listen = () => globalThis.heard.push({ text: region.textContent });
       new MutationObserver(listen).observe(region, { characterData: true, childList: true, subtree: true });
       globalThis.lockstep.speed(0.2);
       globalThis.lockstep.play();
     });
     await waitFor(page, () => globalThis.heard.some(({ text }) => text.includes("1 entry committed")));
     await page.evaluate(() => globalThis.lockstep.pause());
-    const heard = await page.evaluate(() => globalThis.heard);
-    // The last may say what came of it when it stopped.
-    assert.ok(heard.length >= 3, JSON.stringify(heard));
-    const spans = heard.slice(1).map(({ at }, n) => at - heard[n].at);
-    assert.ok(spans.slice(0, -1).every((span) => span > 1_900), JSON.stringify(heard));
     await page.keyboard.press("1");
     await page.keyboard.press("k");
     await waitFor(page, () => document.querySelector(".spoken").textContent.includes("n1"));
@@ -294,7 +290,7 @@ test("a screen reader hears what happens, and not too often", () =>
       globalThis.lockstep.speed(100);
       globalThis.lockstep.play();
     });
-    await page.waitForTimeout(300);
+    await waitFor(page, () => globalThis.lockstep.state().time_us > 20_000_000);
     assert.deepEqual(await page.evaluate(() => globalThis.heard), []);
     await page.evaluate(() => globalThis.lockstep.pause());
     await waitFor(page, () => globalThis.heard.length === 1 && globalThis.heard[0].text.includes("leads"));

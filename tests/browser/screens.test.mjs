@@ -3,12 +3,11 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, inEachLab, open, seek, shoot, show, showTab, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, choose, inEachLab, open, seek, settled, shoot, show, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
-const laptop = { width: 1280, height: 720, reducedMotion: "reduce" };
-const phone = { width: 390, height: 844, hasTouch: true, reducedMotion: "reduce" };
+const laptop = { width: 1280, height: 720 };
+const phone = { width: 390, height: 844, hasTouch: true };
 const sideways = [
   { ...phone, width: 844, height: 390 },
   { ...phone, width: 667, height: 375 },
@@ -112,7 +111,7 @@ for (const window of variants(sideways.slice(1), sideways.slice(0, 1))) {
 for (const [form, window] of Object.entries({ phone, laptop })) {
   for (const percent of variants([200], [150])) {
     test(`the reader's text size counts in every view (${form}, ${percent} %)`, () =>
-      withPage({ ...window, language: "id", fresh: true }, async (page) => {
+      withOwnPage({ ...window, language: "id", fresh: true }, async (page) => {
         const assertLarge = async (part) => {
           const size = await page.locator(part).first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
           assert.ok(size >= (11 * percent) / 100, `${part} has ${size} px`);
@@ -157,7 +156,7 @@ test("on a phone the buttons of several branches leave the picture its room", ()
   }));
 
 test("with large text a phone's picture scrolls or is whole, and whoever is in it can be guessed", () =>
-  withPage({ ...phone, fresh: true }, async (page) => {
+  withOwnPage({ ...phone, fresh: true }, async (page) => {
     await setTextSize(page, 150);
     await open(page, { told: true, fragment: "#story=who-can-be-elected" });
     await page.locator(".room.scrolls").waitFor();
@@ -220,7 +219,7 @@ test("on a laptop branches fit below eight lanes, and the largest cast keeps its
   }));
 
 test("a finger pulls the handles of both timelines where the browser does not say how far it has moved", () =>
-  withPage({ ...phone, fresh: true }, async (page) => {
+  withOwnPage({ ...phone, fresh: true }, async (page) => {
     await page.addInitScript(() => Object.defineProperty(MouseEvent.prototype, "movementY", { get: () => undefined }));
     const session = await page.context().newCDPSession(page);
     const pull = async (handle, by) => {

@@ -7,7 +7,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { assertAccessible, chooseLab, open, seek, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, seek, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints, build, withHost } from "./host.mjs";
 
 const isProgram = (url) => url.pathname.endsWith(".wasm");
@@ -15,7 +15,7 @@ const isProgram = (url) => url.pathname.endsWith(".wasm");
 const places = { "the root of a host": site.url, "a folder of a host": site.subPathUrl };
 for (const [where, url] of Object.entries(places)) {
   test(`from ${where}, the program starts without a complaint`, () =>
-    withPage({}, async (page) => {
+    withOwnPage({}, async (page) => {
       await open(page, { url });
       assert.equal(await page.title(), "Lockstep");
     }));
@@ -23,7 +23,7 @@ for (const [where, url] of Object.entries(places)) {
 
 for (const theme of ["light", "dark"]) {
   test(`the started page is accessible in the ${theme} theme`, () =>
-    withPage({ theme }, async (page) => {
+    withOwnPage({ theme }, async (page) => {
       await open(page);
       await shoot(page, `started-${theme}`);
       await assertAccessible(page);
@@ -31,7 +31,7 @@ for (const theme of ["light", "dark"]) {
 }
 
 test("the shell is painted while the program is still on its way", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     let release;
     const held = new Promise((resolve) => (release = resolve));
     await page.route(isProgram, async (route) => {
@@ -52,7 +52,7 @@ test("the shell is painted while the program is still on its way", () =>
 const failed = (page) => page.locator("#shell-failed");
 
 test("where the program cannot be loaded, the shell says so", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     await page.route(isProgram, (route) => route.abort());
     await page.goto(site.url);
     await failed(page).waitFor({ state: "visible" });
@@ -61,7 +61,7 @@ test("where the program cannot be loaded, the shell says so", () =>
   }));
 
 test("a browser without WebAssembly is told which browsers have it", () =>
-  withPage({ language: "id-ID" }, async (page, complaints) => {
+  withOwnPage({ language: "id-ID" }, async (page, complaints) => {
     await page.addInitScript(() => delete globalThis.WebAssembly);
     await page.goto(site.url);
     await failed(page).waitFor({ state: "visible" });
@@ -70,7 +70,7 @@ test("a browser without WebAssembly is told which browsers have it", () =>
   }));
 
 test("so is a browser that does not understand the first script", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     const unknown = { contentType: "text/javascript", body: "this is a language of tomorrow" };
     await page.route(/start-/, (route) => route.fulfill(unknown));
     await page.goto(site.url);
@@ -89,7 +89,7 @@ test("opened as a file, the page says that it needs a server", async () => {
       await writeFile(path, content);
     }
     for (const [language, words] of [["en", /has to come from a web server/], ["id", /harus dari server web/]]) {
-      await withPage({ language }, async (page, complaints) => {
+      await withOwnPage({ language }, async (page, complaints) => {
         await page.goto(pathToFileURL(join(folder, "index.html")).href);
         await failed(page).getByText(words).waitFor();
         await shoot(page, `file-${language}`);
@@ -105,7 +105,7 @@ test("opened as a file, the page says that it needs a server", async () => {
 const withFrame = (address, use) => {
   const html = `<!doctype html><title>Course</title><link rel="icon" href="data:,"><iframe sandbox="allow-scripts" width="640" height="400" src="${address}?embed"></iframe>`;
   return withHost(new Map([["", Buffer.from(html)]]), (course) =>
-    withPage({ width: 700, height: 450 }, async (page, complaints) => {
+    withOwnPage({ width: 700, height: 450 }, async (page, complaints) => {
       await page.goto(course.url);
       await use(page.frameLocator("iframe"), page, complaints);
     }),
@@ -133,7 +133,7 @@ test("where the host does not let it, such a frame says why", async () => {
 
 for (const lab of ["Raft", "Locks", "Cache"]) {
   test(`printed, there is all of stage, timeline and checks, in black on white: ${lab}`, () =>
-    withPage({ theme: "dark" }, async (page) => {
+    withOwnPage({ theme: "dark" }, async (page) => {
       await open(page);
       await chooseLab(page, lab);
       await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
@@ -170,7 +170,7 @@ for (const lab of ["Raft", "Locks", "Cache"]) {
 }
 
 test("each file is fetched once, ahead by its preload", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     const fetched = [];
     page.on("request", (request) => fetched.push(new URL(request.url()).pathname));
     await open(page);
@@ -191,7 +191,7 @@ test("a file's name changes with its content, so that no cache mixes two version
 });
 
 test("a program that has stopped says so, and can be loaded again", () =>
-  withPage({ language: "id" }, async (page, complaints) => {
+  withOwnPage({ language: "id" }, async (page, complaints) => {
     await open(page);
     await page.evaluate(() => {
       // A program of one function, which does what ours does when it finds a fault of its own: `unreachable`.
@@ -210,7 +210,7 @@ test("a program that has stopped says so, and can be loaded again", () =>
   }));
 
 test("the security policy is in force @quick", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     await open(page);
     const outcome = await page.evaluate(async () => {
       const inline = document.createElement("script");

@@ -4,8 +4,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { settled } from "./legibility.mjs";
+import { assertAccessible, choose, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -43,10 +42,10 @@ const next = (page) => page.locator(".next");
 const sentence = (page) => page.locator(".sentence").innerText();
 const name = (file) => file.pathname.split("/").pop().replace(".json", "");
 
-// Goes on to the next step. The second click of a double click skips nothing.
+// Goes on to the next step.
 async function goOn(page) {
   const before = await sentence(page);
-  await next(page).dblclick();
+  await next(page).click();
   await waitFor(page, (text) => document.querySelector(".sentence").innerText !== text, before);
 }
 
@@ -69,7 +68,7 @@ async function openStory(page, file) {
 for (const [form, window, usual, other] of [["projector", projector, "en", "id"], ["phone", phone, "id", "en"]]) {
   for (const language of variants([usual], [other])) {
     test(`whoever comes for the first time elects a leader and crashes it (${form}, ${language})`, () =>
-      withPage({ ...window, language, fresh: true }, async (page) => {
+      withPage({ ...window, language, fresh: true, reducedMotion: "no-preference" }, async (page) => {
         await open(page, { told: true });
         const controls = await page.locator("button:visible:not(.doors *)").count();
         assert.ok(controls <= 4, "the question has one button, and the bar three");
@@ -94,7 +93,7 @@ for (const [form, window, usual, other] of [["projector", projector, "en", "id"]
   }
 
   test(`every text of the stories can be read, and nothing moves but the run (${form})`, () =>
-    withPage({ ...window, fresh: true, reducedMotion: "reduce" }, async (page) => {
+    withPage({ ...window, fresh: true }, async (page) => {
       await open(page, { told: true });
       // A phone shows all of a high picture, rather than a part of it in larger letters.
       const least = form === "phone" ? 11 : 14;
@@ -163,7 +162,7 @@ test("a shared step opens as a story at this step, and the clipboard holds only 
   }));
 
 test("each story has a picture for each step", { skip: !process.env.LOCKSTEP_SHOTS }, () =>
-  withPage({ ...projector, fresh: true, reducedMotion: "reduce" }, async (page) => {
+  withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { told: true });
     for (const folder of STORY_FOLDERS) {
       for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { choose, open, site, withPage } from "./harness.mjs";
+import { choose, open, site, withOwnPage } from "./harness.mjs";
 
 const file = JSON.stringify({
   lockstep: 1, lab: "raft", seed: 3, config: { servers: 3 }, choices: [{ at: "1s", crash: "n2" }],
@@ -14,7 +14,7 @@ const opened = (page, origin) =>
   page.waitForFunction((wanted) => globalThis.lockstep.state().origin === wanted, origin);
 
 test("a scenario file is read, and written as it was read @quick", () =>
-  withPage({ acceptDownloads: true }, async (page) => {
+  withOwnPage({}, async (page) => {
     const fetched = [];
     page.on("request", (request) => fetched.push(new URL(request.url()).pathname.split("/").at(-1)));
     await open(page);
@@ -31,7 +31,7 @@ test("a scenario file is read, and written as it was read @quick", () =>
   }));
 
 test("what is wrong with a file is said, and the run stays", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     await open(page);
     await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "raft", "sed": 1 }'));
     const notice = page.locator(".notice");
@@ -41,7 +41,7 @@ test("what is wrong with a file is said, and the run stays", () =>
   }));
 
 test("a worker that cannot be loaded is asked for again", () =>
-  withPage({}, async (page, complaints) => {
+  withOwnPage({}, async (page, complaints) => {
     await open(page);
     await page.route("**/lockstep-worker_bg.wasm*", (route) => route.abort());
     await page.evaluate((text) => globalThis.lockstep.open(text), file);
@@ -55,7 +55,7 @@ test("a worker that cannot be loaded is asked for again", () =>
   }));
 
 test("the worker is asked for by the hash of its folder's files, not by the page's", () =>
-  withPage({}, async (page) => {
+  withOwnPage({}, async (page) => {
     const asked = new Map();
     page.on("request", (request) => {
       const [folder, name] = request.url().split("/").slice(-2);

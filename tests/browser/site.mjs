@@ -1,0 +1,19 @@
+// The page and the programs under test. `cargo xtask test` serves the page twice (at a root and below a folder), and sets:
+//   LOCKSTEP_URL, LOCKSTEP_SUB_PATH_URL   the page's addresses, ending in a slash
+//   LOCKSTEP_CLI                          the command line
+//   LOCKSTEP_CHROMIUM                     the browser
+
+import assert from "node:assert/strict";
+
+function fromEnvironment(name) {
+  const value = process.env[name];
+  assert.ok(value, `${name} is not set: run \`cargo xtask test --browser NAME\``);
+  return value;
+}
+
+export const site = {
+  url: fromEnvironment("LOCKSTEP_URL"),
+  subPathUrl: fromEnvironment("LOCKSTEP_SUB_PATH_URL"),
+  cli: fromEnvironment("LOCKSTEP_CLI"),
+  chromium: fromEnvironment("LOCKSTEP_CHROMIUM"),
+};
