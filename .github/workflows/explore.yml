@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         step: [test, random, browser]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2

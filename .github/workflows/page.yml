@@ -11,13 +11,13 @@ on:
 permissions:
   contents: read
 
-# Of several pushes to one branch, the last one counts.
+# A new commit cancels the run of its pull request. A push to main waits for the run before it, which may be publishing.
 concurrency:
   group: page-${{ github.ref }}
-  cancel-in-progress: true
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # All steps of the suite, in two jobs side by side.
+  # All steps of the suite, in four jobs side by side.
   test:
     strategy:
       fail-fast: false
@@ -25,7 +25,9 @@ jobs:
         include:
           - { steps: quick, command: cargo xtask test }
           - { steps: rest, command: cargo xtask test --rest }
-    runs-on: ubuntu-latest
+          - { steps: development, command: cargo xtask test --dev }
+          - { steps: release, command: cargo xtask test --only cli --only cli-speed }
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
@@ -38,7 +40,7 @@ jobs:
           cache-directories: ~/.cargo/lockstep
           save-if: ${{ github.ref == 'refs/heads/main' }}
       # The runner has Chrome and Firefox. The job is not root, so the suite cannot install these itself.
-      - if: matrix.steps == 'rest'
+      - if: matrix.steps == 'rest' || matrix.steps == 'release'
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb valgrind
       - run: ${{ matrix.command }}
       # dist/ has the very page that the browser tests have used.
@@ -50,7 +52,7 @@ jobs:
   publish:
     needs: test
     if: github.event_name != 'pull_request'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write

@@ -22,11 +22,11 @@ jobs:
       matrix:
         include:
           # Without the system's C library, so that it runs on every Linux.
-          - { system: ubuntu-latest, target: x86_64-unknown-linux-musl }
+          - { system: ubuntu-24.04, target: x86_64-unknown-linux-musl }
           - { system: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
-          - { system: macos-latest, target: aarch64-apple-darwin }
-          - { system: macos-latest, target: x86_64-apple-darwin }
-          - { system: windows-latest, target: x86_64-pc-windows-msvc }
+          - { system: macos-26, target: aarch64-apple-darwin }
+          - { system: macos-26, target: x86_64-apple-darwin }
+          - { system: windows-2025, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     env:
@@ -38,6 +38,11 @@ jobs:
       # The program embeds the JavaScript engine of an npm package.
       - run: npm ci --ignore-scripts
       - run: cargo build --release --locked --package lockstep-core --features embedded-engine --bin lockstep --target "$TARGET"
+      # wasmi overflows its stack under a wrong profile. An ARM Mac may not be able to run the program for Intel.
+      - if: matrix.target != 'x86_64-apple-darwin'
+        run: |
+          "target/$TARGET/release/lockstep" run leader-crash --text
+          "target/$TARGET/release/lockstep" challenge echo tests/challenges/echo/right-async.js
       - run: node xtask/licenses.mjs "$TARGET" > "target/$TARGET/release/licenses.txt"
       # `cargo binstall` looks for this name: see core/Cargo.toml.
       - run: tar -czf "lockstep-$TARGET.tgz" -C "target/$TARGET/release" "lockstep${{ runner.os == 'Windows' && '.exe' || '' }}" licenses.txt
@@ -47,7 +52,7 @@ jobs:
           path: lockstep-*.tgz
 
   page:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
@@ -61,7 +66,7 @@ jobs:
 
   publish:
     needs: [command-line, page]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     env:

@@ -6,8 +6,8 @@
 //! All of that is written here and by nobody's hand. A test holds both files to what Cargo.toml
 //! says.
 
-use crate::shell::{command, output, root, target_folder};
-use crate::suite;
+use crate::command_line::Build;
+use crate::shell::{command, output, root};
 use anyhow::{Context, Result, bail, ensure};
 use std::fmt::Write as _;
 use std::fs;
@@ -86,8 +86,8 @@ fn github_page(repository: &str) -> Result<String> {
 pub(crate) fn write() -> Result<()> {
     let address = Address::published()?;
     let links = if address.is_some() {
-        suite::command_line()?;
-        links()?
+        Build::Release.compile()?;
+        links(Build::Release)?
     } else {
         Vec::new()
     };
@@ -112,9 +112,9 @@ type Change = fn(&str, Option<&Address>, &[String]) -> Result<String>;
 const FILES: [(&str, Change); 2] = [("README.md", in_readme), ("index.html", in_index)];
 
 /// The links of [`RUNS`], which come behind the page's address.
-pub(crate) fn links() -> Result<Vec<String>> {
+pub(crate) fn links(build: Build) -> Result<Vec<String>> {
     let link = |(_, story): &(&str, &str)| {
-        let mut lockstep = command(target_folder()?.join("release/lockstep"))?;
+        let mut lockstep = command(build.program()?)?;
         let link =
             output(lockstep.args(["link", story])).with_context(|| format!("no link: {story}"))?;
         Ok(format!("#{}", link.trim().trim_start_matches('#')))

@@ -4,22 +4,23 @@
 //! target fails nothing, because a busy machine is not a broken program. [`versus`] compares our
 //! Raft with another implementation, which needs more to be installed and built.
 
+use crate::command_line::Build;
 use crate::page::Variant;
 use crate::shell::{cargo, command, find, root, run, target_folder, timed};
-use crate::{against, page, size, speed, suite, tools};
+use crate::{against, page, size, speed, tools};
 use anyhow::{Context, Result, bail};
 
 /// Runs all benchmarks.
 pub(crate) fn run_all() -> Result<()> {
     timed("tools", tools::for_page)?;
     timed("native", || {
-        suite::command_line()?;
-        run(command(target_folder()?.join("release/lockstep"))?.arg("bench"))
+        Build::Release.compile()?;
+        run(command(Build::Release.program()?)?.arg("bench"))
     })?;
     timed("WebAssembly", in_wasm)?;
     timed("the page", || {
         page::compile(Variant::default())?;
-        size::report(&page::folder()?)
+        size::report(&page::folder()?, size::Brotli::Everywhere)
     })
 }
 
@@ -40,7 +41,9 @@ pub(crate) fn budgets() -> Result<()> {
     if let Some(obstacle) = speed::obstacle() {
         bail!("{obstacle}");
     }
-    timed("native", suite::command_line)?;
+    timed("native", || {
+        [Build::Tests, Build::Release].into_iter().try_for_each(Build::compile_for_counting)
+    })?;
     timed("budgets", speed::print_budgets)
 }
 

@@ -16,8 +16,8 @@ use std::time::{Duration, Instant};
 
 /// The name under which the time of the last build is recorded, and that of its step in the suite.
 pub(crate) const RECORD: &str = "dev-page";
-/// How long the first build takes on two cores.
-pub(crate) const MINUTES: u32 = 3;
+/// How long the first build takes on the slow machine.
+pub(crate) const SLOW_S: u32 = 480;
 
 /// The Cargo profile that index.html names for this build.
 const PROFILE: &str = "page-dev";
@@ -27,8 +27,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Installs the tools, serves the page, and rebuilds it whenever one of its files is saved.
 pub(crate) fn serve(variant: Variant, first_port: u16) -> Result<()> {
     let records = Records::open()?;
-    let minutes = estimate::minutes(records.expect(RECORD, MINUTES));
-    println!("Building the development page takes about {minutes} min on this machine.");
+    let time = estimate::about(records.expect(RECORD, SLOW_S));
+    println!("Building the development page takes {time} on this machine.");
     timed("tools for the page", tools::for_development)?;
     let begun = Instant::now();
     timed("compiling", || page::compile_programs(PROFILE, variant, &[]))?;

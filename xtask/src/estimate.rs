@@ -2,8 +2,9 @@
 //!
 //! A step that has succeeded before will take about as long as it took then, so that is written
 //! down: in the target folder, because the record must go when what was compiled goes. A step that
-//! has not succeeded here yet has everything to compile. For that there is a rough figure for two
-//! cores; a machine with more or fewer is taken to be faster or slower by their number.
+//! has not succeeded here yet has everything to compile. For that there is its time on the slow
+//! machine of docs/figures.md, which has two cores; a machine with more or fewer is taken to be
+//! faster or slower by their number.
 
 use crate::shell::target_folder;
 use anyhow::{Context, Result};
@@ -14,24 +15,31 @@ use std::time::Duration;
 /// Past this many cores, nothing gets faster: some parts of a build are done by one core alone.
 const MAX_CORES: usize = 8;
 
+/// The share of the slow machine's time that is announced. Fast cores take half its time, so this
+/// is within a factor of 1.5 of both.
+const SHARE_OF_SLOW: f64 = 0.72;
+
 /// How many cores this machine has.
 pub(crate) fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get)
 }
 
-/// In how many minutes this machine does what takes two cores so many.
-pub(crate) fn minutes_here(minutes_on_two_cores: u32) -> u64 {
-    minutes(scaled(minutes_on_two_cores, cores()))
+/// Words how long this machine takes for what takes the slow machine so many seconds.
+pub(crate) fn about_here(slow_s: u32) -> String {
+    about(scaled(slow_s, cores()))
 }
 
-/// A duration in minutes, rounded up.
-pub(crate) fn minutes(duration: Duration) -> u64 {
-    duration.as_secs().div_ceil(60).max(1)
+/// Words a duration roughly, such as `about 4 min`.
+pub(crate) fn about(duration: Duration) -> String {
+    match duration.as_secs() {
+        seconds @ ..=100 => format!("about {} s", seconds.max(1)),
+        seconds => format!("about {} min", (seconds + 30) / 60),
+    }
 }
 
-fn scaled(minutes_on_two_cores: u32, cores: usize) -> Duration {
+fn scaled(slow_s: u32, cores: usize) -> Duration {
     let cores = u32::try_from(cores.clamp(1, MAX_CORES)).expect("eight at most");
-    Duration::from_secs(60) * minutes_on_two_cores * 2 / cores
+    Duration::from_secs(slow_s.into()).mul_f64(SHARE_OF_SLOW) * 2 / cores
 }
 
 /// How long the steps took that have succeeded with this target folder: a small file for each.
@@ -44,8 +52,8 @@ impl Records {
     }
 
     /// How long a step will take: as long as the last time, or what it takes from nothing.
-    pub(crate) fn expect(&self, step: &str, minutes_from_nothing: u32) -> Duration {
-        self.read(step).unwrap_or_else(|| scaled(minutes_from_nothing, cores()))
+    pub(crate) fn expect(&self, step: &str, slow_s: u32) -> Duration {
+        self.read(step).unwrap_or_else(|| scaled(slow_s, cores()))
     }
 
     fn read(&self, step: &str) -> Option<Duration> {
@@ -69,8 +77,16 @@ mod tests {
 
     #[test]
     fn more_cores_need_less_time_up_to_a_point() {
-        let minutes = |cores| minutes(scaled(18, cores));
-        assert_eq!([1, 2, 4, 8, 64].map(minutes), [36, 18, 9, 5, 5]);
+        let seconds = |cores| scaled(1_000, cores).as_secs_f64().round();
+        assert_eq!([1, 2, 4, 8, 64].map(seconds), [1_440.0, 720.0, 360.0, 180.0, 180.0]);
+    }
+
+    #[test]
+    fn an_estimate_fits_slow_cores_and_those_twice_as_fast() {
+        let announced_s = scaled(600, 2).as_secs_f64();
+        assert!(600.0 / announced_s < 1.5 && announced_s / 300.0 < 1.5);
+        let words = [0, 20, 110, 431].map(|seconds| about(Duration::from_secs(seconds)));
+        assert_eq!(words, ["about 1 s", "about 20 s", "about 2 min", "about 7 min"]);
     }
 
     #[test]

@@ -12,6 +12,7 @@
 //! - [`version`] reads what they say of their own version;
 //! - [`tools`] installs what is missing;
 //! - [`address`] writes where Lockstep is published, wherever that has to stand;
+//! - [`command_line`] builds `lockstep` for the tests or for a release;
 //! - [`development`] builds and serves the page for the edit loop;
 //! - [`engine`] writes the JavaScript engine that the page loads;
 //! - [`translations`] updates the catalogues, and compiles them for the page;
@@ -28,10 +29,13 @@
 mod address;
 mod against;
 mod bench;
+mod command_line;
 mod development;
 mod engine;
 mod estimate;
 mod page;
+#[cfg(test)]
+mod repository;
 mod scaling;
 mod serve;
 mod shell;
@@ -55,13 +59,15 @@ cargo xtask build                           leave the published page in dist/, f
     (--messages, with either: a published page that panics says why on the browser's console)
     (--example-lab, with either: the page also has the lab of docs/adding-a-lab.md)
 cargo xtask tools                           install what plain `trunk serve` needs
-cargo xtask test                            run the quick steps, which are listed below
-cargo xtask test --full                     run all steps but those of the development page
-cargo xtask test --rest                     run all steps but the quick ones
+cargo xtask test                            run the quick steps, which need no browser
+cargo xtask test --rest                     run the other steps of continuous integration
+cargo xtask test --full                     run both
+cargo xtask test --dev                      run the quick browser tests on the development page
 cargo xtask test --only STEP                run one step; can be repeated
 cargo xtask test --browser NAME             run tests/browser/NAME.test.mjs on the development page
                                             (with --full: on the published page); can be repeated
 cargo xtask test --all [--seed N]           run all steps with long samples, from a fresh seed or N
+    (--again, with any: also repeat the steps that have passed and whose inputs are unchanged)
 cargo xtask bench                           measure the core, natively and in wasm, and the page
 cargo xtask bench --against REVISION        compare the core with that of another revision
 cargo xtask bench --versus                  measure our Raft side by side with the `raft` crate
@@ -90,8 +96,7 @@ fn main() -> ExitCode {
 
 fn dispatch(arguments: &[String]) -> Result<()> {
     let Some((command, options)) = arguments.split_first() else {
-        let [quick, rest] = [Scope::Quick, Scope::Rest].map(|scope| scope.names().join(", "));
-        println!("{USAGE}\n\nquick steps: {quick}\nother steps: {rest}");
+        println!("{USAGE}\n\n{}", suite::list_steps());
         return Ok(());
     };
     let mut options = Options(options.to_vec());
@@ -143,7 +148,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         }
         "size" => {
             options.finish()?;
-            size::report(&page::folder()?)
+            size::report(&page::folder()?, size::Brotli::Everywhere)
         }
         "engine" => match &options.0[..] {
             [file] => engine::write(file.as_ref()),
@@ -162,7 +167,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         }
         "pictures" => {
             options.finish()?;
-            tools::chromium()?;
+            tools::for_browser()?;
             page::build(Variant::default())?;
             suite::pictures()
         }
@@ -177,13 +182,16 @@ fn plan(options: &mut Options) -> Result<Plan> {
     let seed = options.value("--seed")?.map(|seed| seed.parse()).transpose();
     let seed = seed.context("--seed takes a whole number")?;
     let all = options.flag("--all");
-    let scope = match (options.flag("--full"), options.flag("--rest")) {
-        (true, true) => bail!("--full and --rest: only one of them at a time"),
-        (false, true) => Scope::Rest,
-        (false, false) if !all => Scope::Quick,
-        _ => Scope::Full,
+    let scopes = [("--full", Scope::Full), ("--rest", Scope::Rest), ("--dev", Scope::Development)];
+    let asked: Vec<_> = scopes.into_iter().filter(|(flag, _)| options.flag(flag)).collect();
+    let scope = match asked[..] {
+        [] | [(_, Scope::Full)] if all => Scope::All,
+        [] => Scope::Quick,
+        [(_, scope)] => scope,
+        _ => bail!("--full, --rest and --dev: only one of them at a time"),
     };
-    Ok(Plan { scope, only, browser_files, extent: Extent::of(all, seed)? })
+    let again = options.flag("--again");
+    Ok(Plan { scope, only, browser_files, extent: Extent::of(all, seed)?, again })
 }
 
 fn variant(options: &mut Options) -> Variant {
@@ -258,7 +266,8 @@ mod tests {
         let scope = |arguments| plan(&mut options(arguments)).map(|plan| plan.scope).ok();
         assert_eq!(scope(&[]), Some(Scope::Quick));
         assert_eq!(scope(&["--full"]), Some(Scope::Full));
-        assert_eq!(scope(&["--all"]), Some(Scope::Full));
+        assert_eq!(scope(&["--all"]), Some(Scope::All));
+        assert_eq!(scope(&["--dev"]), Some(Scope::Development));
         assert_eq!(scope(&["--rest"]), Some(Scope::Rest));
         assert_eq!(scope(&["--full", "--rest"]), None);
     }

@@ -17,9 +17,9 @@ use std::thread;
 use std::time::Instant;
 
 /// What a build is called where it is written down how long it took: as the step of the tests.
-const RECORD: &str = "page";
-/// How long it takes on two cores when nothing is compiled yet.
-pub(crate) const MINUTES: u32 = 8;
+pub(crate) const RECORD: &str = "page";
+/// How long it takes on the slow machine when nothing is compiled yet.
+pub(crate) const SLOW_S: u32 = 1_400;
 
 /// The Cargo profile that index.html names for this build.
 const PROFILE: &str = "page";
@@ -56,8 +56,8 @@ impl Variant {
 /// Installs what building needs, then builds.
 pub(crate) fn build(variant: Variant) -> Result<()> {
     let records = Records::open()?;
-    let minutes = estimate::minutes(records.expect(RECORD, MINUTES));
-    println!("Building the page takes about {minutes} min on this machine.");
+    let time = estimate::about(records.expect(RECORD, SLOW_S));
+    println!("Building the page takes {time} on this machine.");
     timed("tools for the page", tools::for_page)?;
     let begun = Instant::now();
     timed("building the page", || compile(variant))?;
@@ -70,6 +70,7 @@ pub(crate) fn compile(variant: Variant) -> Result<()> {
     let settings = settings(library.as_deref())?;
     let compiled = compile_programs(PROFILE, variant, &settings);
     if library.is_some() { compiled.context(WAY_OUT) } else { compiled }?;
+    tools::programs::SPLIT.provide()?;
     // Trunk asks cargo for the same once more, and finds it done.
     run(trunk("build", variant)?.arg("--release").envs(settings))?;
     println!("the page is in {}", folder()?.display());
@@ -82,28 +83,14 @@ pub(crate) fn compile_programs(
     variant: Variant,
     settings: &[(&'static str, String)],
 ) -> Result<()> {
-    let mut build = build_command(profile, variant, settings)?;
+    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
+    build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
     // For minutes the compiler has work for one core only: the largest crate, and linking.
     thread::scope(|scope| {
         let programs = scope.spawn(tools::for_trunk);
         let compiled = run(&mut build);
         programs.join().expect("installing does not panic").and(compiled)
     })
-}
-
-/// Returns the command with which [`compile`] compiles the published page's programs.
-pub(crate) fn programs_build() -> Result<Command> {
-    build_command(PROFILE, Variant::default(), &settings(tools::library::source()?.as_deref())?)
-}
-
-fn build_command(
-    profile: &str,
-    variant: Variant,
-    settings: &[(&'static str, String)],
-) -> Result<Command> {
-    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
-    build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
-    Ok(build)
 }
 
 /// Returns a command of Trunk that downloads nothing.

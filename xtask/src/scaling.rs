@@ -10,8 +10,8 @@ use std::process::Stdio;
 
 use anyhow::{Context, Result, bail, ensure};
 
-use crate::shell::{command, find, root, target_folder, timed};
-use crate::suite;
+use crate::command_line::Build;
+use crate::shell::{command, find, root, timed};
 
 /// The lengths of the short and the long run, in simulated seconds.
 const SHORT_S: u32 = 300;
@@ -51,8 +51,8 @@ pub(crate) fn measure(lab: Option<&str>, program: Option<&str>) -> Result<()> {
     let program = match program {
         Some(path) => fs::canonicalize(path).with_context(|| format!("--program {path}"))?,
         None => {
-            timed("native", suite::command_line)?;
-            target_folder()?.join("release/lockstep")
+            timed("native", || Build::Release.compile())?;
+            Build::Release.program()?
         }
     };
     println!("{:35}{SHORT_S:>15} s{LONG_S:>15} s  ratio", "");

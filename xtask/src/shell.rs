@@ -8,6 +8,7 @@ use crate::tools::{programs, trunk};
 use anyhow::{Context, Result, bail};
 use std::ffi::{OsStr, OsString};
 use std::fmt::Write as _;
+use std::fs::File;
 use std::hash::{DefaultHasher, Hasher};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -35,7 +36,7 @@ pub(crate) fn own_program() -> Result<PathBuf> {
 
 /// Returns the path of xtask in the folder of the running file.
 ///
-/// `cargo test` replaces the file while xtask runs, and Linux then names it `xtask (deleted)`.
+/// Another cargo may replace the file while xtask runs, and Linux then names it `xtask (deleted)`.
 fn program_beside(running: &Path) -> PathBuf {
     running.with_file_name(env!("CARGO_PKG_NAME"))
 }
@@ -86,6 +87,21 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Result<Command> {
     Ok(command)
 }
 
+/// Runs cargo with arguments that are separated by spaces.
+pub(crate) fn run_cargo(arguments: &str) -> Result<()> {
+    run(&mut cargo(&arguments.split(' ').collect::<Vec<_>>())?)
+}
+
+/// Waits until no other xtask holds the lock `name`, and holds it until the result is dropped.
+///
+/// `.ci/run` runs two xtasks at once, which must not install the same thing together.
+pub(crate) fn lock(name: &str) -> Result<File> {
+    let path = target_folder()?.join(format!("xtask-{name}.lock"));
+    let file = File::create(&path).with_context(|| format!("cannot write {}", path.display()))?;
+    file.lock().with_context(|| format!("cannot lock {}", path.display()))?;
+    Ok(file)
+}
+
 /// A cargo command, with the cargo that runs this program.
 pub(crate) fn cargo(arguments: &[&str]) -> Result<Command> {
     let mut cargo = command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))?;
@@ -106,7 +122,10 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
 
 /// Does the same, and watches what the program prints, which goes on to the terminal line by line
 /// as it comes. If it fails, the lines that are `telling` are part of the error.
-pub(crate) fn run_watched(command: &mut Command, telling: impl Fn(&str) -> bool) -> Result<()> {
+pub(crate) fn run_watched(
+    command: &mut Command,
+    mut telling: impl FnMut(&str) -> bool,
+) -> Result<()> {
     let shown = describe(command);
     println!("$ {shown}");
     let started = command.stdout(Stdio::piped()).spawn();

@@ -84,13 +84,14 @@ struct Weight {
     name: String,
     raw_bytes: usize,
     gzip_bytes: usize,
-    brotli_bytes: usize,
+    /// `None` if it was not measured.
+    brotli_bytes: Option<usize>,
     /// Whether a first visit brings it.
     first: bool,
 }
 
 /// The compression that a budget is counted in.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Compression {
     Gzip,
     Brotli,
@@ -107,9 +108,17 @@ impl Compression {
     fn size_bytes(self, weight: &Weight) -> usize {
         match self {
             Self::Gzip => weight.gzip_bytes,
-            Self::Brotli => weight.brotli_bytes,
+            Self::Brotli => weight.brotli_bytes.expect("each budget's files are measured"),
         }
     }
+}
+
+/// The files that are compressed with Brotli, which takes most of the time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Brotli {
+    Everywhere,
+    /// Only the files of a budget that counts Brotli.
+    ForBudgets,
 }
 
 /// Some files that are fetched together, and what they may weigh.
@@ -127,7 +136,7 @@ pub(crate) fn obstacle() -> Option<&'static str> {
 }
 
 /// Prints the table; an error where the page is over a budget.
-pub(crate) fn report(folder: &Path) -> Result<()> {
+pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
     let index = fs::read_to_string(folder.join("index.html")).context("index.html")?;
     let (mut weights, mut loader) = (Vec::new(), String::new());
     for file in files(folder)? {
@@ -137,14 +146,22 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
             loader = String::from_utf8(bytes.clone()).context("the loader is text")?;
         }
         let first = name == "index.html" || index.contains(&format!("\"./{name}\""));
-        let brotli_bytes = compressed(&bytes, BEST)?.len();
-        let gzip_bytes = gzip_size(&bytes);
-        weights.push(Weight { name, raw_bytes: bytes.len(), gzip_bytes, brotli_bytes, first });
+        let (raw_bytes, gzip_bytes) = (bytes.len(), gzip_size(&bytes));
+        weights.push(Weight { name, raw_bytes, gzip_bytes, brotli_bytes: None, first });
     }
-    weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.brotli_bytes)));
+    weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.gzip_bytes)));
     let loads = loads(&weights, &loader);
     if labs(&loader).is_empty() {
         bail!("there are no labs in what loads the parts of the program");
+    }
+    for weight in &mut weights {
+        let counts = |load: &Load| {
+            load.compression == Compression::Brotli && load.files.contains(&weight.name)
+        };
+        if brotli == Brotli::Everywhere || loads.iter().any(counts) {
+            let bytes = fs::read(folder.join(&weight.name)).context(weight.name.clone())?;
+            weight.brotli_bytes = Some(compressed(&bytes, BEST)?.len());
+        }
     }
     println!("{}", table(&weights, &loads));
     judge(&weights, &loads)
@@ -279,15 +296,18 @@ fn judge(weights: &[Weight], loads: &[Load]) -> Result<()> {
 }
 
 fn table(weights: &[Weight], loads: &[Load]) -> String {
+    let cell = |bytes: Option<usize>| bytes.map(|bytes| bytes.to_string()).unwrap_or_default();
     let mut lines = vec![format!("{:>10} {:>10} {:>10}  file", "bytes", "gzip", "brotli")];
     for Weight { name, raw_bytes, gzip_bytes, brotli_bytes, first } in weights {
         let when = if *first { "" } else { " (later)" };
-        lines.push(format!("{raw_bytes:>10} {gzip_bytes:>10} {brotli_bytes:>10}  {name}{when}"));
+        let brotli = cell(*brotli_bytes);
+        lines.push(format!("{raw_bytes:>10} {gzip_bytes:>10} {brotli:>10}  {name}{when}"));
     }
     for load in loads {
         let raw = sum(weights, load, |weight| weight.raw_bytes);
         let gzip = sum(weights, load, |weight| weight.gzip_bytes);
-        let brotli = sum(weights, load, |weight| weight.brotli_bytes);
+        let files = weights.iter().filter(|weight| load.files.contains(&weight.name));
+        let brotli = cell(files.map(|weight| weight.brotli_bytes).sum());
         let Load { what, budget_bytes, compression, .. } = load;
         let budget = format!("budget {budget_bytes} with {}", compression.name());
         lines.push(format!("{raw:>10} {gzip:>10} {brotli:>10}  {what}, {budget}"));
@@ -326,6 +346,7 @@ mod tests {
     use super::*;
 
     fn weight(name: &str, brotli_bytes: usize) -> Weight {
+        let brotli_bytes = Some(brotli_bytes);
         Weight { name: name.to_string(), raw_bytes: 0, gzip_bytes: 0, brotli_bytes, first: true }
     }
 

@@ -7,27 +7,28 @@
 //! Each piece of work is done in two lengths. The difference between them is what further steps
 //! take, without the start of the program and of the run.
 
+use crate::command_line::Build;
 use crate::shell::{command, find, target_folder};
 use anyhow::{Context, Result, bail};
 use std::fmt::Write as _;
 use std::{fs, thread};
 
-/// How many instructions a step of each lab takes, and a commit. `cargo xtask bench --budgets`
-/// measures that and prints this table.
+/// How many instructions a step of each lab takes, and a commit: in the tests' build, and in the
+/// release build. `cargo xtask bench --budgets` measures that and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
-const BUDGETS: [(&str, u64); 11] = [
-    ("raft", 2_330),
-    ("locks", 3_624),
-    ("cache", 2_878),
-    ("queue", 3_167),
-    ("detectors", 2_740),
-    ("system", 4_503),
-    ("paxos", 3_455),
-    ("commit", 3_373),
-    ("pbft", 3_702),
-    ("quorums", 3_283),
-    (COMMITS, 37_321),
+const BUDGETS: [(&str, u64, u64); 11] = [
+    ("raft", 2_330, 2_330),
+    ("locks", 3_624, 3_624),
+    ("cache", 2_878, 2_878),
+    ("queue", 3_167, 3_167),
+    ("detectors", 2_740, 2_740),
+    ("system", 4_503, 4_503),
+    ("paxos", 3_455, 3_455),
+    ("commit", 3_373, 3_373),
+    ("pbft", 3_702, 3_702),
+    ("quorums", 3_283, 3_283),
+    (COMMITS, 37_321, 37_321),
 ];
 
 /// What stands in the table for commands that five servers commit. All else is a lab.
@@ -53,16 +54,18 @@ pub(crate) fn obstacle() -> Option<&'static str> {
     find("valgrind").is_none().then_some("there is no Valgrind to count instructions")
 }
 
-/// Holds the released command line to its budgets.
-pub(crate) fn check() -> Result<()> {
+/// Compiles a build of the command line, and holds it to its budgets.
+pub(crate) fn check(build: Build) -> Result<()> {
+    build.compile_for_counting()?;
     let mut over = Vec::new();
     println!("instructions a step, and a commit:");
     // Counts do not depend on the machine's load, so all are taken at once.
     let counts = thread::scope(|scope| {
-        let threads = BUDGETS.map(|(work, _)| scope.spawn(move || instructions(work)));
+        let threads = BUDGETS.map(|(work, ..)| scope.spawn(move || instructions(build, work)));
         threads.map(|thread| thread.join().expect("counting does not panic"))
     });
-    for ((work, budget), measured) in BUDGETS.into_iter().zip(counts) {
+    for ((work, tests, release), measured) in BUDGETS.into_iter().zip(counts) {
+        let budget = if build == Build::Tests { tests } else { release };
         let measured = measured?;
         let excess = excess_percent(measured, budget);
         println!("{work:<10} {measured:>7}, budget {budget:>7}: {excess:+.1} %");
@@ -78,9 +81,11 @@ pub(crate) fn check() -> Result<()> {
 /// Measures everything, and prints the table of budgets as it stands above.
 pub(crate) fn print_budgets() -> Result<()> {
     let mut table = String::new();
-    for (work, _) in BUDGETS {
+    for (work, ..) in BUDGETS {
         let name = if work == COMMITS { "COMMITS".to_owned() } else { format!("{work:?}") };
-        let _ = writeln!(table, "    ({name}, {}),", grouped(instructions(work)?));
+        let tests = grouped(instructions(Build::Tests, work)?);
+        let release = grouped(instructions(Build::Release, work)?);
+        let _ = writeln!(table, "    ({name}, {tests}, {release}),");
     }
     println!("\nfor `BUDGETS` in xtask/src/speed.rs:\n{table}");
     Ok(())
@@ -115,14 +120,14 @@ fn arguments(work: &str) -> Vec<&str> {
 }
 
 /// How many instructions it takes to do a piece of work once more.
-fn instructions(work: &str) -> Result<u64> {
+fn instructions(build: Build, work: &str) -> Result<u64> {
     let [few, many] = if work == COMMITS { COMMANDS } else { STEPS };
-    Ok((count(work, many)? - count(work, few)?) / (many - few))
+    Ok((count(build, work, many)? - count(build, work, few)?) / (many - few))
 }
 
 /// How many instructions the command line takes, from its start to its end, to do a piece of work
 /// so many times. Leaves a profile in `target/speed`.
-fn count(work: &str, times: u64) -> Result<u64> {
+fn count(build: Build, work: &str, times: u64) -> Result<u64> {
     let target = target_folder()?;
     let profile = target.join("speed").join(work);
     fs::create_dir_all(target.join("speed")).context("the folder of the profiles")?;
@@ -130,7 +135,7 @@ fn count(work: &str, times: u64) -> Result<u64> {
     valgrind
         .args(["--tool=callgrind", "--quiet"])
         .arg(format!("--callgrind-out-file={}", profile.display()))
-        .arg(target.join("release/lockstep"))
+        .arg(build.program()?)
         .args(arguments(work))
         .arg(times.to_string());
     let output = valgrind.output().context("cannot start valgrind")?;

@@ -4,10 +4,12 @@
 //! name, which cover each lab and each feature.
 
 use super::Extent;
+use super::report::{self, Notes};
 use crate::address::{self, Address};
+use crate::command_line::Build;
 use crate::shell::{self, command, find, target_folder};
 use crate::{development, estimate, page, serve, tools};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -15,46 +17,96 @@ use std::process::Command;
 const FOLDER: &str = "tests/browser";
 const ENDING: &str = ".test.mjs";
 
-/// The tag of a test that `cargo xtask test` runs.
+/// The tag of a test that `cargo xtask test --dev` runs.
 const QUICK: &str = "@quick";
 
 /// The folder of the web page in the browser tests' second server: no root, and not a flat one.
 const SUB_PATH: &str = "/teaching/sync/lockstep/";
 
+/// The most times that the whole suite may load the page into Chromium.
+///
+/// A load costs about two seconds of CPU time, and their number is the same on every machine. The
+/// tests of a file share one loaded page: see `withPage` in harness.mjs.
+const MAX_PAGE_LOADS: u64 = 999;
+
 /// Runs the named files on the development page. Without names, runs the quick tests.
-pub(super) fn on_development_page(names: &[String]) -> Result<()> {
-    // The same build as that of the step `test`, which makes the command line for its own tests.
-    shell::run(&mut shell::cargo(&["test", "--quiet", "--no-run", "--test", "core"])?)?;
-    let mut node = node(&development::folder()?, &target_folder()?.join("debug/lockstep"))?;
+pub(super) fn on_development_page(names: &[String]) -> Result<Notes> {
+    let mut node = node(&development::folder()?)?;
     let mut files = files(names)?;
     if names.is_empty() {
         files.retain(|file| has_quick_test(file));
         node.arg(format!("--test-name-pattern={QUICK}"));
     }
-    shell::run(node.args(files))
+    Ok(notes(&run_measured(node.args(files))?))
 }
 
 /// Runs the named files on the published page. Without names, runs all.
-pub(super) fn on_published_page(names: &[String], extent: Extent) -> Result<()> {
+pub(super) fn on_published_page(names: &[String], extent: Extent) -> Result<Notes> {
     // What the README would say if the page were published where the tests find it.
     let address = Address { repository: String::new(), page: SUB_PATH.to_owned() };
-    let invitation = address::invitation(&address, &address::links()?);
-    let mut node = node_for_published()?;
+    let invitation = address::invitation(&address, &address::links(Build::Tests)?);
+    let mut node = node(&page::folder()?)?;
     extent.tell(&mut node);
-    shell::run(node.env("LOCKSTEP_INVITATION", invitation).args(files(names)?))
+    let costs = run_measured(node.env("LOCKSTEP_INVITATION", invitation).args(files(names)?))?;
+    if extent == Extent::Sample {
+        check_loads(&costs)?;
+    }
+    Ok(notes(&costs))
 }
 
 /// Takes the pictures of the README.
 pub(crate) fn pictures() -> Result<()> {
-    shell::run(node_for_published()?.arg("tests/browser/pictures.mjs"))
+    shell::run(node(&page::folder()?)?.arg("tests/browser/pictures.mjs"))
 }
 
-fn node_for_published() -> Result<Command> {
-    node(&page::folder()?, &target_folder()?.join("release/lockstep"))
+/// The cost of one file of tests.
+struct Cost {
+    file: String,
+    seconds: f64,
+    page_loads: u64,
+}
+
+impl Cost {
+    /// Reads a line that harness.mjs has written.
+    fn read(line: &str) -> Option<Self> {
+        let mut words = line.splitn(3, ' ');
+        let (seconds, page_loads) = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+        Some(Self { file: words.next()?.to_owned(), seconds, page_loads })
+    }
+}
+
+/// Runs the tests, and returns the cost of each file.
+fn run_measured(node: &mut Command) -> Result<Vec<Cost>> {
+    let file = target_folder()?.join("browser-costs.txt");
+    fs::write(&file, "").with_context(|| format!("cannot write {}", file.display()))?;
+    shell::run(node.env("LOCKSTEP_COSTS", &file))?;
+    let lines = fs::read_to_string(&file)?;
+    let costs: Option<Vec<Cost>> = lines.lines().map(Cost::read).collect();
+    costs.filter(|costs| !costs.is_empty()).context("the harness has not reported its costs")
+}
+
+fn page_loads(costs: &[Cost]) -> u64 {
+    costs.iter().map(|cost| cost.page_loads).sum()
+}
+
+fn check_loads(costs: &[Cost]) -> Result<()> {
+    let loads = page_loads(costs);
+    ensure!(
+        loads <= MAX_PAGE_LOADS,
+        "the tests load the page {loads} times, and the budget is {MAX_PAGE_LOADS}: let them share \
+         their file's page, or test natively (docs/contributing.md)"
+    );
+    Ok(())
+}
+
+fn notes(costs: &[Cost]) -> Notes {
+    let mut notes = report::slowest(costs.iter().map(|cost| (cost.seconds, cost.file.clone())));
+    notes.push(format!("page loads: {}", page_loads(costs)));
+    notes
 }
 
 /// Serves `page`, and returns Node's test runner with the variables that `harness.mjs` reads.
-fn node(page: &Path, command_line: &Path) -> Result<Command> {
+fn node(page: &Path) -> Result<Command> {
     let browser = tools::present_chromium().context("there is no Chromium")?;
     let at_root = serve::in_background(page, "/")?;
     let below = serve::in_background(page, SUB_PATH)?;
@@ -69,7 +121,7 @@ fn node(page: &Path, command_line: &Path) -> Result<Command> {
         .env("LOCKSTEP_SUB_PATH_URL", &below)
         .env("LOCKSTEP_CHROMIUM", &browser)
         .envs(tools::drivers()?)
-        .env("LOCKSTEP_CLI", command_line);
+        .env("LOCKSTEP_CLI", Build::Tests.program()?);
     Ok(tests)
 }
 
@@ -121,6 +173,13 @@ mod tests {
         }
         let error = files(&["quizz".to_owned()]).unwrap_err().to_string();
         assert!(error.contains("`quizz`") && error.contains(", quiz, "), "{error}");
+    }
+
+    #[test]
+    fn one_page_load_above_the_budget_fails() {
+        let cost = |loads| Cost::read(&format!("12.5 {loads} quiz")).unwrap();
+        assert!(check_loads(&[cost(MAX_PAGE_LOADS - 1), cost(1)]).is_ok());
+        assert!(check_loads(&[cost(MAX_PAGE_LOADS), cost(1)]).is_err());
     }
 
     #[test]

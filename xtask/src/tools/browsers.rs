@@ -4,19 +4,25 @@
 //! Nobody has to have them: where this program cannot install one, its tests are skipped.
 
 use super::conda;
-use super::system::{install, is_there, may_install};
+use super::system::{install, is_there, known_package, may_install};
 use crate::shell::{find, target_folder};
 use anyhow::Result;
 use std::path::PathBuf;
 
+/// The names of the package with WebKit's driver. Ubuntu 26.04 has only the second.
+const WEBKIT_DRIVER: [&str; 2] = ["webkit2gtk-driver", "webkitgtk-webdriver"];
+
 /// Makes sure of both, if this machine can have them.
 pub(crate) fn other_browsers() -> Result<()> {
-    for (program, packages) in
-        [("firefox-esr", &["firefox-esr"][..]), ("WebKitWebDriver", &["webkit2gtk-driver", "xvfb"])]
+    let help = "some browser tests are skipped without it";
+    if !is_there("firefox-esr") && may_install()? && known_package(&["firefox-esr"])?.is_some() {
+        install(&["firefox-esr"], help)?;
+    }
+    if !is_there("WebKitWebDriver")
+        && may_install()?
+        && let Some(driver) = known_package(&WEBKIT_DRIVER)?
     {
-        if !is_there(program) && may_install()? {
-            install(packages, &format!("some browser tests are skipped without {program}"))?;
-        }
+        install(&[driver, "xvfb"], help)?;
     }
     if geckodriver()?.is_none()
         && let Err(error) = conda::fetch(&geckodriver_folder()?, "geckodriver=0.37.1")

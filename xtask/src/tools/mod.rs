@@ -21,9 +21,9 @@ pub(crate) mod trunk;
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
 pub(crate) use python::python_linters;
-pub(crate) use system::{chromium, go, present_chromium, protoc, python, valgrind};
+pub(crate) use system::{go, present_chromium, protoc, python, valgrind};
 
-use crate::shell::{cargo, cargo_home, command, find, output, run};
+use crate::shell::{cargo, cargo_home, command, find, lock, output, run};
 use crate::version::Version;
 use anyhow::{Context, Result};
 use std::fs;
@@ -31,6 +31,13 @@ use std::path::{Path, PathBuf};
 
 /// What Rust calls a browser.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
+
+/// Installs Chromium, its driver and the fonts that the tests give it.
+pub(crate) fn for_browser() -> Result<()> {
+    system::chromium()?;
+    node::packages()?;
+    node::fonts()
+}
 
 /// What checking JavaScript and workflows needs.
 pub(crate) fn for_lint() -> Result<()> {
@@ -47,7 +54,7 @@ pub(crate) fn engine() -> Result<()> {
 pub(crate) fn for_wasm() -> Result<()> {
     wasm_target()?;
     node::packages()?;
-    programs::provide()
+    programs::BINDGEN.provide()
 }
 
 /// Installs what the development page needs, but for what comes [meanwhile](for_trunk).
@@ -65,7 +72,7 @@ pub(crate) fn for_page() -> Result<()> {
 /// What the page goes through when it is compiled.
 pub(crate) fn for_trunk() -> Result<()> {
     trunk::provide()?;
-    programs::provide()
+    programs::BINDGEN.provide()
 }
 
 /// Installs what plain `trunk serve` needs, and prints the line that puts it on the search path.
@@ -95,6 +102,7 @@ pub(crate) fn for_checks() -> Result<()> {
 /// The standard library for WebAssembly, which `rust-toolchain.toml` asks for. A machine whose
 /// rustup does not act on that file by itself has it added here.
 fn wasm_target() -> Result<()> {
+    let _lock = lock("rustup")?;
     let mut rustc = command("rustc")?;
     rustc.args(["--print", "target-libdir", "--target", WASM_TARGET]);
     let library = output(&mut rustc).context("rustc does not answer; install Rust with rustup")?;
@@ -155,7 +163,7 @@ mod tests {
 
     #[test]
     fn the_lock_file_of_npm_names_no_registry() {
-        let lock = file("package-lock.json");
+        let lock = file("package-lock.json") + &file("tests/browser/fonts/package-lock.json");
         assert!(lock.contains("integrity"), "digests pin the content");
         for line in lock.lines().map(str::trim) {
             // Where a package's authors take donations is not an address to fetch it from.

@@ -2,16 +2,26 @@
 
 use super::installed;
 use super::system::advice;
-use crate::shell::{command, find, root, run};
+use crate::shell::{command, find, lock, root, run};
 use crate::version::Version;
 use anyhow::{Context, Result, bail};
 use std::fs;
+use std::path::Path;
 
 /// The oldest Node that runs all packages: wasm-opt, ESLint and the browser's driver.
 const NODE: Version = Version(20, 19, 0);
 
 /// Makes sure of Node, npm, and the packages in `node_modules/`.
 pub(super) fn packages() -> Result<()> {
+    packages_in(&root())
+}
+
+/// Installs the browser tests' fonts. They are a package of their own because they are large.
+pub(super) fn fonts() -> Result<()> {
+    packages_in(&root().join("tests/browser/fonts"))
+}
+
+fn packages_in(folder: &Path) -> Result<()> {
     let help = help();
     match installed("node")? {
         Some(found) if found >= NODE => println!("node {found}: present"),
@@ -20,16 +30,17 @@ pub(super) fn packages() -> Result<()> {
     }
     let npm = find("npm").with_context(|| format!("there is no npm. {help}"))?;
 
+    let _lock = lock("npm")?;
     // npm has no quick way to ask whether node_modules fits the lock file, so a copy of the lock
     // file that it was filled from is kept in it.
-    let wanted = fs::read(root().join("package-lock.json")).context("package-lock.json")?;
-    let stamp = root().join("node_modules/.installed-from.json");
+    let wanted = fs::read(folder.join("package-lock.json")).context("package-lock.json")?;
+    let stamp = folder.join("node_modules/.installed-from.json");
     if fs::read(&stamp).is_ok_and(|present| present == wanted) {
         println!("npm packages: present");
         return Ok(());
     }
     println!("npm packages: missing or of other versions, installing what package-lock.json pins");
-    run(command(npm)?.args(["ci", "--no-audit", "--no-fund"]))?;
+    run(command(npm)?.current_dir(folder).args(["ci", "--no-audit", "--no-fund"]))?;
     fs::write(&stamp, wanted).with_context(|| format!("cannot write {}", stamp.display()))
 }
 

@@ -5,7 +5,7 @@
 //! a `cargo clean` does not cost them. It is named by a hash of their source: an older and a newer
 //! Lockstep do not take them from each other. It can be deleted at any time.
 
-use crate::estimate::minutes_here;
+use crate::estimate::about_here;
 use crate::shell::{cargo, cargo_home, hash, run, target_folder};
 use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
@@ -17,10 +17,22 @@ const SOURCE: [&str; 5] = [
     include_str!("../../page-tools/src/bin/wasm-bindgen.rs"),
     include_str!("../../page-tools/src/bin/wasm-split-cli.rs"),
 ];
-const PROGRAMS: [&str; 2] = ["wasm-bindgen", "wasm-split-cli"];
 
-/// How long they take to compile on two cores.
-const MINUTES: u32 = 2;
+/// A program of `xtask/page-tools`.
+pub(crate) struct Program {
+    /// The name of its file, and of the feature that builds it.
+    name: &'static str,
+    profile: &'static str,
+    /// How long it takes to compile on the slow machine.
+    slow_s: u32,
+}
+
+/// wasm-bindgen, which every build of the page needs.
+pub(crate) const BINDGEN: Program =
+    Program { name: "wasm-bindgen", profile: "release", slow_s: 170 };
+/// wasm-split, which only the published page needs.
+pub(crate) const SPLIT: Program =
+    Program { name: "wasm-split-cli", profile: "unoptimised", slow_s: 40 };
 
 /// Where `cargo install` is told to put them.
 fn install_root(cargo_home: &Path) -> PathBuf {
@@ -33,23 +45,21 @@ pub(crate) fn folder(cargo_home: &Path) -> PathBuf {
     install_root(cargo_home).join("bin")
 }
 
-fn are_there() -> Result<bool> {
-    let folder = folder(&cargo_home()?);
-    Ok(PROGRAMS.iter().all(|program| folder.join(program).is_file()))
-}
-
-/// Makes sure of both programs.
-pub(crate) fn provide() -> Result<()> {
-    let names = PROGRAMS.join(" and ");
-    if are_there()? {
-        println!("{names}: present");
-        return Ok(());
+impl Program {
+    /// Compiles and installs the program, unless it is present.
+    pub(crate) fn provide(&self) -> Result<()> {
+        let (name, home) = (self.name, cargo_home()?);
+        let file = folder(&home).join(name);
+        if file.is_file() {
+            println!("{name}: present");
+            return Ok(());
+        }
+        println!("{name}: missing, compiling it, only once ({})", about_here(self.slow_s));
+        let mut install = cargo(&["install", "--quiet", "--locked", "--force", "--bin", name])?;
+        install.args(["--features", name, "--profile", self.profile]);
+        install.args(["--path", "xtask/page-tools", "--root"]).arg(install_root(&home));
+        run(install.arg("--target-dir").arg(target_folder()?.join("page-tools")))?;
+        ensure!(file.is_file(), "{name} was installed, but it is not there");
+        Ok(())
     }
-    let minutes = minutes_here(MINUTES);
-    println!("{names}: missing, compiling them, only once (about {minutes} min)");
-    let mut install = cargo(&["install", "--quiet", "--locked", "--force"])?;
-    install.args(["--path", "xtask/page-tools", "--root"]).arg(install_root(&cargo_home()?));
-    run(install.arg("--target-dir").arg(target_folder()?.join("page-tools")))?;
-    ensure!(are_there()?, "{names} were installed, but they are not there");
-    Ok(())
 }

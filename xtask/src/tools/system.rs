@@ -4,7 +4,7 @@
 //! Where this program may install packages (as root, on Debian and its relatives), it does.
 //! Elsewhere it says what a person has to type on a machine of this kind.
 
-use crate::shell::{command, find, output, run};
+use crate::shell::{command, find, lock, output, run};
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 
@@ -24,10 +24,10 @@ const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// Provides a Chromium for the browser tests: the one that is named, else the headless shell if it
 /// is present or apt can install it, else a whole Chromium.
-pub(crate) fn chromium() -> Result<PathBuf> {
+pub(super) fn chromium() -> Result<PathBuf> {
     if named_chromium().is_none() && find(HEADLESS_SHELL).is_none() && may_install()? {
         let help = "the tests use the whole Chromium instead";
-        if let Err(error) = install(&[HEADLESS_SHELL, "fonts-liberation"], help) {
+        if let Err(error) = install(&[HEADLESS_SHELL], help) {
             println!("{HEADLESS_SHELL}: {error:#}");
         }
     }
@@ -41,7 +41,7 @@ pub(crate) fn chromium() -> Result<PathBuf> {
         "install Chromium or Chrome",
     );
     let help = format!("the browser tests need Chromium: {help}, or set CHROME to its path");
-    install(&["chromium", "fonts-liberation"], &help)?;
+    install(&["chromium"], &help)?;
     present_chromium().context("apt-get installed chromium, but it is not on PATH")
 }
 
@@ -124,11 +124,20 @@ pub(super) fn may_install() -> Result<bool> {
     Ok(is_root && find("apt-get").is_some())
 }
 
+/// Returns the first of these names that apt knows as a package.
+pub(super) fn known_package(names: &[&'static str]) -> Result<Option<&'static str>> {
+    let _lock = lock("apt")?;
+    run(command("apt-get")?.args(["update", "-q"]))?;
+    let describe = |name| output(command("apt-cache").ok()?.args(["show", name]));
+    Ok(names.iter().copied().find(|name| describe(name).is_some_and(|it| !it.is_empty())))
+}
+
 /// Installs Debian packages where that is possible, or says what a person must do.
 pub(super) fn install(packages: &[&str], help: &str) -> Result<()> {
     if !may_install()? {
         bail!("{help}");
     }
+    let _lock = lock("apt")?;
     println!("missing, installing Debian's {}", packages.join(", "));
     run(command("apt-get")?.args(["update", "-q"]))?;
     let mut install = command("apt-get")?;

@@ -6,7 +6,7 @@
 //! [other programs](super::programs).
 
 use super::{conda, installed};
-use crate::estimate::minutes_here;
+use crate::estimate::about_here;
 use crate::shell::{cargo, cargo_home, find, run};
 use crate::version::Version;
 use anyhow::{Result, ensure};
@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const VERSION: Version = Version(0, 21, 14);
-/// How long it takes to compile on two cores.
-const MINUTES: u32 = 4;
+/// How long it takes to compile on the slow machine.
+const SLOW_S: u32 = 480;
 
 /// C flags that leave out the AVX-512 code of libdeflate 1.23, which Trunk's lock file pins. That
 /// code asks for the target `evex512`, which GCC 16 rejects:
@@ -56,8 +56,7 @@ pub(crate) fn provide() -> Result<()> {
             return Ok(());
         }
     }
-    let minutes = minutes_here(MINUTES);
-    println!("trunk {VERSION}: missing, compiling it, only once (about {minutes} min)");
+    println!("trunk {VERSION}: missing, compiling it, only once ({})", about_here(SLOW_S));
     run(&mut compile_command(&root, &std::env::var("CFLAGS").unwrap_or_default())?)?;
     ensure!(is_there()?, "trunk {VERSION} was installed, but it is not there");
     Ok(())

@@ -1,12 +1,10 @@
 //! Checks the manifests and workflows for what would otherwise fail only after publishing.
+//!
+//! These are unit tests because an integration test would make cargo compile xtask once more.
 
+use crate::shell::root;
 use std::fs;
-use std::path::Path;
 use std::process::Command;
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask is in the root")
-}
 
 fn read(file: &str) -> String {
     fs::read_to_string(root().join(file)).expect(file)
@@ -34,7 +32,10 @@ fn tree(options: &str) -> String {
 fn plain_cargo_test_covers_the_page_and_the_command_line() {
     let tested = tree("--depth=0");
     assert!(tested.contains("lockstep_web ["), "{tested}");
-    assert!(tested.contains("lockstep_core [cli,example-lab,marking,recording]"), "{tested}");
+    assert!(
+        tested.contains("lockstep_core [cli,example-lab,marking,recording,test-support]"),
+        "{tested}"
+    );
 }
 
 #[test]
@@ -47,9 +48,39 @@ fn the_page_and_the_library_are_built_without_the_command_line() {
 }
 
 #[test]
+fn continuous_integration_runs_the_readmes_command_and_ignores_earlier_passes() {
+    assert!(read("README.md").contains("\ncargo xtask test  "));
+    let script = read(".ci/run");
+    let (before, after) = script.split_once("\ncargo xtask test\n").expect("the README's command");
+    assert!(before.contains("LOCKSTEP_RECORDS=$(mktemp -d)"));
+    assert!(after.ends_with("\ncargo xtask test --full\n"));
+}
+
+/// A runner's `latest` moves to another system, which may lack a package that a workflow installs.
+#[test]
+fn each_runner_is_named_with_its_version() {
+    for entry in fs::read_dir(root().join(".github/workflows")).unwrap() {
+        let file = entry.unwrap().path();
+        assert!(!fs::read_to_string(&file).unwrap().contains("-latest"), "{}", file.display());
+    }
+}
+
+#[test]
+fn no_push_cancels_a_deployment() {
+    let only_pull_requests = "cancel-in-progress: ${{ github.event_name == 'pull_request' }}";
+    assert_in_order("page.yml", &[only_pull_requests]);
+    assert_eq!(read(".github/workflows/page.yml").matches("cancel-in-progress").count(), 1);
+}
+
+#[test]
 fn the_page_is_published_only_after_the_tests() {
-    assert!(read(".ci/run").ends_with("\ncargo xtask test --full\n"));
-    let tests = ["  test:", "command: cargo xtask test }", "command: cargo xtask test --rest }"];
+    let tests = [
+        "  test:",
+        "command: cargo xtask test }",
+        "command: cargo xtask test --rest }",
+        "command: cargo xtask test --dev }",
+        "command: cargo xtask test --only cli --only cli-speed }",
+    ];
     let then =
         ["run: ${{ matrix.command }}", "upload-pages-artifact", "needs: test", "deploy-pages"];
     assert_in_order("page.yml", &[&tests[..], &then].concat());
@@ -70,8 +101,13 @@ fn the_crates_below_the_core_have_its_level_of_optimisation_in_every_profile() {
     let tables = manifest.split("\n[").filter(|it| it.contains("lockstep-core = { opt-level"));
     assert_eq!(tables.clone().count(), 4);
     for table in tables {
-        let level =
-            |name| table.lines().find_map(|it| it.strip_prefix(&format!("lockstep-{name}")));
+        let level = |name| {
+            table
+                .split_once(&format!("lockstep-{name} = {{ opt-level = "))?
+                .1
+                .split([' ', ','])
+                .next()
+        };
         for name in ["kernel", "raft", "protocols", "histories", "logs"] {
             assert_eq!(level(name), level("core"), "{name} in [{table}");
         }
@@ -103,7 +139,10 @@ fn a_release_is_published_only_once_it_has_its_files() {
 
 #[test]
 fn only_a_released_command_line_needs_npm_to_build() {
-    assert_in_order("release.yml", &["npm ci", "--features embedded-engine", "licenses.mjs"]);
+    assert_in_order(
+        "release.yml",
+        &["npm ci", "--features embedded-engine", "challenge echo", "licenses.mjs"],
+    );
     let installed = tree("--edges=normal --package=lockstep-core --features=cli");
     assert!(installed.contains("lockstep_sandbox [meter,native]"), "{installed}");
 }

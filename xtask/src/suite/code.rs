@@ -1,0 +1,90 @@
+//! The steps that lint, document and test the code with cargo and ESLint.
+
+use super::Extent;
+use super::report::{self, Notes};
+use crate::shell::{self, cargo, command, find, run_cargo};
+use crate::tools;
+use anyhow::{Context, Result};
+
+/// The packages outside the workspace. Each has a lock file that no other step reads.
+const OTHER_PACKAGES: [&str; 2] = ["tests/versus", "xtask/page-tools"];
+
+/// The setting of cargo that makes each test program print the time of each test.
+///
+/// The option is unstable. Only the test programs get the variable that allows it, because cargo
+/// would compile everything again with it.
+const REPORT_TIMES: &str = concat!(
+    "target.'cfg(unix)'.runner = ['sh', '-c', ",
+    r#"'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#,
+);
+
+pub(super) fn format() -> Result<()> {
+    run_cargo("fmt --all --check")
+}
+
+/// Lints the JavaScript and the workflows, and checks that no lock file is stale.
+pub(super) fn lint() -> Result<()> {
+    let eslint = find("eslint").context("ESLint is not among the npm packages")?;
+    let sources = ["eslint.config.js", "web", "tests", "xtask"];
+    shell::run(command(eslint)?.arg("--max-warnings=0").args(sources))?;
+    for package in OTHER_PACKAGES {
+        let update = format!("update --quiet --workspace --manifest-path {package}/Cargo.toml");
+        run_cargo(&format!("{update} --locked"))
+            .with_context(|| format!("if the lock file is stale, `cargo {update}` renews it"))?;
+    }
+    match tools::present_actionlint()? {
+        Some(actionlint) => shell::run(&mut command(actionlint)?),
+        None => {
+            println!("actionlint: not to be had here, so nobody looks at the workflows");
+            Ok(())
+        }
+    }
+}
+
+/// Lints the native code. The page is linted only with its tests; [`clippy_wasm`] does the rest.
+pub(super) fn clippy() -> Result<()> {
+    run_cargo("clippy --workspace --tests --examples --all-features -- -D warnings")
+}
+
+/// Lints the page as the development build has it, with `cfg(development)`.
+pub(super) fn clippy_wasm() -> Result<()> {
+    let crates = "-p lockstep-core -p lockstep-web --no-deps";
+    run_cargo(&format!("clippy {crates} --target wasm32-unknown-unknown -- -D warnings"))
+}
+
+pub(super) fn doc() -> Result<()> {
+    let mut doc = cargo(&["doc", "--workspace", "--no-deps", "--all-features"])?;
+    shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+/// Runs all Rust tests, and lists the slowest.
+pub(super) fn test(extent: Extent) -> Result<Notes> {
+    // No packages and no features are selected, so plain `cargo test NAME` reuses this build.
+    let mut test = cargo(&["test", "--tests", "--no-fail-fast", "--config", REPORT_TIMES])?;
+    extent.tell(&mut test);
+    let mut times = Vec::new();
+    let tested = shell::run_watched(&mut test, |line| {
+        times.extend(time_of_test(line));
+        line.starts_with("test ") && line.contains(" ... FAILED")
+    });
+    // Apart, because rustdoc warns if its tests have a runner.
+    tested.and(run_cargo("test --doc --no-fail-fast"))?;
+    Ok(report::slowest(times))
+}
+
+/// Reads the seconds and the name from a line such as `test a::b ... ok <1.5s>`.
+fn time_of_test(line: &str) -> Option<(f64, String)> {
+    let (name, rest) = line.strip_prefix("test ")?.split_once(" ... ok <")?;
+    Some((rest.strip_suffix("s>")?.parse().ok()?, name.to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_time_of_a_test_is_read_from_its_line() {
+        assert_eq!(time_of_test("test a::b ... ok <1.500s>"), Some((1.5, "a::b".to_owned())));
+        assert_eq!(time_of_test("test result: ok. 3 passed; finished in 0.01s"), None);
+    }
+}

@@ -1,0 +1,45 @@
+//! Runs all labs with random faults.
+
+use super::Extent;
+use crate::command_line::Build;
+use crate::shell::{self, command};
+use anyhow::Result;
+
+/// Tries random runs of all labs in turn. Without a planted bug no check may fail, even with
+/// `--wild` or `--liars`. A run that fails is printed as a link.
+///
+/// The Rust tests detect each planted bug from fixed seeds. `--all` does so here from fresh ones.
+pub(super) fn check(extent: Extent) -> Result<()> {
+    let runs: &[&str] = match extent {
+        Extent::Sample => &["--seeds 7500", "--wild --seeds 4000", "--liars 2 --seeds 750"],
+        Extent::Whole { .. } => {
+            &["--seeds 300000", "--wild --seeds 160000", "--liars 2 --seeds 30000", "--bug all"]
+        }
+    };
+    for options in runs {
+        let mut lockstep = command(Build::Tests.program()?)?;
+        lockstep.args(["random", "--from", &extent.first_seed().to_string()]);
+        shell::run_watched(lockstep.args(options.split(' ')), is_finding)?;
+    }
+    Ok(())
+}
+
+/// Tells whether an output line of the random runs reports a problem: a violation, with its seed,
+/// check and link, or a planted bug that no check detected.
+fn is_finding(line: &str) -> bool {
+    let says = |what: &str| line.contains(what);
+    says(r#""type":"conviction""#) || says(r#""type":"bug""#) && says(r#""check":null"#)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_random_runs_find_is_told_at_the_end() {
+        assert!(is_finding(r##"{"check":"data_value","link":"#A","seed":7,"type":"conviction"}"##));
+        assert!(is_finding(r#"{"bug":"vote_twice","check":null,"seeds":null,"type":"bug"}"#));
+        assert!(!is_finding(r#"{"bug":"vote_twice","check":"election_safety","type":"bug"}"#));
+        assert!(!is_finding(r#"{"seeds":7,"type":"progress"}"#));
+    }
+}

@@ -1,0 +1,248 @@
+//! The table of the suite's steps.
+
+use super::report::{self, Notes};
+use super::{Plan, browser, code, examples, random};
+use crate::command_line::{self, Build};
+use crate::page::{self, Variant};
+use crate::{development, size, speed, tools};
+use anyhow::Result;
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// A named part of the suite.
+pub(super) struct Step {
+    pub(super) name: &'static str,
+    /// A description for the person who waits.
+    pub(super) does: &'static str,
+    /// Its time on the slow machine of docs/figures.md, after the steps above it in a clean clone.
+    pub(super) slow_s: u32,
+    /// The steps whose products it uses.
+    pub(super) needs: &'static [&'static str],
+    /// The files that cannot change its result: prefixes of paths, or `*` and a suffix.
+    pub(super) ignores: &'static [&'static str],
+    /// Installs its tools.
+    pub(super) install: fn() -> Result<()>,
+    /// Returns the reason why it says nothing on a machine like this one, if there is one.
+    pub(super) obstacle: fn() -> Option<&'static str>,
+    /// Returns the file that it leaves for other steps, if there is one.
+    pub(super) product: fn() -> Option<PathBuf>,
+    /// Reads the clock by which its CPU time is measured.
+    pub(super) cpu_time: fn() -> Option<Duration>,
+    pub(super) work: fn(&Plan) -> Result<Notes>,
+}
+
+/// The defaults of a step: it reads every file, and needs no tool and no other step.
+const STEP: Step = Step {
+    name: "",
+    does: "",
+    slow_s: 0,
+    needs: &[],
+    ignores: &[],
+    install: || Ok(()),
+    obstacle: || None,
+    product: || None,
+    cpu_time: report::own_cpu_time,
+    work: |_| unreachable!("each step has its own work"),
+};
+
+/// The files that the compiler never reads.
+const NOT_COMPILED: &[&str] = &[".ci/", ".github/", "tests/browser/"];
+/// The files that do not go into the page.
+const NOT_IN_PAGE: &[&str] =
+    &[".ci/", ".github/", "*.md", "core/tests/", "tests/browser/", "tests/tests/"];
+/// The files that do not go into the command line.
+const NOT_IN_COMMAND_LINE: &[&str] = &[
+    ".ci/",
+    ".github/",
+    "*.md",
+    "core/tests/",
+    "tests/browser/",
+    "tests/tests/",
+    "web/src/",
+    "web/style/",
+];
+/// The files that neither go into the page nor are read by a browser test.
+const NOT_IN_BROWSER: &[&str] = &[".ci/", ".github/", "tests/tests/"];
+
+/// Gives a step's result no notes.
+fn plain(result: Result<()>) -> Result<Notes> {
+    result.map(|()| Notes::new())
+}
+
+/// The steps of `cargo xtask test`. They need no browser and no root.
+pub(super) const QUICK: &[Step] = &[
+    Step {
+        name: "format",
+        does: "looks whether `cargo fmt` would change anything",
+        slow_s: 10,
+        ignores: NOT_COMPILED,
+        install: tools::for_checks,
+        work: |_| plain(code::format()),
+        ..STEP
+    },
+    Step {
+        name: "lint",
+        does: "checks the JavaScript, the lock files and the workflows of GitHub",
+        slow_s: 10,
+        install: tools::for_lint,
+        work: |_| plain(code::lint()),
+        ..STEP
+    },
+    Step {
+        name: "clippy",
+        does: "checks all Rust code as it is compiled for this machine",
+        slow_s: 240,
+        ignores: NOT_COMPILED,
+        // With all features, the command line embeds the engine.
+        install: || tools::for_checks().and_then(|()| tools::engine()),
+        work: |_| plain(code::clippy()),
+        ..STEP
+    },
+    Step {
+        name: "clippy-wasm",
+        does: "checks it as it is compiled for the development page",
+        slow_s: 200,
+        ignores: NOT_COMPILED,
+        install: tools::for_checks,
+        work: |_| plain(code::clippy_wasm()),
+        ..STEP
+    },
+    Step {
+        name: "doc",
+        does: "makes the documentation, in which every link must lead somewhere",
+        slow_s: 120,
+        ignores: NOT_COMPILED,
+        install: tools::engine,
+        work: |_| plain(code::doc()),
+        ..STEP
+    },
+    Step {
+        name: "test",
+        does: "compiles the core and its test programs, then runs them",
+        slow_s: 900,
+        install: || tools::python().and_then(|()| tools::engine()),
+        work: |plan| code::test(plan.extent),
+        ..STEP
+    },
+];
+
+/// The other steps of continuous integration.
+pub(super) const REST: &[Step] = &[
+    Step {
+        name: "examples",
+        does: "lints and type-checks the examples in Python and Go",
+        slow_s: 20,
+        install: || tools::go().and_then(|()| tools::python_linters().map(drop)),
+        work: |_| plain(examples::check()),
+        ..STEP
+    },
+    Step {
+        name: page::RECORD,
+        does: "builds the page as it is published",
+        slow_s: page::SLOW_S,
+        ignores: NOT_IN_PAGE,
+        install: tools::for_page,
+        product: || Some(page::folder().ok()?.join("index.html")),
+        work: |_| plain(page::compile(Variant::default())),
+        ..STEP
+    },
+    Step {
+        name: "size",
+        does: "weighs the page as a browser would load it",
+        slow_s: 20,
+        needs: &[page::RECORD],
+        ignores: NOT_IN_PAGE,
+        obstacle: size::obstacle,
+        work: |_| plain(size::report(&page::folder()?, size::Brotli::ForBudgets)),
+        ..STEP
+    },
+    Step {
+        name: "test-cli",
+        does: "compiles the command line of the step `test`, unless that step has run",
+        slow_s: 2,
+        ignores: NOT_IN_COMMAND_LINE,
+        install: tools::engine,
+        product: || Build::Tests.program().ok(),
+        work: |_| plain(Build::Tests.compile()),
+        ..STEP
+    },
+    Step {
+        name: "speed",
+        does: "counts the instructions that a step of each lab takes",
+        slow_s: 40,
+        ignores: NOT_IN_COMMAND_LINE,
+        install: tools::valgrind,
+        obstacle: speed::obstacle,
+        work: |_| plain(speed::check(Build::Tests)),
+        ..STEP
+    },
+    Step {
+        name: "random",
+        does: "runs all labs with random faults",
+        slow_s: 100,
+        needs: &["test-cli"],
+        ignores: NOT_IN_COMMAND_LINE,
+        work: |plan| plain(random::check(plan.extent)),
+        ..STEP
+    },
+    Step {
+        name: "browser",
+        does: "runs the browser tests on the published page",
+        slow_s: 800,
+        needs: &[page::RECORD, "test-cli"],
+        ignores: NOT_IN_BROWSER,
+        install: || tools::for_browser().and_then(|()| tools::other_browsers()),
+        cpu_time: report::machine_cpu_time,
+        work: |plan| browser::on_published_page(&plan.browser_files, plan.extent),
+        ..STEP
+    },
+];
+
+/// The steps that build and test the development page.
+pub(super) const DEVELOPMENT: &[Step] = &[
+    Step {
+        name: development::RECORD,
+        does: "builds the development page",
+        slow_s: development::SLOW_S,
+        ignores: NOT_IN_PAGE,
+        install: tools::for_development,
+        product: || Some(development::folder().ok()?.join("index.html")),
+        work: |_| plain(development::build()),
+        ..STEP
+    },
+    Step {
+        name: "dev-browser",
+        does: "tries each lab and feature on the development page",
+        slow_s: 300,
+        needs: &[development::RECORD, "test-cli"],
+        ignores: NOT_IN_BROWSER,
+        install: tools::for_browser,
+        cpu_time: report::machine_cpu_time,
+        work: |plan| browser::on_development_page(&plan.browser_files),
+        ..STEP
+    },
+];
+
+/// The steps that build and test the released command line.
+pub(super) const RELEASE: &[Step] = &[
+    Step {
+        name: "cli",
+        does: "compiles the command line as it is released, and runs a story and a challenge",
+        slow_s: 600,
+        ignores: NOT_IN_COMMAND_LINE,
+        install: tools::engine,
+        product: || Build::Release.program().ok(),
+        work: |_| plain(Build::Release.compile().and_then(|()| command_line::try_release())),
+        ..STEP
+    },
+    Step {
+        name: "cli-speed",
+        does: "counts the instructions of the released command line",
+        slow_s: 30,
+        ignores: NOT_IN_COMMAND_LINE,
+        install: tools::valgrind,
+        obstacle: speed::obstacle,
+        work: |_| plain(speed::check(Build::Release)),
+        ..STEP
+    },
+];
