@@ -70,33 +70,36 @@ for (const { name, size, sample } of [PHONE, DESK]) {
     }));
 }
 
-test("each kind of unreadable text is found @quick", () =>
-  inStories(PHONE.size, async (page) => {
-    await tell(page, "pbft-wrong-reply");
-    await goToStep(page, 2);
-    assert.deepEqual(await findUnreadable(page), []);
-    await page.evaluate(() => {
-      const message = [...document.querySelectorAll(".message")].find((one) => one.textContent.includes("reply: lie"));
-      const word = document.querySelectorAll("[data-node=n2] text")[1];
-      message.removeAttribute("transform");
-      const [from, to] = [message.querySelector(".pill-body"), word].map((one) => one.getBoundingClientRect());
-      const scale = message.getScreenCTM().a;
-      message.setAttribute("transform", `translate(${(to.x - from.x) / scale} ${(to.y - from.y) / scale})`);
-      const [name, role] = document.querySelectorAll("[data-node=n3] text");
-      role.setAttribute("x", name.getAttribute("x"));
-      document.querySelector("[data-node=n4] text").firstChild.data = "n…";
-      document.querySelector("[data-node=n1] text").setAttribute("x", "-12");
-      Object.assign(document.querySelector(".asked").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
-    });
-    const findings = (await findUnreadable(page)).join("\n");
-    for (const kind of [
-      /the message “reply: lie” rests on n2/,
-      /“backup” is under the message “reply: lie”/,
-      /“n3” is under “backup”/,
-      /“n…” is shortened/,
-      /“n1” sticks out of its card/,
-      /“A wrong reply.*” is cut off by p\.asked/,
-    ]) {
-      assert.match(findings, kind);
-    }
-  }));
+for (const font of ["dejavu", "noto"]) {
+  test(`each kind of unreadable text is found (${font}) @quick`, () =>
+    inStories({ ...PHONE.size, font }, async (page) => {
+      await tell(page, "pbft-wrong-reply");
+      await goToStep(page, 2);
+      assert.deepEqual(await findUnreadable(page), []);
+      await page.evaluate(() => {
+        const message = [...document.querySelectorAll(".message")].find((one) => one.textContent.includes("reply: lie"));
+        const word = document.querySelectorAll("[data-node=n2] text")[1];
+        message.removeAttribute("transform");
+        const [from, to] = [message.querySelector(".pill-body"), word].map((one) => one.getBoundingClientRect());
+        const scale = message.getScreenCTM().a;
+        message.setAttribute("transform", `translate(${(to.x - from.x) / scale} ${(to.y - from.y) / scale})`);
+        const [name, role] = document.querySelectorAll("[data-node=n3] text");
+        role.setAttribute("x", name.getAttribute("x"));
+        document.querySelector("[data-node=n4] text").firstChild.data = "n…";
+        const card = document.querySelector("[data-node=n1] .body");
+        document.querySelector("[data-node=n1] text").setAttribute("textLength", card.getBBox().width + 20);
+        Object.assign(document.querySelector(".asked").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
+      });
+      const findings = (await findUnreadable(page)).join("\n");
+      for (const kind of [
+        /the message “reply: lie” rests on n2/,
+        /“backup” is under the message “reply: lie”/,
+        /“n3” is under “backup”/,
+        /“n…” is shortened/,
+        /“n1” sticks out of its card/,
+        /“A wrong reply.*” is cut off by p\.asked/,
+      ]) {
+        assert.match(findings, kind);
+      }
+    }));
+}

@@ -18,17 +18,17 @@ use std::{fs, thread};
 ///
 /// The two generals have no budget: their runs are over after a few steps.
 const BUDGETS: [(&str, u64, u64); 11] = [
-    ("raft", 2_330, 2_330),
-    ("locks", 3_624, 3_624),
-    ("cache", 2_878, 2_878),
-    ("queue", 3_167, 3_167),
-    ("detectors", 2_740, 2_740),
-    ("system", 4_503, 4_503),
-    ("paxos", 3_455, 3_455),
-    ("commit", 3_373, 3_373),
-    ("pbft", 3_702, 3_702),
-    ("quorums", 3_283, 3_283),
-    (COMMITS, 37_321, 37_321),
+    ("raft", 3_557, 2_330),
+    ("locks", 5_972, 3_624),
+    ("cache", 4_244, 2_878),
+    ("queue", 5_019, 3_167),
+    ("detectors", 5_370, 2_740),
+    ("system", 6_874, 4_503),
+    ("paxos", 5_603, 3_455),
+    ("commit", 5_617, 3_373),
+    ("pbft", 6_111, 3_702),
+    ("quorums", 4_862, 3_283),
+    (COMMITS, 57_920, 37_321),
 ];
 
 /// What stands in the table for commands that five servers commit. All else is a lab.

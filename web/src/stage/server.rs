@@ -423,7 +423,8 @@ fn face(props: &Props, term: &str) -> Html {
     };
     let term = if props.shows_term { format!("{term} {} ", props.term) } else { String::new() };
     let paused = props.state == LaneState::Paused;
-    let above = tenths(-props.radius * 0.66);
+    // A name that has the term below it leaves the signs little room.
+    let above = tenths(-f64::max(props.radius * 0.66, if props.shows_term { 17.0 } else { 0.0 }));
     let beside = if paused && props.syncing { 8.0 } else { 0.0 };
     let sign = |x: f64| format!("translate({} {above})", tenths(x));
     html! {
