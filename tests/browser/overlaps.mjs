@@ -1,7 +1,9 @@
 // Finds text that cannot be read: text under other text or under a shape, text that is cut off, and labels that rest on a node.
 
-// Returns one sentence for each finding in the element that `selector` names.
-export const findUnreadable = (page, selector = "main") => page.evaluate(inspect, selector);
+// Returns one sentence for each finding in the element that `selector` names. `change` runs in the page just before, in the same
+// task, so that the page cannot draw over what it does.
+export const findUnreadable = (page, selector = "main", change = () => {}) =>
+  page.evaluate(`(${change})(), (${inspect})(${JSON.stringify(selector)})`);
 
 // Runs in the browser, so it can use nothing from outside. All lengths are CSS pixels.
 function inspect(selector) {

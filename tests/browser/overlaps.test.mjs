@@ -76,7 +76,7 @@ for (const font of ["dejavu", "noto"]) {
       await tell(page, "pbft-wrong-reply");
       await goToStep(page, 2);
       assert.deepEqual(await findUnreadable(page), []);
-      await page.evaluate(() => {
+      const findings = await findUnreadable(page, "main", () => {
         const message = [...document.querySelectorAll(".message")].find((one) => one.textContent.includes("reply: lie"));
         const word = document.querySelectorAll("[data-node=n2] text")[1];
         message.removeAttribute("transform");
@@ -90,7 +90,6 @@ for (const font of ["dejavu", "noto"]) {
         document.querySelector("[data-node=n1] text").setAttribute("textLength", card.getBBox().width + 20);
         Object.assign(document.querySelector(".asked").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
       });
-      const findings = (await findUnreadable(page)).join("\n");
       for (const kind of [
         /the message “reply: lie” rests on n2/,
         /“backup” is under the message “reply: lie”/,
@@ -99,7 +98,7 @@ for (const font of ["dejavu", "noto"]) {
         /“n1” sticks out of its card/,
         /“A wrong reply.*” is cut off by p\.asked/,
       ]) {
-        assert.match(findings, kind);
+        assert.match(findings.join("\n"), kind);
       }
     }));
 }

@@ -91,7 +91,7 @@ pub(super) const QUICK: &[Step] = &[
     Step {
         name: "clippy",
         does: "checks all Rust code as it is compiled for this machine",
-        slow_s: 240,
+        slow_s: 150,
         ignores: NOT_COMPILED,
         // With all features, the command line embeds the engine.
         install: || tools::for_checks().and_then(|()| tools::engine()),
@@ -101,7 +101,7 @@ pub(super) const QUICK: &[Step] = &[
     Step {
         name: "clippy-wasm",
         does: "checks it as it is compiled for the development page",
-        slow_s: 200,
+        slow_s: 125,
         ignores: NOT_COMPILED,
         install: tools::for_checks,
         work: |_| plain(code::clippy_wasm()),
@@ -110,7 +110,7 @@ pub(super) const QUICK: &[Step] = &[
     Step {
         name: "doc",
         does: "makes the documentation, in which every link must lead somewhere",
-        slow_s: 120,
+        slow_s: 105,
         ignores: NOT_COMPILED,
         install: tools::engine,
         work: |_| plain(code::doc()),
@@ -119,7 +119,7 @@ pub(super) const QUICK: &[Step] = &[
     Step {
         name: "test",
         does: "compiles the core and its test programs, then runs them",
-        slow_s: 900,
+        slow_s: 1_050,
         install: || tools::python().and_then(|()| tools::engine()),
         work: |plan| code::test(plan.extent),
         ..STEP
@@ -169,7 +169,7 @@ pub(super) const REST: &[Step] = &[
     Step {
         name: "speed",
         does: "counts the instructions that a step of each lab takes",
-        slow_s: 40,
+        slow_s: 65,
         ignores: NOT_IN_COMMAND_LINE,
         install: tools::valgrind,
         obstacle: speed::obstacle,
