@@ -27,7 +27,7 @@ const SUB_PATH: &str = "/teaching/sync/lockstep/";
 ///
 /// A load costs about two seconds of CPU time, and their number is the same on every machine. The
 /// tests of a file share one loaded page: see `withPage` in harness.mjs.
-const MAX_PAGE_LOADS: u64 = 320;
+const MAX_PAGE_LOADS: u64 = 315;
 
 /// Runs the named files on the development page. Without names, runs the quick tests.
 pub(super) fn on_development_page(names: &[String]) -> Result<Notes> {

@@ -119,7 +119,7 @@ pub(super) const QUICK: &[Step] = &[
     Step {
         name: "test",
         does: "compiles the core and its test programs, then runs them",
-        slow_s: 1_050,
+        slow_s: 1_150,
         install: || tools::python().and_then(|()| tools::engine()),
         work: |plan| code::test(plan.extent),
         ..STEP
@@ -169,7 +169,7 @@ pub(super) const REST: &[Step] = &[
     Step {
         name: "speed",
         does: "counts the instructions that a step of each lab takes",
-        slow_s: 65,
+        slow_s: 85,
         ignores: NOT_IN_COMMAND_LINE,
         install: tools::valgrind,
         obstacle: speed::obstacle,
@@ -188,7 +188,7 @@ pub(super) const REST: &[Step] = &[
     Step {
         name: "browser",
         does: "runs the browser tests on the published page",
-        slow_s: 800,
+        slow_s: 1_000,
         needs: &[page::RECORD, "test-cli"],
         ignores: NOT_IN_BROWSER,
         install: || tools::for_browser().and_then(|()| tools::other_browsers()),
