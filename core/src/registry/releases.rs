@@ -49,7 +49,7 @@ pub(crate) struct Release {
 }
 
 /// All releases, the oldest first.
-pub(crate) static RELEASES: [Release; 4] = [
+pub(crate) static RELEASES: [Release; 5] = [
     Release {
         engine: 1,
         labs: 3,
@@ -202,6 +202,27 @@ pub(crate) static RELEASES: [Release; 4] = [
             ("progress", Stricter),
             ("requests_served", Stricter),
         ],
+    },
+    Release {
+        engine: 4,
+        labs: 12,
+        assumptions: 52,
+        protocols: &[
+            (First::RAFT, 28, 36),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 32),
+            (First::DETECTOR, 21, 25),
+            (First::SHOP, 10, 11),
+            (Lab::Paxos.first(), 9, 12),
+            (Lab::Commit.first(), 9, 11),
+            (Lab::Pbft.first(), 6, 14),
+            (Lab::Code.first(), 8, 0),
+            (Lab::Quorums.first(), 6, 6),
+        ],
+        changed: &[],
+        changed_declared: &[],
     },
 ];
 
