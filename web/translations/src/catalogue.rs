@@ -6,7 +6,7 @@ use std::fmt;
 use ferrocat_po::{MsgStr, PoFile, PoItem, parse_po};
 
 use crate::plural::Forms;
-use crate::{END_OF_CONTEXT, placeholders, table};
+use crate::{END_OF_CONTEXT, escapes, placeholders, table};
 
 /// The plural rule of a file that states none.
 const ENGLISH_FORMS: &str = "nplurals=2; plural=(n != 1);";
@@ -80,7 +80,7 @@ impl Catalogue {
         if is_fuzzy || translations.iter().all(String::is_empty) {
             return;
         }
-        match fault(item, translations, self.forms.count) {
+        match fault(item, translations, &self.forms) {
             Some(cause) => self.problems.push(Problem { line, cause }),
             None => self.entries.push((key(item), translations.to_vec())),
         }
@@ -122,7 +122,7 @@ pub fn parse(text: &str) -> Result<PoFile, Problem> {
         let cause = "a text must stand between two straight quotes, with \\\" for a quote inside";
         return Err(Problem { line: index + 1, cause: cause.to_owned() });
     }
-    parse_po(text).map_err(|error| Problem {
+    parse_po(&escapes::decode_bytes(text)?).map_err(|error| Problem {
         line: error.position().map_or(1, |position| position.line()),
         cause: error.message().to_owned(),
     })
@@ -172,8 +172,8 @@ fn lines_of_entries(text: &str) -> impl Iterator<Item = usize> {
 }
 
 /// Finds the first fault of an entry's translations.
-fn fault(item: &PoItem, translations: &[String], plural_forms: usize) -> Option<String> {
-    let forms = if item.msgid_plural.is_some() { plural_forms } else { 1 };
+fn fault(item: &PoItem, translations: &[String], rule: &Forms) -> Option<String> {
+    let forms = if item.msgid_plural.is_some() { rule.count } else { 1 };
     if translations.len() != forms || translations.iter().any(String::is_empty) {
         return Some(format!("the entry needs {forms} translations, one for each plural form"));
     }
@@ -190,9 +190,20 @@ fn fault(item: &PoItem, translations: &[String], plural_forms: usize) -> Option<
     if let Some(name) = used.iter().find(|name| !one.contains(*name) && !many.contains(*name)) {
         return Some(format!("the English text has no placeholder {{{name}}}"));
     }
-    // One form may spell its count out, so the forms count together.
-    let name = many.difference(&used).next()?;
-    Some(format!("the translation lacks the placeholder {{{name}}}"))
+    if let Some(name) = many.difference(&used).next() {
+        return Some(format!("the translation lacks the placeholder {{{name}}}"));
+    }
+    translations.iter().enumerate().find_map(|(form, translation)| {
+        let own = names(translation);
+        let mut lacking = many.difference(&own);
+        // A form for a single count may spell it out, and may lack what the English singular lacks.
+        let name = if rule.is_for_one_count(form) {
+            lacking.filter(|name| one.contains(*name)).nth(1)
+        } else {
+            lacking.next()
+        }?;
+        Some(format!("msgstr[{form}] lacks the placeholder {{{name}}}"))
+    })
 }
 
 #[cfg(test)]
@@ -258,6 +269,42 @@ msgstr "Głosuje."
                     "line 31: the translation lacks the placeholder {node}"
                 ]
             );
+        }
+    }
+
+    #[test]
+    fn only_a_form_for_a_single_count_may_lack_the_count() {
+        let problems = |rule: &str, one: &str, many: &str| {
+            let text = format!(
+                "msgid \"\"\nmsgstr \"Plural-Forms: nplurals=2; plural={rule};\\n\"\n\n\
+                 msgid \"{{of}} holds {{n}} job\"\nmsgid_plural \"{{of}} holds {{n}} jobs\"\n\
+                 msgstr[0] \"{one}\"\nmsgstr[1] \"{many}\"\n"
+            );
+            let problems = Catalogue::read("es.po", text.as_bytes()).unwrap().problems;
+            String::from_iter(problems.iter().map(ToString::to_string))
+        };
+        let (whole, spelt_out) = ("{of} tiene {n}", "{of} tiene uno");
+        assert_eq!(problems("n!=1", spelt_out, whole), "");
+        let lacks =
+            |form: u8, name| format!("line 6: msgstr[{form}] lacks the placeholder {{{name}}}");
+        assert_eq!(problems("n!=1", whole, "tiene mensajes"), lacks(1, "n"));
+        assert_eq!(problems("n!=1", "tiene uno", whole), lacks(0, "of"));
+        assert_eq!(problems("n%10!=1", spelt_out, whole), lacks(0, "n"), "also for 21");
+    }
+
+    #[test]
+    fn escaped_bytes_are_those_of_utf_8() {
+        let read = |text: &str| {
+            let text = format!("# \\377\nmsgid \"Undo\"\nmsgstr \"{text}\"\n");
+            let catalogue = Catalogue::read("es.po", text.as_bytes()).map_err(|it| it.line)?;
+            Ok(catalogue.get("Undo").unwrap().to_owned())
+        };
+        for text in [r"Atr\303\241s", r"\101tr\xc3\xA1s", "Atr\\303\"\n\"\\241s"] {
+            assert_eq!(read(text), Ok("Atrás".to_owned()), "{text}");
+        }
+        assert_eq!(read(r"a\\303"), Ok(r"a\303".to_owned()));
+        for text in [r"Atr\341s", r"Atr\241s", r"Atr\303"] {
+            assert_eq!(read(text), Err(3), "{text}");
         }
     }
 

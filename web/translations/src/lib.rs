@@ -6,6 +6,8 @@
 
 #[cfg(feature = "catalogue")]
 pub mod catalogue;
+#[cfg(feature = "catalogue")]
+mod escapes;
 pub mod placeholders;
 #[cfg(feature = "catalogue")]
 mod plural;

@@ -32,6 +32,11 @@ impl Forms {
         };
         Some(Self { count, digits: (0..LISTED_COUNTS).map(digit).collect::<Option<_>>()? })
     }
+
+    /// Tells whether at most one count has this form, as 1 has the English singular.
+    pub(crate) fn is_for_one_count(&self, form: usize) -> bool {
+        self.digits.bytes().filter(|digit| usize::from(digit - b'0') == form).count() <= 1
+    }
 }
 
 /// A recursive-descent evaluator. Its methods return `None` for a syntax error.
