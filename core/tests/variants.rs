@@ -11,6 +11,8 @@ fn punctuation_case_and_leading_zeros_do_not_change_a_student() {
     assert_eq!(student_key("21/473210/TK"), student_key("21-473210-tk"));
     assert_eq!(student_key("0012345"), student_key("12345"));
     assert_eq!([student_key("000"), student_key(" ./")], ["0", ""]);
+    assert_eq!(student_key("ａ１１\u{200b}２０２１–007。"), "A112021007");
+    assert_ne!(student_key("甲01"), student_key("乙01"));
 }
 
 #[test]

@@ -130,6 +130,39 @@ fn a_document_s_link_may_be_split_or_behind_a_label() {
 }
 
 #[test]
+fn a_document_s_link_may_be_in_a_note_or_a_margin() {
+    let text = |number| format!("<w:p><w:t>{}</w:t></w:p>", link(number));
+    let notes = format!(
+        "<w:endnote w:id='2'>{}</w:endnote><w:endnote w:id='3'>{}</w:endnote>",
+        text(2),
+        text(3)
+    );
+    for (body, path, part, expected) in [
+        ("<w:endnoteReference w:id='3'/>".to_owned(), "word/endnotes.xml", notes, "Ayu||3"),
+        (String::new(), "word/footer1.xml", text(2), "Ayu||2"),
+        (text(1), "word/header1.xml", text(2), "Ayu||1"),
+    ] {
+        let parts = [("[Content_Types].xml", ""), ("word/document.xml", &body), (path, &part)];
+        assert_eq!(found(&zip(&parts.map(|(path, xml)| (path, xml.as_bytes())))), [expected]);
+    }
+    let footer = format!("<style:footer><text:p>{}</text:p></style:footer>", link(1));
+    let media_type = "application/vnd.oasis.opendocument.text";
+    let parts = [("mimetype", media_type), ("content.xml", ""), ("styles.xml", &footer)];
+    assert_eq!(found(&zip(&parts.map(|(path, xml)| (path, xml.as_bytes())))), ["Ayu||1"]);
+}
+
+#[test]
+fn a_long_sheet_that_is_not_read_does_not_refuse_the_workbook() {
+    let sheet = |rows: u16, text: &str| {
+        let row =
+            format!("<table:table-row table:number-rows-repeated='{rows}'>{}", ods_cell("", text));
+        format!("<table:table>{row}</table:table-row></table:table>")
+    };
+    let sheets = sheet(6_000, "absent") + &sheet(1, &link(1));
+    assert_eq!(found(&open_document("spreadsheet", &sheets)), ["||1"]);
+}
+
+#[test]
 fn students_documents_are_read_inside_an_archive() {
     let paths = [0, 1, 2].map(|it| filled("{name}_70{i}_assignsubmission_file/answer", it));
     let files = [

@@ -56,7 +56,7 @@ pub(super) fn rows(files: &[&[u8]]) -> Vec<String> {
     described(&table(files, &[]))
 }
 
-fn described(table: &Table) -> Vec<String> {
+pub(super) fn described(table: &Table) -> Vec<String> {
     let mut rows = Vec::from_iter(table.rows.iter().map(|row| {
         let flags = row.flags.iter().map(|flag| format!(" {:?}", flag.likeness));
         let doubts = row.doubts.iter().map(|doubt| format!(" {doubt:?}"));

@@ -5,6 +5,7 @@
 //!
 //! - `built_in`: the exercises that come with Lockstep.
 //! - `cursor`: the moments that a student sees after a move and after a check.
+//! - `number`: the characters of a student number that count.
 //! - [`proposal`]: rules and goal lines that follow from a lecturer's solution.
 //! - [`recipe`]: a solution that is passed on as counts of steps or milliseconds.
 //! - `review`: the comparison of a hand-in with the lecturer's exercise.
@@ -17,6 +18,7 @@
 
 mod built_in;
 mod cursor;
+mod number;
 pub mod proposal;
 pub mod recipe;
 mod review;
@@ -25,8 +27,11 @@ pub mod trial;
 pub(crate) mod variant;
 
 pub use built_in::BuiltIn;
+#[cfg(feature = "marking")]
+pub(crate) use number::plain_letter;
+pub use number::{plain_number, student_key, variant_key};
 pub use review::{Difference, Objection, Review};
-pub use variant::{Variant, student_key};
+pub use variant::Variant;
 
 use serde::{Deserialize, Serialize};
 

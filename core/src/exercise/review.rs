@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::variant::student_seed;
-use super::{Assignment, Attempt, Breach, Verdict, student_key};
+use super::{Assignment, Attempt, Breach, Verdict, variant_key};
 use crate::lab::session::Excess;
 use crate::lab::{LabConfig, Timed};
 use crate::scenario::Scenario;
@@ -69,7 +69,7 @@ impl Assignment {
     #[must_use]
     pub fn review(&self, link: &Scenario) -> Review {
         let student = link.hand_in.as_ref().map_or("", |hand_in| &hand_in.student);
-        let has_student = !student_key(student).is_empty();
+        let has_student = !variant_key(student).is_empty();
         let mut assignment = self.for_student(student);
         if !has_student {
             assignment.start.seed = link.seed;
@@ -77,7 +77,7 @@ impl Assignment {
         let mut attempt = Attempt::default();
         // Such a seed belongs to another edition of the exercise, not to another student.
         let is_of_edition =
-            [self.start.seed, student_seed(&student_key(student))].contains(&link.seed);
+            [self.start.seed, student_seed(&variant_key(student))].contains(&link.seed);
         let explain = |objection| match objection {
             Objection::WrongVariant if is_of_edition => Objection::Differs(Difference::Variation),
             other => other,

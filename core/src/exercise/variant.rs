@@ -3,7 +3,7 @@
 //! A seed alone does not stop copying, since most solutions work with any seed. **The draws here
 //! never change:** marking derives a hand-in's variant again from its student number.
 
-use super::Assignment;
+use super::{Assignment, variant_key};
 use crate::analysis::condition::{Occasion, Relation};
 use crate::analysis::futures::Outcome;
 use crate::analysis::goal::GoalLine;
@@ -19,20 +19,6 @@ use crate::sim::time::{MILLISECOND_US, Moment};
 
 /// The least and greatest value that a variant draws. Two digits keep it apart from counts.
 const VALUES: (u64, u64) = (12, 99);
-
-/// Returns the part of a student number that counts: its letters, in ASCII upper case, and its
-/// digits without leading zeros. `a11.2021.007` and `A11 2021 007` are the same student.
-#[must_use]
-pub fn student_key(student: &str) -> String {
-    let kept =
-        student.chars().filter(|letter| !letter.is_ascii() || letter.is_ascii_alphanumeric());
-    let mut kept = kept.filter(|letter| !letter.is_whitespace()).peekable();
-    // A spreadsheet drops leading zeros.
-    let had_zero = kept.peek() == Some(&'0');
-    let key: String =
-        kept.skip_while(|letter| *letter == '0').map(|it| it.to_ascii_uppercase()).collect();
-    if key.is_empty() && had_zero { "0".to_owned() } else { key }
-}
 
 fn student_rng(key: &str) -> Luck {
     let mut digest = Digest::new();
@@ -174,10 +160,11 @@ pub fn replace_words(text: &str, replace: impl Fn(&str) -> Option<String>) -> St
 }
 
 impl Assignment {
-    /// Draws the variant of a student. Without a number, it is the exercise as handed out.
+    /// Draws the variant of a student. Without a number, it is the exercise as handed out. A
+    /// typed number should be made [plain](super::plain_number) first.
     #[must_use]
     pub fn variant(&self, student: &str) -> Variant {
-        let (vary, key) = (&self.exercise.vary, student_key(student));
+        let (vary, key) = (&self.exercise.vary, variant_key(student));
         let mut variant = Variant {
             seed: self.start.seed,
             delay_us: 0,
@@ -215,7 +202,7 @@ impl Assignment {
     /// is this exercise.
     #[must_use]
     pub fn for_student(&self, student: &str) -> Self {
-        if student_key(student).is_empty() {
+        if variant_key(student).is_empty() {
             return self.clone();
         }
         let (variant, names) = (self.variant(student), self.config().names());

@@ -92,7 +92,7 @@ impl Row {
         }
     }
 
-    /// Lists the remarks on which hand-in, link and number count.
+    /// Lists the remarks on which hand-in, link and number count, and on the name.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let (hand_ins, links) = (self.hand_in_count, self.entry.link_count);
@@ -105,6 +105,9 @@ impl Row {
                 .map(|number| format!("{number} is not taken for the student number.")),
             (self.code().and_then(|code| code.other_challenge.as_ref()))
                 .map(|name| format!("The link was made for the challenge {name}.")),
+            self.entry.guessed_encoding.map(|encoding| {
+                format!("The name is not in UTF-8. It was read as {encoding}, and may be garbled.")
+            }),
         ];
         notes.into_iter().flatten().collect()
     }
@@ -139,6 +142,10 @@ impl fmt::Display for Damage {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
             Self::Incomplete => "The link is cut short or garbled. Ask for it again.",
+            Self::CutByWorkbook => {
+                "The workbook has only 255 characters of the link: LibreOffice cuts links when it \
+                 saves .xlsx. Use the original download, or save that as .ods."
+            }
             Self::Newer => "The link needs a newer version of Lockstep.",
             Self::Invalid => "The link does not hold a valid run. Ask for it again.",
         })
@@ -189,6 +196,10 @@ impl fmt::Display for Doubt {
             Self::SeveralStudents => "Has links for several student numbers.",
             Self::RivalLinks => "Has different links in several columns or files.",
             Self::Order => "No time shows which hand-in is the last, and their results differ.",
+            Self::GuessedDate => {
+                "The hand-ins' results differ, and their order rests on a date that is not fully \
+                 understood."
+            }
             Self::Unnamed => "A link without a name replaces a hand-in with its number.",
             Self::Unread => "A file that is not read, such as a PDF, may hold a later link.",
             Self::OtherNumber => "The link was made for another student number.",

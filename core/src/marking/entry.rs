@@ -3,7 +3,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::read::{Content, Link, Submission, Timestamp, Unreadable, has_several_students, task};
+use super::read::{
+    CUT_HYPERLINK, Content, Encoding, Link, Precision, Submission, Timestamp, Unreadable,
+    has_several_students, task,
+};
 use crate::exercise::student_key;
 use crate::scenario::Wrong;
 use crate::scenario::link::LONGEST_LINK;
@@ -46,6 +49,10 @@ pub struct Entry {
     pub columns: String,
     /// Whether one of its files cannot be searched for links.
     pub has_unread_file: bool,
+    /// The precision of each of the possible times. A time without one is exact.
+    pub precisions: Vec<Precision>,
+    /// The encoding that the name was read in, if that is a guess.
+    pub guessed_encoding: Option<Encoding>,
 }
 
 /// A link that opens, and what it says of itself. None of this is verified.
@@ -89,6 +96,8 @@ pub enum Damage {
     Newer,
     /// It is whole, but its run breaks a limit or a rule of the format.
     Invalid,
+    /// The program that saved the workbook has kept only its start.
+    CutByWorkbook,
 }
 
 impl Entry {
@@ -145,6 +154,8 @@ impl From<Submission> for Entry {
             has_rival_links: submission.has_rival_links,
             columns: submission.columns,
             has_unread_file: submission.has_unread_file || content.is_unreadable(),
+            precisions: submission.precisions,
+            guessed_encoding: submission.guessed_encoding,
         }
     }
 }
@@ -171,6 +182,7 @@ fn other_tasks(links: &[Link], last: &Claim) -> Vec<Claim> {
 fn claim(link: &Link) -> Result<Claim, Missing> {
     let scenario = link.scenario.as_ref().map_err(|problem| {
         Missing::Damaged(match problem.wrong {
+            Wrong::Cut if problem.place == CUT_HYPERLINK => Damage::CutByWorkbook,
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::UnknownVersion(_) => {
                 Damage::Incomplete
             }

@@ -64,6 +64,8 @@ pub enum Doubt {
     Unread,
     /// The code was handed in with another student number than the one beside its link.
     OtherNumber,
+    /// The order of the hand-ins rests on a date that is partly a guess, and their results differ.
+    GuessedDate,
 }
 
 impl Flag {

@@ -17,6 +17,7 @@
 //! - `list_table`: the table of a list, with a column for each task.
 //! - `member`: the facts of an entry that can identify a student.
 //! - `name`: the comparison of names.
+//! - `order`: which of two hand-ins is the later one.
 //! - `student`: which of a student's links counts.
 //! - `table`: rows, their outcomes and their order.
 
@@ -33,6 +34,7 @@ mod judgement;
 mod list_table;
 mod member;
 mod name;
+mod order;
 pub mod read;
 mod student;
 mod table;

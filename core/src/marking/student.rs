@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use super::member::Member;
 use super::name::{Name, Relation};
-use super::read::{Timestamp, is_rounding};
-use super::{Claim, Doubt, Entry, Judgement, Missing};
+use super::read::is_rounding;
+use super::{Claim, Doubt, Entry, Judgement, Missing, order};
 use crate::exercise::Objection;
 
 /// The judgements by link.
@@ -77,23 +77,36 @@ impl<'a> Student<'a> {
         let result = |offer: &Offer<'_, '_>| {
             offer.judgement(judgements).map(|it| (it.objection.is_some(), it.is_reached()))
         };
-        let changes_result = |offer: &Offer<'_, '_>| {
-            offer.may_follow(&counting)
-                && !offer.is_for_other_task(judgements)
-                && result(offer).zip(result(&counting)).is_some_and(|(one, other)| one != other)
+        let has_failed = result(&counting).is_some_and(|it| it != (false, Some(true)));
+        let is_guess =
+            |offer: &Offer<'_, '_>| offer.has_guessed_date() || counting.has_guessed_date();
+        let changes_result = |offer: &&Offer<'_, '_>| {
+            let differs = match offer.claim {
+                Ok(_) => {
+                    result(offer).zip(result(&counting)).is_some_and(|(one, other)| one != other)
+                }
+                // A damaged link beside a right answer is most often a first try at sending it.
+                Err(_) => has_failed || counting.claim.is_ok() && is_guess(offer),
+            };
+            differs && offer.may_follow(&counting) && !offer.is_for_other_task(judgements)
+        };
+        let changing = Vec::from_iter(last.iter().chain(&rivals).filter(changes_result));
+        let order = if changing.iter().any(|offer| is_guess(offer)) {
+            Doubt::GuessedDate
+        } else {
+            Doubt::Order
         };
         let is_named = |member: &Member<'_>| member.entry.link_count > 0 && !member.is_bare();
         // A report beside a right answer is no reason to doubt it.
         let may_hold_later_link = |member: &Member<'_>| {
             let order = Offer { member, ..counting }.order(&counting);
-            let has_failed = result(&counting).is_some_and(|it| it != (false, Some(true)));
             member.entry.has_unread_file
                 && order.map_or(has_failed, |order| order == Ordering::Greater)
         };
         let doubts = [
             entry.has_several_students.then_some(Doubt::SeveralStudents),
             entry.has_rival_links.then_some(Doubt::RivalLinks),
-            last.iter().chain(&rivals).any(changes_result).then_some(Doubt::Order),
+            (!changing.is_empty()).then_some(order),
             (counting.member.is_bare() && self.0.iter().any(is_named)).then_some(Doubt::Unnamed),
             (counting.claim.is_ok() && self.0.iter().any(may_hold_later_link))
                 .then_some(Doubt::Unread),
@@ -113,10 +126,12 @@ impl<'a> Student<'a> {
         merged.is_late |= all().any(|it| it.entry.is_late && is_of_same_hand_in(it));
         // Of two spellings of one name, the first with the most words stays.
         let named = all().find(|member| !member.entry.name.is_empty()).unwrap_or(own);
-        let (name, words) = (Name::new(&named.entry.name), |it: &&String| it.split(' ').count());
-        let names = self.0.iter().rev().map(|member| &member.entry.name);
-        let same = names.filter(|other| name.relation(&Name::new(other)) == Relation::Same);
-        merged.name.clone_from(same.max_by_key(words).unwrap_or(&named.entry.name));
+        let name = Name::new(&named.entry.name);
+        let entries = self.0.iter().rev().map(|member| member.entry);
+        let same = entries.filter(|other| name.relation(&Name::new(&other.name)) == Relation::Same);
+        let fullest = same.max_by_key(|it| it.name.split(' ').count()).unwrap_or(named.entry);
+        merged.name.clone_from(&fullest.name);
+        merged.guessed_encoding = fullest.guessed_encoding;
         let id = |kind: usize| all().find(|it| it.ids[kind].is_some())?.entry.id.clone();
         merged.id = (0..own.ids.len()).find_map(id);
         // A class list's number fails a student only if it is surely a student number, and exact.
@@ -172,7 +187,8 @@ impl Offer<'_, '_> {
     /// Returns the later of two offers; `next` was read after this one, and wins in doubt.
     fn later(self, next: Self) -> Self {
         let stated = || Some(self.member.entry.time?.cmp(&next.member.entry.time?));
-        if self.order(&next).or_else(stated) == Some(Ordering::Greater) { self } else { next }
+        let likely = order::likely(self.member, next.member).or_else(stated);
+        if likely == Some(Ordering::Greater) { self } else { next }
     }
 
     /// Tells whether this is another hand-in than `other`, and is not known to be earlier.
@@ -180,26 +196,13 @@ impl Offer<'_, '_> {
         !std::ptr::eq(self.member, other.member) && self.order(other) != Some(Ordering::Less)
     }
 
-    /// Returns the order in time, if all readings of the times agree on it.
+    /// Returns the order in time, if it is known.
     fn order(&self, other: &Self) -> Option<Ordering> {
-        let (own, others) = (times(self.member.entry), times(other.member.entry));
-        let is_one_table = self.member.file == other.member.file && own.len() == others.len();
-        let mut orders = Vec::new();
-        for (index, time) in own.iter().enumerate() {
-            let paired = if is_one_table { &others[index..=index] } else { others };
-            orders.extend(
-                paired.iter().filter_map(|other| Some(time.as_ref()?.cmp(other.as_ref()?))),
-            );
-        }
-        orders.retain(|order| order.is_ne());
-        orders.first().copied().filter(|first| orders.iter().all(|order| order == first))
+        order::known(self.member, other.member)
     }
-}
 
-/// Returns the readings of an entry's time.
-fn times(entry: &Entry) -> &[Option<Timestamp>] {
-    match &entry.possible_times[..] {
-        [] => std::slice::from_ref(&entry.time),
-        times => times,
+    /// Tells whether the date has a part that was not understood.
+    fn has_guessed_date(&self) -> bool {
+        order::is_guessed(self.member.entry)
     }
 }

@@ -168,3 +168,28 @@ fn a_list_s_link_gives_a_column_for_each_of_its_exercises() {
         assert!(lockstep(&["run", &link], "").1.contains("use `lockstep mark`"));
     }
 }
+
+#[test]
+fn a_file_may_hold_the_link_of_a_list_or_an_exercise() {
+    let mut list = List::default();
+    list.add(Target::Exercise(exercise())).unwrap();
+    let address = |link: &str| format!("\u{feff}https://example.edu/lockstep/#{link}\r\n");
+    let links = [list.link(), exercise().scenario().encode(), list.link()[..20].to_owned()];
+    for link in links {
+        let file = folder("mark-link", &[("week.txt", &address(&link))]).join("week.txt");
+        let mark = |task: &str| lockstep(&["mark", task, &hand_in("1")], "");
+        let found = mark(file.to_str().unwrap());
+        assert_eq!(found, mark(&link));
+        assert_eq!(found.2, Some(if link.len() > 20 { 0 } else { 2 }), "{}", found.1);
+    }
+}
+
+#[test]
+fn a_guessed_encoding_is_named_in_the_table_and_in_a_warning() {
+    let file = folder("mark-encoding", &[]).join("form.csv");
+    fs::write(&file, [&b"Name,Link\n\xcd\xf5\xb5\xc2,"[..], hand_in("1").as_bytes()].concat())
+        .unwrap();
+    let (csv, remarks, _) = lockstep(&["mark", exercise().name, file.to_str().unwrap()], "");
+    assert!(csv.contains("It was read as Windows-1252"), "{csv}");
+    assert!(remarks.contains("form.csv: names that are not in UTF-8 were read as"), "{remarks}");
+}

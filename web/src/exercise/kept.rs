@@ -13,7 +13,7 @@
 
 use std::iter::once;
 
-use lockstep_core::exercise::{Assignment, Attempt, student_key};
+use lockstep_core::exercise::{Assignment, Attempt, variant_key};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::digest::Digest;
@@ -140,7 +140,7 @@ pub(crate) fn record_name(variant: &Assignment, student: &str) -> String {
     }
     let mut digest = Digest::new();
     digest.text(&scenario.encode());
-    format!("{}:{}", digest.value(), student_key(student))
+    format!("{}:{}", digest.value(), variant_key(student))
 }
 
 /// Reads the last attempt in a record's stored text. Returns `None` if it is empty.

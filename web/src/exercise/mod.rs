@@ -111,6 +111,8 @@ pub enum Action {
     Number(String),
     /// Starts with the variant of that number.
     Start,
+    /// Starts with the variant of a number as it is stored, which may not be plain.
+    StartAs(String),
     /// Starts with the exercise as handed out.
     StartWithoutNumber,
     /// Asks for the student number again.

@@ -349,3 +349,25 @@ fn an_exercise_by_hand_counts_taps_and_undoes_a_whole_round() {
     send(&mut model, Action::Check);
     assert!(solving(&model).is_reached() && solving(&model).moves_left() == 2);
 }
+
+#[test]
+fn full_width_digits_select_the_variant_of_the_plain_number() {
+    let typed = started_as(NAME, "Ａ１１．２０２１．１３４５６\u{200b}");
+    assert_eq!(solving(&typed).scenario(), solving(&started()).scenario());
+    assert_eq!(solving(&typed).student(), STUDENT);
+}
+
+#[test]
+fn a_stored_number_that_is_not_plain_keeps_its_variant() {
+    let (mut model, wide) = (started_as(NAME, "12"), "１２");
+    let plain = solving(&model).scenario();
+    send(&mut model, Action::StartAs(wide.into()));
+    let stored = solving(&model).scenario();
+    assert_ne!(stored.seed, plain.seed);
+    assert_eq!(BuiltIn::named(NAME).unwrap().assignment().review(&stored).objection, None);
+    act(&mut model, [Any::Open(Open::Link(stored.encode()))]);
+    assert!(solving(&model).built_in.is_some());
+    send(&mut model, Action::ChangeNumber);
+    send(&mut model, Action::Start);
+    assert_eq!(solving(&model).scenario(), plain);
+}

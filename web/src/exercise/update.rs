@@ -1,6 +1,6 @@
 //! Action handling for the student's page.
 
-use lockstep_core::exercise::student_key;
+use lockstep_core::exercise::{plain_number, student_key, variant_key};
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
 use lockstep_core::sim::process::NodeId;
@@ -31,7 +31,12 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             return vec![Request::Focus(NUMBER)];
         }
         Action::Start => {
-            let mut requests = start(solving, &solving.number.clone());
+            let number = plain_number(&solving.number);
+            return apply(solving, run, Action::StartAs(number));
+        }
+        Action::StartAs(number) => {
+            let mut requests = start(solving, &number);
+            solving.number = number;
             requests.extend(solving.is_listed.then_some(Request::UseNumber));
             return requests;
         }
@@ -117,7 +122,7 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
 /// Starts on the variant of `student`. It continues that student's last attempt.
 fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
     let Some(handout) = &solving.handout else { return Vec::new() };
-    if student_key(student) != student_key(&solving.own.student) {
+    if variant_key(student) != variant_key(&solving.own.student) {
         solving.assignment = handout.for_student(student);
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
         solving.detach();

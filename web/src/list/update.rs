@@ -1,6 +1,6 @@
 //! Action handling for both lists.
 
-use lockstep_core::exercise::student_key;
+use lockstep_core::exercise::{plain_number, student_key};
 use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 
 use crate::list::view::{HAND_IN, NAME, NUMBER};
@@ -54,7 +54,8 @@ fn apply(lists: &mut Lists, action: Action) -> Option<Vec<Request>> {
             return is_opened.then(|| vec![Request::Focus(NUMBER)]);
         }
         Action::UseNumber => {
-            let stored = use_number(lists, &lists.typed_number.clone().unwrap_or_default());
+            let number = plain_number(lists.typed_number.as_deref().unwrap_or_default());
+            let stored = use_number(lists, &number);
             let focus = Request::Focus(if stored.is_some() { HAND_IN } else { NUMBER });
             return Some(stored.into_iter().chain([focus]).collect());
         }

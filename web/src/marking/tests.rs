@@ -4,7 +4,7 @@ use lockstep_core::exercise::{Breach, BuiltIn, Difference};
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
-use lockstep_core::marking::read::{Pick, ReadError, Role, Unreadable};
+use lockstep_core::marking::read::{Encoding, Pick, ReadError, Role, Unreadable};
 use lockstep_core::marking::{
     Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in,
 };
@@ -16,6 +16,7 @@ use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
+use crate::app::view::rendered::Rendered;
 use crate::find::Shown;
 use crate::words::Language;
 use crate::worker::{Errand, carry_out};
@@ -260,6 +261,7 @@ fn the_english_of_a_row_is_that_of_the_csv() {
         Outcome::Breach(Breach::TooMany),
         Outcome::Missing(Missing::Damaged(Damage::Newer)),
         Outcome::Missing(Missing::Unreadable(Unreadable::Pdf)),
+        Outcome::Missing(Missing::Damaged(Damage::CutByWorkbook)),
         Outcome::NoCode,
     ] {
         row.outcome = outcome;
@@ -267,13 +269,31 @@ fn the_english_of_a_row_is_that_of_the_csv() {
         assert_eq!(words::row::cause(language, &row, &assignment), row.cause(&assignment));
     }
     (row.hand_in_count, row.entry.link_count) = (2, 3);
+    row.entry.guessed_encoding = Some(Encoding::CodePage437);
     assert_eq!(words::row::notes(language, &row), row.notes());
     for (likeness, unnamed_count) in [(Likeness::Link, 0), (Likeness::Moves, 2)] {
         let flag = Flag { likeness, named: vec!["Budi S.".to_owned()], unnamed_count };
         assert_eq!(words::row::flag(language, &flag), flag.to_string());
     }
-    assert_eq!(words::row::doubt(language, Doubt::Order), Doubt::Order.to_string());
+    for doubt in [Doubt::Order, Doubt::GuessedDate] {
+        assert_eq!(words::row::doubt(language, doubt), doubt.to_string());
+    }
     for error in [ReadError::UnpacksTooLarge, ReadError::FolderTooLarge, ReadError::Empty] {
         assert_eq!(words::status(language, &Status::Refused(error)), format!("{error}."));
+    }
+}
+
+#[test]
+fn the_tables_of_an_exercise_and_of_a_list_name_a_guessed_encoding() {
+    let mut list = List::default();
+    list.add(Target::Exercise(exercise())).unwrap();
+    for (task, remarks) in [(exercise().name.to_owned(), ".mark-note"), (list.link(), ".mark-flag")]
+    {
+        let mut model = page();
+        finish(&mut model, Action::Open(task));
+        let file = [&b"Name,Link\n\xcd\xf5\xb5\xc2,#"[..], hand_in(1).as_bytes()].concat();
+        finish(&mut model, Action::AddFile("form.csv".into(), Some(file.into())));
+        let texts = Rendered::of(&model).texts(remarks);
+        assert!(texts.concat().contains("It was read as Windows-1252"), "{texts:?}");
     }
 }

@@ -188,7 +188,7 @@ pub(crate) fn mark() -> String {
     format!(
         "EXERCISE
         A built-in exercise's name, or the file or link that was handed out.
-LIST    A list's link. The table has a column for each of its exercises and challenges.
+LIST    A list's link, or a file that holds it. The table has a column for each of its tasks.
 HAND-IN A link; a file with links (text, CSV, HTML or a ZIP archive); a .js file; a folder of such
         files; or - for standard input.
 COLUMN  A heading, a letter or none. It replaces the column that mark would take.

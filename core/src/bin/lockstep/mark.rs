@@ -109,6 +109,12 @@ fn read_class(
     for (number, argument) in (1..).zip(hand_ins) {
         let reading = input::read(argument, number, corrections)
             .map_err(|error| Failure::Input(format!("{}: {error}", argument.display())))?;
+        if let Some(encoding) = reading.submissions.iter().find_map(|it| it.guessed_encoding) {
+            let file = argument.display();
+            remark(&format!(
+                "warning: {file}: names that are not in UTF-8 were read as {encoding}"
+            ));
+        }
         if class.add(reading.submissions.into_iter().map(Entry::from).collect()) {
             layouts.extend(reading.layouts);
         } else {
@@ -135,10 +141,15 @@ fn printable(message: &str) -> String {
     message.replace(char::is_control, "\u{fffd}")
 }
 
-/// Reads the exercise from a file, a built-in name or a link. Folders are ignored, since the
-/// hand-ins' folder may have the exercise's name.
+/// Reads the exercise from a built-in name, a link, or a file with its JSON or its link. Folders
+/// are ignored, since the hand-ins' folder may have the exercise's name.
 fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
-    let scenario = if Path::new(argument).is_file() {
+    let starts_with_link =
+        |text: &String| text.split_whitespace().next().is_some_and(|word| word.contains('#'));
+    let scenario = if let Some(link) = input::text_of_link_file(argument).filter(starts_with_link) {
+        linked_scenario(&link)
+            .map_err(|problem| Failure::Input(format!("{argument}: {problem}")))?
+    } else if Path::new(argument).is_file() {
         source::load(argument)?.0
     } else {
         linked_scenario(argument).map_err(|problem| {

@@ -4,7 +4,7 @@ use std::io::{Cursor, Read};
 
 use zip::ZipArchive;
 
-use super::{MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
+use super::{Encoding, MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
 
 pub(super) const DAMAGED: ReadError = ReadError::Unreadable(Unreadable::Damaged);
 
@@ -83,6 +83,12 @@ impl<'a> Archive<'a> {
         }
         *budget = left;
         Ok(())
+    }
+
+    /// Returns the encoding that a file's path was read in, if that is a guess.
+    pub(super) fn guessed_encoding(&self, index: usize) -> Option<Encoding> {
+        let entry = self.zip.by_index_data(index).ok()?;
+        str::from_utf8(entry.name_raw()).is_err().then_some(Encoding::CodePage437)
     }
 
     /// Returns the most bytes that unpacking a file reads or writes.

@@ -1,6 +1,6 @@
 //! Recognises a file's format by its first bytes, and decodes text.
 
-use super::Unreadable;
+use super::{Encoding, Unreadable};
 use crate::encoding::{self, NotText};
 
 /// The characters of Windows-1252 from 0x80 to 0x9f. All others have their Unicode numbers.
@@ -19,9 +19,9 @@ pub(super) fn has_extension(name: &str, extensions: &[&str]) -> bool {
 
 /// Decodes a text file. All line ends become `\n`.
 ///
-/// Bytes that are not UTF-8 are read as Windows-1252. A wrong guess can only misspell a name, since
-/// links are ASCII.
-pub(super) fn text(name: &str, bytes: &[u8]) -> Result<String, Unreadable> {
+/// Bytes that are not UTF-8 are read as Windows-1252, and that guess is returned too. A wrong one
+/// misspells names, but links are ASCII.
+pub(super) fn text(name: &str, bytes: &[u8]) -> Result<(String, Option<Encoding>), Unreadable> {
     let byte_order_mark: &[u8] = match bytes {
         [b'%', b'P', b'D', b'F', ..] => return Err(Unreadable::Pdf),
         [0x89, b'P', b'N', b'G', ..]
@@ -39,16 +39,16 @@ pub(super) fn text(name: &str, bytes: &[u8]) -> Result<String, Unreadable> {
         [0, 1..=0xff, 0, 1..=0xff, ..] => &[0xfe, 0xff],
         _ => &[],
     };
-    let text = match encoding::decode([byte_order_mark, bytes].concat()) {
-        Ok(text) => text,
-        Err(NotText::Utf8 { .. }) => with_windows_1252(bytes),
+    let (text, guess) = match encoding::decode([byte_order_mark, bytes].concat()) {
+        Ok(text) => (text, None),
+        Err(NotText::Utf8 { .. }) => (with_windows_1252(bytes), Some(Encoding::Windows1252)),
         Err(NotText::Utf16) => return Err(Unreadable::NotText),
     };
     let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\0', '\u{1a}']);
     if text.contains('\0') {
         return Err(Unreadable::NotText);
     }
-    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+    Ok((text.replace("\r\n", "\n").replace('\r', "\n"), guess))
 }
 
 /// Decodes UTF-8, and every byte that is not valid in it as Windows-1252.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::grid::Row;
+use super::grid::{Row, is_filler};
 use super::header::Header;
 use super::heading::Meaning;
 use super::{Content, MAX_COLUMNS, ReadError, html, links};
@@ -68,7 +68,7 @@ impl Column {
     /// Returns the rows and texts of the cells, without those such as `-` that stand for nothing.
     pub(super) fn values(&self) -> impl Iterator<Item = (usize, &str)> {
         let cells = self.cells.iter().map(|cell| (cell.row, &*cell.text));
-        cells.filter(|(_, text)| text.contains(char::is_alphanumeric))
+        cells.filter(|(_, text)| !is_filler(text))
     }
 
     /// Counts the different values.

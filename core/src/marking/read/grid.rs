@@ -1,10 +1,10 @@
 //! The cells of a table. Only those with text are kept, so a sheet's dimensions cost nothing.
 
 use super::archive::Budget;
-use super::{MAX_SUBMISSIONS, ReadError, links};
+use super::{ReadError, links};
 
-/// The most rows of a table: its submissions, titles and headers.
-const MAX_ROWS: usize = MAX_SUBMISSIONS + 100;
+/// The most rows of a table. Far fewer may be hand-ins: a formula may be filled down below them.
+const MAX_ROWS: usize = 100_000;
 
 /// A row that is not blank.
 pub(super) struct Row {
@@ -20,6 +20,17 @@ pub(super) struct Grid {
     pub(super) rows: Vec<Row>,
 }
 
+/// Tells whether a cell stands for nothing: it is `-`, or the result of a formula over empty cells,
+/// such as `0` or `#N/A`.
+pub(super) fn is_filler(text: &str) -> bool {
+    let is_error = |name: &str| {
+        name.ends_with(['!', '?']) && !name.contains(' ') || ["N/A", "NV", "N/D"].contains(&name)
+    };
+    !text.contains(char::is_alphanumeric)
+        || matches!(text, "0" | "FALSE")
+        || text.strip_prefix('#').is_some_and(is_error)
+}
+
 impl Row {
     /// Returns the row of these cells, unless it is blank.
     pub(super) fn new<'a>(
@@ -29,7 +40,7 @@ impl Row {
         let trimmed = cells.into_iter().map(|(column, text)| (column, text.trim()));
         let filled = trimmed.filter(|(_, text)| !text.is_empty());
         let row = Self { number, cells: filled.map(|(at, text)| (at, text.to_owned())).collect() };
-        let has_text = row.texts().any(|text| text.contains(char::is_alphanumeric));
+        let has_text = !row.texts().all(is_filler);
         has_text.then_some(row)
     }
 

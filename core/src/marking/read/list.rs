@@ -172,7 +172,8 @@ fn chat_message(line: &str) -> Option<(Student, Readings)> {
     };
     let (sender, _) = rest.split_once(':').filter(|(_, message)| !message.starts_with("//"))?;
     let date = time::parse(stamp);
-    let is_stamp = stamp.starts_with(|letter: char| letter.is_ascii_digit())
+    let is_stamp = (stamp.starts_with(|letter: char| letter.is_ascii_digit())
+        || date.is_understood())
         && !stamp.contains(['\t', ';', '|'])
         && stamp.matches(',').count() <= 1
         && (date.is_date() || time::is_time_of_day(stamp));

@@ -30,8 +30,11 @@ mod time;
 
 pub(super) use content::{has_several_students, task};
 pub use layout::{Basis, Correction, Layout, Pick, Role, Taken, column_letters};
+pub(super) use office::CUT_HYPERLINK;
 pub(super) use student::{is_compact_date, is_rounding};
-pub use submission::{Content, Link, ReadError, Source, Submission, Timestamp, Unreadable};
+pub use submission::{
+    Content, Encoding, Link, Precision, ReadError, Source, Submission, Timestamp, Unreadable,
+};
 
 use reader::Reader;
 

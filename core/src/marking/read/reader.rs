@@ -12,8 +12,8 @@ use super::office::{self, Office, Sheet};
 use super::path::Owner;
 use super::student::Student;
 use super::{
-    Content, Correction, MAX_NESTING, MAX_SUBMISSIONS, ReadError, Reading, Source, Submission,
-    Unreadable, bytes, html, list, table,
+    Content, Correction, Encoding, MAX_NESTING, MAX_SUBMISSIONS, ReadError, Reading, Source,
+    Submission, Unreadable, bytes, html, list, table,
 };
 
 /// The state of reading one file or folder.
@@ -30,6 +30,7 @@ pub(super) struct Reader<'a> {
 }
 
 /// The place of a file.
+#[derive(Clone)]
 struct Place {
     source: Source,
     /// The part of the path that may name the student.
@@ -38,13 +39,24 @@ struct Place {
     outer: String,
     /// The number of archives and folders around the file.
     depth: usize,
+    /// The encoding that the path was read in, if that is a guess.
+    path_encoding: Option<Encoding>,
+    /// The encoding that the file's text was read in, if that is a guess.
+    text_encoding: Option<Encoding>,
 }
 
 impl Place {
     fn given(name: &str) -> Self {
         let label = name.rsplit(['/', '\\']).next().unwrap_or(name).to_owned();
         let source = Source { file: name.to_owned(), ..Source::default() };
-        Self { source, label, outer: String::new(), depth: 0 }
+        Self {
+            source,
+            label,
+            outer: String::new(),
+            depth: 0,
+            path_encoding: None,
+            text_encoding: None,
+        }
     }
 
     /// Returns the place of a file in this archive. The first `folder_len` bytes of its path are
@@ -55,7 +67,14 @@ impl Place {
             _ => format!("{}{}/", self.outer, self.stem()),
         };
         let (source, label) = (self.source.inner(path), path[folder_len..].to_owned());
-        Self { source, label, outer, depth: self.depth + 1 }
+        Self {
+            source,
+            label,
+            outer,
+            depth: self.depth + 1,
+            path_encoding: self.path_encoding,
+            text_encoding: None,
+        }
     }
 
     fn stem(&self) -> &str {
@@ -111,7 +130,9 @@ impl<'a> Reader<'a> {
     /// Reads a file of any format.
     fn read_bytes(&mut self, bytes: &[u8], place: &Place) -> Result<(), ReadError> {
         if !bytes::is_zip(bytes) {
-            let text = bytes::text(&place.label, bytes).map_err(ReadError::Unreadable)?;
+            let (text, text_encoding) =
+                bytes::text(&place.label, bytes).map_err(ReadError::Unreadable)?;
+            let place = &Place { text_encoding, ..place.clone() };
             if bytes::has_extension(&place.label, &["js", "mjs"]) {
                 return self.add_file(place, "", "", Content::of_code(&text));
             }
@@ -142,7 +163,9 @@ impl<'a> Reader<'a> {
         let folder_len = common_folder(files.iter().map(|(_, path)| &**path)).len();
         for (index, path) in &files {
             let bytes = archive.unpack(*index);
-            self.read_entry(bytes.as_deref().map_err(|it| *it), &place.inner(path, folder_len))?;
+            let mut inner = place.inner(path, folder_len);
+            inner.path_encoding = inner.path_encoding.or(archive.guessed_encoding(*index));
+            self.read_entry(bytes.as_deref().map_err(|it| *it), &inner)?;
         }
         Ok(())
     }
@@ -185,13 +208,18 @@ impl<'a> Reader<'a> {
                 return self.add_file(place, title.unwrap_or_default(), text, content);
             }
         }
+        let first = self.reading.submissions.len();
         match table {
             Some(table) => {
                 let grid = table.grid(&mut self.budget)?;
-                self.read_table(grid, &place.source)
+                self.read_table(grid, &place.source)?;
             }
-            None => self.extend(list::read(text, &place.source)?),
+            None => self.extend(list::read(text, &place.source)?)?,
         }
+        for submission in &mut self.reading.submissions[first..] {
+            submission.note_encoding(place.text_encoding);
+        }
+        Ok(())
     }
 
     /// Reads the sheets that have links or a header that names students, or else the first.
@@ -212,12 +240,16 @@ impl<'a> Reader<'a> {
             sheets.truncate(1);
         }
         let is_alone = sheets.len() == 1;
-        for Sheet { name, grid } in sheets {
+        for Sheet { name, grid, has_cut_hyperlink } in sheets {
+            let first = self.reading.submissions.len();
             let source = if is_alone { place.source.clone() } else { place.source.inner(&name) };
             if grid.rows.iter().any(|row| row.cells.len() > 1) {
                 self.read_table(grid, &source)?;
             } else {
                 self.extend(list::read(&grid.text(), &source)?)?;
+            }
+            if has_cut_hyperlink {
+                office::explain_cut_links(&mut self.reading.submissions[first..]);
             }
         }
         Ok(())
@@ -240,16 +272,20 @@ impl<'a> Reader<'a> {
         let (source, next) = (place.source.clone(), self.reading.submissions.len());
         let Some(owner) = place.owner() else {
             self.loose.push(Loose { index: next, path: [&*place.outer, &place.label].concat() });
-            return self.extend([Student::named(place.stem()).submission(source, content)]);
+            let mut submission = Student::named(place.stem()).submission(source, content);
+            submission.note_encoding(place.path_encoding);
+            return self.extend([submission]);
         };
         let index = *self.owners.entry(owner.prefix.to_owned()).or_insert(next);
         if index == next {
-            let submission = owner.student.clone().submission(source.clone(), Content::Nothing);
+            let mut submission = owner.student.clone().submission(source.clone(), Content::Nothing);
+            submission.note_encoding(place.path_encoding);
             self.extend([Submission { time: owner.time, ..submission }])?;
         }
         let submission = &mut self.reading.submissions[index];
         if let Some(named) = owner.full_name(title, text) {
             submission.name = named.name;
+            submission.note_encoding(place.text_encoding);
             if named.number.is_some() {
                 (submission.student_number, submission.is_number_guessed) = (named.number, true);
             }

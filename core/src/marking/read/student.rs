@@ -2,7 +2,7 @@
 
 use super::content::students;
 use super::{Content, Source, Submission, time};
-use crate::exercise::student_key;
+use crate::exercise::{plain_number, student_key};
 use crate::scenario::exercise::MAX_STUDENT_CHARS;
 
 /// The longest name that is kept.
@@ -37,7 +37,7 @@ impl Student {
         // Some universities write numbers with slashes.
         let words = label.split(|letter| letter != '/' && is_separator(letter));
         let mut words = words.flat_map(|word| [word].into_iter().chain(word.split('/')));
-        let number = words.find(|word| is_number(word));
+        let number = words.find(|word| is_number(word) || is_number_in_other_form(word));
         let name = match number.and_then(|number| label.split_once(number)) {
             Some((before, after)) => {
                 format!(
@@ -49,7 +49,11 @@ impl Student {
             None => label.trim_matches(|it| is_separator(it) && !"()".contains(it)).to_owned(),
         };
         let name = name.trim_end_matches('(').split_whitespace().collect::<Vec<_>>().join(" ");
-        Self { name, number: number.map(str::to_owned), ..Self::default() }
+        Self {
+            name,
+            number: number.map(|word| plain_number(without_marks(word))),
+            ..Self::default()
+        }
     }
 
     /// Tells whether neither a name nor a number is known.
@@ -102,8 +106,9 @@ impl Submission {
 /// Returns the student number in a cell that is meant to hold one. A number that a spreadsheet has
 /// rounded, such as `2.30114E+09`, is of no use.
 pub(super) fn number_in_cell(cell: &str) -> Option<String> {
+    let cell = plain_number(cell);
     // `'007` and `="007"` make a spreadsheet keep a number as text.
-    let cell = cell.trim().trim_matches(['\'', '=', '"']);
+    let cell = cell.trim_matches(['\'', '=', '"']);
     // Brightspace writes `#` before a number, and a spreadsheet before an error such as `#DIV/0!`.
     let cell =
         cell.strip_prefix('#').map_or(Some(cell), |it| (!it.ends_with('!')).then_some(it))?;
@@ -127,6 +132,19 @@ pub(super) fn is_number(word: &str) -> bool {
         && !bytes.windows(2).any(|pair| pair.iter().all(u8::is_ascii_lowercase))
         && !is_rounded(word)
         && (word.contains(char::is_alphabetic) || !time::parse(word).is_date())
+}
+
+/// Tells whether `word` is a student number in other digits, or with other marks around it. Marks
+/// inside it are those of a date or a phone number.
+fn is_number_in_other_form(word: &str) -> bool {
+    let inner = without_marks(word);
+    let plain = plain_number(inner);
+    plain.len() == inner.chars().count() && is_number(&plain)
+}
+
+/// Trims the invisible characters and the punctuation beyond ASCII.
+fn without_marks(word: &str) -> &str {
+    word.trim_matches(|letter: char| !letter.is_ascii() && !letter.is_alphanumeric())
 }
 
 /// Tells whether `word` is in scientific notation.

@@ -39,6 +39,30 @@ pub struct Submission {
     pub columns: String,
     /// Whether one of its files cannot be searched for links.
     pub has_unread_file: bool,
+    /// The precision of each of the possible times. A time without one is exact.
+    pub precisions: Vec<Precision>,
+    /// The encoding that the name was read in, if its file states none and is not UTF-8.
+    pub guessed_encoding: Option<Encoding>,
+}
+
+/// The facts of a date's text that its [`Timestamp`] does not hold.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Precision {
+    /// The seconds by which the time may be later: 59 for `11:20`.
+    pub span_s: u32,
+    /// The offset from UTC, if the text states a zone.
+    pub offset_minutes: Option<i16>,
+    /// Whether a part of the text was not understood, or was guessed.
+    pub is_guessed: bool,
+}
+
+/// An encoding that is assumed for text that is not UTF-8.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Encoding {
+    /// Windows-1252, for the text in a file.
+    Windows1252,
+    /// Code page 437, for the paths in a ZIP archive.
+    CodePage437,
 }
 
 /// The place of a submission.
@@ -136,6 +160,13 @@ pub enum ReadError {
     FolderTooLarge,
 }
 
+impl Submission {
+    /// Records the encoding that the name was read in. All encodings agree on ASCII.
+    pub(super) fn note_encoding(&mut self, encoding: Option<Encoding>) {
+        self.guessed_encoding = encoding.filter(|_| !self.name.is_ascii());
+    }
+}
+
 impl Source {
     /// Returns the place of an entry or sheet inside this one.
     pub(super) fn inner(&self, path: &str) -> Self {
@@ -156,6 +187,15 @@ impl fmt::Display for Timestamp {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { year, month, day, hour, minute, second } = self;
         write!(formatter, "{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}")
+    }
+}
+
+impl fmt::Display for Encoding {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Windows1252 => "Windows-1252",
+            Self::CodePage437 => "CP437",
+        })
     }
 }
 

@@ -1,5 +1,7 @@
 //! Reads the rows of a table as submissions.
 
+use std::collections::BTreeSet;
+
 use super::column::{Column, columns};
 use super::grid::Grid;
 use super::header::Header;
@@ -11,7 +13,7 @@ use super::{
     Basis, Content, Correction, Layout, Pick, ReadError, Role, Source, Submission, Taken, time,
 };
 
-/// Returns one submission for each row below the header, and the columns that were taken.
+/// Returns one submission for each student's row below the header, and the columns that were taken.
 pub(super) fn read(
     Grid { mut rows }: Grid,
     source: &Source,
@@ -68,7 +70,26 @@ pub(super) fn read(
         let date = |row| column.text(row).map(time::parse).unwrap_or_default();
         time::assign(&mut submissions, &Vec::from_iter((0..numbers.len()).map(date)));
     }
-    Ok((submissions, layout))
+    Ok((of_students(submissions, &choices), layout))
+}
+
+/// Drops the rows that are nobody's, such as those of a formula that is filled down.
+fn of_students(rows: Vec<Submission>, choices: &[Choice<'_>; 6]) -> Vec<Submission> {
+    let [name, number, id, email, _, (links, _)] = choices;
+    let identifying = || [name, number, id, email].into_iter().flat_map(|(columns, _)| columns);
+    // The rows of a table that is not understood stay, so that the lecturer can choose its columns.
+    if identifying().next().is_none() && links.is_empty() {
+        return rows;
+    }
+    let values = identifying().flat_map(|column| column.values());
+    let identified: BTreeSet<usize> = values.map(|(row, _)| row).collect();
+    let is_somebody = |(row, submission): &(usize, Submission)| {
+        // An anonymous answer in a form has a text and a time.
+        let is_answer = submission.content == Content::NoLink
+            && submission.possible_times.iter().any(Option::is_some);
+        identified.contains(row) || !submission.content.links().is_empty() || is_answer
+    };
+    rows.into_iter().enumerate().filter(is_somebody).map(|(_, submission)| submission).collect()
 }
 
 /// Returns the columns that the lecturer has chosen for a role, if any correction fits this table.

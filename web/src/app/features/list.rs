@@ -95,10 +95,8 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     effects.extend(record_seen(model));
     let awaits_number = model.exercise.as_ref().is_some_and(|solving| solving.awaits_number());
     if has_arrived && is_task && awaits_number && !model.lists.student.is_empty() {
-        let number = exercise::Action::Number(model.lists.student.clone());
-        for action in [number, exercise::Action::Start] {
-            effects.extend(features::exercise::send(model, action));
-        }
+        let action = exercise::Action::StartAs(model.lists.student.clone());
+        effects.extend(features::exercise::send(model, action));
     }
     effects
 }

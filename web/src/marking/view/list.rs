@@ -89,7 +89,7 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
     }
 }
 
-/// Words the reasons why a row needs attention.
+/// Words the reasons why a row needs attention, and a doubt about its name.
 fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
     let of_cell = |index: usize, cell: &Row| {
         let cause = match listed.homework.columns[index].exercise() {
@@ -99,7 +99,7 @@ fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
         };
         let flags = cell.flags.iter().map(|flag| words::row::flag(language, flag));
         let doubts = cell.doubts.iter().map(|doubt| words::row::doubt(language, *doubt));
-        flags.chain(doubts).chain(cause).collect()
+        flags.chain(doubts).chain(cause).chain(words::row::encoding(language, cell)).collect()
     };
     let own = row.flags.iter().map(|flag| words::row::flag(language, flag));
     let own = own.chain(words::list::strays(language, row));

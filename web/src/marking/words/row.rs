@@ -128,6 +128,11 @@ fn missing_cause(language: Language, row: &Row, missing: Missing) -> Option<Stri
         Missing::Damaged(Damage::Incomplete) => {
             say!(language, "The link is cut short or garbled. Ask for it again.")
         }
+        Missing::Damaged(Damage::CutByWorkbook) => say!(
+            language,
+            "The workbook has only 255 characters of the link: LibreOffice cuts links when it \
+             saves .xlsx. Use the original download, or save that as .ods."
+        ),
         Missing::Damaged(Damage::Newer) => {
             say!(language, "The link needs a newer version of Lockstep.")
         }
@@ -211,6 +216,11 @@ pub(in crate::marking) fn doubt(language: Language, doubt: Doubt) -> String {
         Doubt::Order => {
             say!(language, "No time shows which hand-in is the last, and their results differ.")
         }
+        Doubt::GuessedDate => say!(
+            language,
+            "The hand-ins' results differ, and their order rests on a date that is not fully \
+             understood."
+        ),
         Doubt::Unnamed => {
             say!(language, "A link without a name replaces a hand-in with its number.")
         }
@@ -239,5 +249,12 @@ pub(in crate::marking) fn notes(language: Language, row: &Row) -> Vec<String> {
     if let Some(name) = row.code().and_then(|code| code.other_challenge.as_ref()) {
         notes.push(say!(language, "The link was made for the challenge {name}."));
     }
+    notes.extend(encoding(language, row));
     notes
+}
+
+/// Says that the name was read in a guessed encoding, if so.
+pub(in crate::marking) fn encoding(language: Language, row: &Row) -> Option<String> {
+    let encoding = row.entry.guessed_encoding?;
+    Some(say!(language, "The name is not in UTF-8. It was read as {encoding}, and may be garbled."))
 }

@@ -1,4 +1,5 @@
-//! Reads a HAND-IN argument: a file, a folder, a link or standard input.
+//! Reads a HAND-IN argument: a file, a folder, a link or standard input. Also reads a file
+//! that holds the link of an EXERCISE or a LIST.
 
 use std::error::Error;
 use std::ffi::OsStr;
@@ -6,9 +7,12 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::Path;
 
+use lockstep_core::encoding;
 use lockstep_core::marking::read::{
     Content, Correction, MAX_ENTRIES, MAX_FILE_BYTES, ReadError, Reading, read_file, read_folder,
 };
+
+use crate::source;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -34,6 +38,13 @@ pub(super) fn read(argument: &OsStr, number: usize, corrections: &[Correction]) 
         .ok()
         .filter(has_link)
         .ok_or("not a link, and no file or folder of that name exists")?)
+}
+
+/// Returns the text of the file of this name, unless that may be a scenario's JSON. A link can be
+/// too long for an argument.
+pub(super) fn text_of_link_file(name: &str) -> Option<String> {
+    let bytes = Path::new(name).is_file().then(|| source::read_file(name).ok())??;
+    encoding::decode(bytes).ok().filter(|text| !text.contains('{'))
 }
 
 /// Reads as much as decides whether a file is too large: some files have no end.

@@ -3,16 +3,17 @@
 use lockstep_core::list::List;
 use lockstep_core::marking::{Class, Homework, ListTable, Task};
 
-use super::{code, judge};
+use super::{code, input, judge};
 use crate::failure::Failure;
 
-/// Reads the tasks of a list, if the argument is a list's link.
+/// Reads the tasks of a list, if the argument is a list's link or a file that holds one.
 pub(super) fn homework(
     argument: &str,
     first_seed: u64,
     runs: u64,
 ) -> Result<Option<Homework>, Failure> {
-    let Some(list) = List::read(argument) else { return Ok(None) };
+    let text = input::text_of_link_file(argument);
+    let Some(list) = List::read(text.as_deref().unwrap_or(argument)) else { return Ok(None) };
     let list = list.map_err(|problem| Failure::Input(format!("LIST: {problem}")))?;
     let homework = Homework::new(&list, first_seed, runs);
     homework.map(Some).map_err(|refusal| Failure::Input(format!("LIST: {refusal}")))

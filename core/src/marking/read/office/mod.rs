@@ -12,8 +12,14 @@ mod xml;
 
 use super::archive::{Archive, Budget};
 use super::grid::Grid;
-use super::{ReadError, Unreadable};
+use super::{Content, ReadError, Submission, Unreadable, links};
+use crate::scenario::Wrong;
 use package::Package;
+
+/// The place of a link's problem, if the workbook has kept only the start of the link.
+pub(in crate::marking) const CUT_HYPERLINK: &str = "hyperlink";
+/// The characters that LibreOffice keeps of a hyperlink's fragment when it saves an `.xlsx` file.
+const KEPT_FRAGMENT_CHARS: usize = 255;
 
 /// The contents of an office program's file.
 pub(super) enum Office {
@@ -26,6 +32,30 @@ pub(super) enum Office {
 pub(super) struct Sheet {
     pub(super) name: String,
     pub(super) grid: Grid,
+    /// Whether a hyperlink's fragment has exactly [`KEPT_FRAGMENT_CHARS`].
+    pub(super) has_cut_hyperlink: bool,
+}
+
+/// Names the cause of the damaged links that are as long as the cut hyperlinks of their sheet.
+pub(super) fn explain_cut_links(submissions: &mut [Submission]) {
+    for submission in submissions {
+        let Content::Links(links) = &mut submission.content else { continue };
+        for link in links.iter_mut().filter(|link| link.text.len() == KEPT_FRAGMENT_CHARS) {
+            if let Err(problem) = &mut link.scenario {
+                (problem.place, problem.wrong) = (CUT_HYPERLINK.to_owned(), Wrong::Cut);
+            }
+        }
+    }
+}
+
+/// Returns a cell's text, after its formula if that is a `HYPERLINK` to a link.
+fn with_formula(formula: &str, text: String) -> String {
+    if !formula.contains("HYPERLINK") {
+        return text;
+    }
+    // A long address is a sum of texts, since one text of a formula has 255 characters at most.
+    let formula = formula.replace("\"&\"", "").replace("\" & \"", "");
+    if links::find(&formula).next().is_some() { format!("{formula} {text}") } else { text }
 }
 
 /// Reads an archive as an office program's file. Returns `None` if it is an ordinary archive.

@@ -28,7 +28,7 @@ pub(super) fn plain(number: &str) -> String {
     }
 }
 
-/// Writes a count of days as a date and time.
+/// Writes a count of days as a date, with its time unless the count is whole.
 pub(super) fn date(days: &str, is_from_1904: bool) -> Option<String> {
     let (days, (places, unit)) = (plain(days), DAY_PLACES);
     let (whole, fraction) = days.split_once('.').unwrap_or((&days, ""));
@@ -37,5 +37,6 @@ pub(super) fn date(days: &str, is_from_1904: bool) -> Option<String> {
     let day = whole.parse::<i32>().ok()?.checked_add(EPOCHS[usize::from(is_from_1904)])?;
     let (year, month, day) = Date::from_julian_day(day).ok()?.to_calendar_date();
     let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
-    Some(format!("{year}-{:02}-{day:02} {hour:02}:{minute:02}:{second:02}", u8::from(month)))
+    let date = format!("{year}-{:02}-{day:02}", u8::from(month));
+    Some(if fraction == 0 { date } else { format!("{date} {hour:02}:{minute:02}:{second:02}") })
 }

@@ -6,7 +6,7 @@ use super::super::{MAX_COLUMNS, ReadError};
 use super::document::{ASIDES, open_document_text};
 use super::package::Package;
 use super::xml::{self, Node};
-use super::{Sheet, number};
+use super::{Sheet, number, with_formula};
 
 /// The cell that is being read.
 #[derive(Default)]
@@ -14,6 +14,7 @@ struct Cell {
     /// The number or date, which the text may show rounded.
     value: Option<String>,
     text: String,
+    formula: String,
     repeats: usize,
     paragraph_depth: usize,
 }
@@ -28,7 +29,7 @@ pub(super) fn sheets(package: &mut Package<'_, '_>) -> Result<Vec<Sheet>, ReadEr
             Node::Start("table", tag) => {
                 budget.take_entries(1)?;
                 let name = tag.get("name").unwrap_or_default();
-                sheets.push(Sheet { name, grid: Grid::default() });
+                sheets.push(Sheet { name, grid: Grid::default(), has_cut_hyperlink: false });
                 row = 1;
             }
             Node::Start("table-row", tag) => {
@@ -38,11 +39,13 @@ pub(super) fn sheets(package: &mut Package<'_, '_>) -> Result<Vec<Sheet>, ReadEr
                 let value =
                     tag.get("date-value").or_else(|| Some(number::plain(&tag.get("value")?)));
                 let repeats = tag.number("number-columns-repeated").unwrap_or(1);
-                cell = Cell { value, repeats, ..Cell::default() };
+                let formula = tag.get("formula").unwrap_or_default();
+                cell = Cell { value, formula, repeats, ..Cell::default() };
             }
             Node::End("table-cell" | "covered-table-cell") => {
-                let Cell { value, text, repeats, .. } = std::mem::take(&mut cell);
-                let (text, end) = (value.unwrap_or(text), column.saturating_add(repeats));
+                let Cell { value, text, formula, repeats, .. } = std::mem::take(&mut cell);
+                let text = with_formula(&formula, value.unwrap_or(text));
+                let end = column.saturating_add(repeats);
                 let has_text = text.contains(char::is_alphanumeric);
                 for at in (column..end).take_while(|_| has_text) {
                     if cells.len() == MAX_COLUMNS {

@@ -24,12 +24,17 @@ impl<'a, 'b> Package<'a, 'b> {
         self.parts.contains_key(&path.to_lowercase())
     }
 
+    /// Lists the paths of all parts, in lower case.
+    pub(super) fn paths(&self) -> Vec<String> {
+        self.parts.keys().cloned().collect()
+    }
+
     /// Unpacks a part. A missing one is empty.
     pub(super) fn part(&mut self, path: &str) -> Result<String, ReadError> {
         let Some(&index) = self.parts.get(&path.to_lowercase()) else { return Ok(String::new()) };
         self.budget.take_bytes(self.archive.cost(index))?;
         let unpacked = self.archive.unpack(index).and_then(|it| bytes::text(path, &it));
-        unpacked.map_err(ReadError::Unreadable)
+        unpacked.map(|(text, _)| text).map_err(ReadError::Unreadable)
     }
 
     /// Returns the targets of a part's relationships, by their IDs.

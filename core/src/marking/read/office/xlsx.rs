@@ -7,7 +7,7 @@ use super::super::grid::{Grid, Row};
 use super::super::{MAX_CELLS, ReadError, links};
 use super::package::Package;
 use super::xml::{self, Node};
-use super::{Sheet, number};
+use super::{KEPT_FRAGMENT_CHARS, Sheet, number, with_formula};
 
 const WORKBOOK: &str = "xl/workbook.xml";
 /// The element for the pronunciation of a text, which is no part of it.
@@ -54,9 +54,7 @@ pub(super) fn sheets(package: &mut Package<'_, '_>) -> Result<Vec<Sheet>, ReadEr
     let strings = strings(&package.part("xl/sharedStrings.xml")?)?;
     let date_styles = date_styles(&package.part("xl/styles.xml")?)?;
     let shared = Shared { strings, date_styles, is_from_1904 };
-    let sheet =
-        |(name, path): (_, String)| Ok(Sheet { name, grid: grid(package, &path, &shared)? });
-    listed.into_iter().map(sheet).collect()
+    listed.into_iter().map(|(name, path)| sheet(package, name, &path, &shared)).collect()
 }
 
 fn strings(xml: &str) -> Result<Vec<String>, ReadError> {
@@ -99,10 +97,16 @@ fn has_day(format: &str) -> bool {
     codes.any(|code| ["yy", "YY", "dd", "DD", "d/", "/d"].iter().any(|it| code.contains(it)))
 }
 
-fn grid(package: &mut Package<'_, '_>, path: &str, shared: &Shared) -> Result<Grid, ReadError> {
+fn sheet(
+    package: &mut Package<'_, '_>,
+    name: String,
+    path: &str,
+    shared: &Shared,
+) -> Result<Sheet, ReadError> {
     let (xml, mut targets) = (package.part(path)?, package.targets(path)?);
     let mut cells: BTreeMap<(usize, usize), String> = BTreeMap::new();
     let (mut row, mut column, mut cell) = (0_usize, 0_usize, Cell::default());
+    let mut has_cut_hyperlink = false;
     xml::walk(&xml, PHONETIC, |node| {
         match node {
             // A row or cell without a position follows the one before.
@@ -125,7 +129,10 @@ fn grid(package: &mut Package<'_, '_>, path: &str, shared: &Shared) -> Result<Gr
             // Excel keeps an address's fragment apart, as `location`.
             Node::Start("hyperlink", tag) => {
                 let address = tag.get("id").and_then(|id| targets.remove(&id)).unwrap_or_default();
-                let target = tag.get("location").map_or(address.clone(), |it| address + "#" + &it);
+                let fragment = tag.get("location");
+                has_cut_hyperlink |=
+                    fragment.as_ref().is_some_and(|it| it.len() == KEPT_FRAGMENT_CHARS);
+                let target = fragment.map_or(address.clone(), |it| address + "#" + &it);
                 let at = tag.get("ref").and_then(|it| position(&it));
                 if let Some(at) = at.filter(|_| links::find(&target).next().is_some()) {
                     let label = cells.entry(at).or_default();
@@ -142,7 +149,7 @@ fn grid(package: &mut Package<'_, '_>, path: &str, shared: &Shared) -> Result<Gr
         let row = Row::new(cells[0].0.0, cells.iter().map(|((_, at), text)| (*at, text.as_str())));
         row.into_iter().try_for_each(|row| grid.push(row, package.budget))?;
     }
-    Ok(grid)
+    Ok(Sheet { name, grid, has_cut_hyperlink })
 }
 
 impl Cell {
@@ -161,10 +168,7 @@ impl Cell {
             }
             _ => unescaped(value),
         };
-        // A long address is a sum of texts, since one text of a formula has 255 characters at most.
-        let formula = self.formula.replace("\"&\"", "");
-        let has_link = formula.contains("HYPERLINK") && links::find(&formula).next().is_some();
-        Ok(if has_link { format!("{formula} {text}") } else { text })
+        Ok(with_formula(&self.formula, text))
     }
 }
 

@@ -127,7 +127,7 @@ pub(super) fn is_stamp(text: &str) -> bool {
     date.is_date()
         && (numbers.any(|it| it.len() == 4)
             || text.split(' ').any(has_three_parts)
-            || date.is_understood() && text.contains(':'))
+            || date.is_understood() && text.contains([':', '：']))
 }
 
 /// Parses a date with an optional time, such as `2026/10/12 8:02:11 AM GMT+7`, `12/10/26 08.02` or
