@@ -2,13 +2,15 @@
 
 use std::ops::Range;
 
+use super::majority::MajorityRun;
 use super::metrics::{Example, Metrics};
 use super::plan::Plan;
 use super::replay::{self, Script};
+use super::script;
 use super::setting::Setting;
+use super::stall::{self, StalledRun};
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits, Trial};
-use super::{majority, script};
 use crate::lab::{Choice, LabConfig, Timed};
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::LONGEST_RUN_US;
@@ -43,11 +45,14 @@ pub struct Experiment {
     config: LabConfig,
     /// The choices of the watched runs.
     script: Vec<Timed>,
-    /// The choices that leave only the slowest majority.
-    majority: Vec<Timed>,
+    majority: MajorityRun,
+    /// The run of the longest stall, if the present setting may not outlast it.
+    stalled: Option<StalledRun>,
     /// The whole script, unless it is empty.
     whole: Option<Script>,
     limits: Limits,
+    /// The number of steps after which the run of the longest stall is given up.
+    max_stalled_steps: u64,
 }
 
 impl Experiment {
@@ -59,10 +64,12 @@ impl Experiment {
         let choices = whole.as_ref().map_or(&[][..], |whole| &whole.choices);
         Self {
             config: scenario.config.clone(),
-            majority: majority::script(&scenario.config, choices),
+            majority: MajorityRun::new(&scenario.config, choices),
+            stalled: plan.risky_stall().map(|stall| StalledRun::new(stall, choices)),
             whole,
             script: script::kept(scenario, watch_us).0,
             limits: Limits { watch_us, round_trip_us, steps },
+            max_stalled_steps: steps + plan.max_script_steps,
         }
     }
 
@@ -70,6 +77,10 @@ impl Experiment {
     #[must_use]
     pub fn measure(&self, job: &Job) -> Measurement {
         let config = job.setting.configure(&self.config);
+        let is_present = job.setting == Timeouts::of(&self.config).into();
+        let stalled = self.stalled.as_ref().filter(|stalled| {
+            is_present || stall::outlasts(job.setting.timeouts, stalled.stall.length_us)
+        });
         let mut trials: Vec<Trial> = Vec::new();
         for seed in job.seeds.clone() {
             if job.gives_up && trials.last().is_some_and(|trial| trial.failed) {
@@ -81,6 +92,12 @@ impl Experiment {
             let replay = |whole| replay::repeat(&config, whole, seed, job.replays);
             trial.replay = self.whole.as_ref().map(replay);
             trial.steps += steps + trial.replay().steps;
+            if let Some(stalled) = stalled {
+                let limits = Limits { steps: self.max_stalled_steps, ..self.limits };
+                let (is_kept, steps) = trial::keeps_leader(&config, stalled, seed, limits);
+                trial.kept_leader = Some(is_kept);
+                trial.steps += steps;
+            }
             trials.push(trial);
         }
         Measurement { setting: job.setting, trials }

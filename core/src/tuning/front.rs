@@ -66,6 +66,34 @@ pub(super) fn fastest(plan: &Plan, points: &[Point]) -> Option<usize> {
     all.min_by_key(|(_, it, speed)| (it.searched.needless_per_hour(), *speed)).map(|it| it.0)
 }
 
+/// Returns the indices of settings that may cure the present one, whatever their outage: two that
+/// kept a stalled leader in all their runs, and three if its slowest majority failed to elect.
+pub(super) fn cures(plan: &Plan, points: &[Point]) -> Vec<usize> {
+    let keeps_leader = |it: &Point| it.searched.kept_leader_runs == Some(it.searched.runs);
+    let mut cures: Vec<_> = ladder(plan, points, keeps_leader).take(2).collect();
+    if points.first().is_some_and(|present| present.searched.majority_failed_runs > 0) {
+        cures.extend(ladder(plan, points, |_| true).take(3));
+    }
+    cures
+}
+
+/// Lists the index of the quietest and then fastest sound setting that is eligible. Its success may
+/// be luck, so each further one is the best with a timeout that is at least a fifth longer.
+fn ladder(
+    plan: &Plan,
+    points: &[Point],
+    is_eligible: fn(&Point) -> bool,
+) -> impl Iterator<Item = usize> {
+    let best = move |shortest_us: u64| {
+        let eligible = sound(plan, points, u64::MAX).filter(|(_, point, _)| {
+            is_eligible(point) && point.timeouts.election_min_us >= shortest_us
+        });
+        let best = eligible.min_by_key(|(_, it, speed)| (it.searched.needless_per_hour(), *speed));
+        best.map(|(index, ..)| index)
+    };
+    std::iter::successors(best(0), move |last| best(points[*last].timeouts.election_min_us * 6 / 5))
+}
+
 fn present_outage_us(points: &[Point]) -> u64 {
     points.first().and_then(|present| present.searched.outage_us).unwrap_or(u64::MAX)
 }

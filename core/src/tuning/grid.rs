@@ -16,9 +16,12 @@ const LEVELS: usize = 7;
 const SPREADS: [u64; 3] = [100, 50, 25];
 /// The narrowest spread that is tried, in percent of the shortest election timeout.
 const MIN_SPREAD: u64 = 20;
+/// Further timeouts for the longest stall, in percent of the shortest that outlasts it. A server
+/// can stay silent after a stall, for example until its streams have reconnected.
+const LONGER: [u64; 2] = [130, 200];
 
 /// Returns the coarse grid. It spans timeouts from little more than one heartbeat to well beyond
-/// the longest round trip, and includes the present one.
+/// the longest round trip, and includes the present one and some that outlast the stalls.
 pub(super) fn coarse(plan: &Plan) -> Vec<Timeouts> {
     let floor_us = plan.min_heartbeat_us;
     let high_us = (4 * plan.round_trip_us).max(10 * floor_us).max(plan.present.election_min_us);
@@ -40,7 +43,26 @@ pub(super) fn coarse(plan: &Plan) -> Vec<Timeouts> {
             }
         }
     }
+    grid.extend(outlasting(plan, plan.survived_stall_us, &[]));
+    grid.extend(plan.risky_stall().iter().flat_map(|it| outlasting(plan, it.length_us, &LONGER)));
     grid
+}
+
+/// Returns the shortest settings that outlast a stall, and some that are `longer`, in percent.
+/// There are none for a stall that is too long, or that every setting with a margin outlasts.
+fn outlasting(plan: &Plan, stall_us: u64, longer: &[u64]) -> Vec<Timeouts> {
+    let (floor_us, silence_us) = (plan.min_heartbeat_us, stall_us + plan.round_trip_us);
+    if !(1..=LONGEST_TIME_US).contains(&stall_us) || silence_us <= (plan.margin - 1) * floor_us {
+        return Vec::new();
+    }
+    let above = |heartbeat_us: u64, percent: u64, spread: u64| {
+        let min_us = (silence_us + heartbeat_us).max(plan.margin * heartbeat_us) * percent / 100;
+        setting(plan, min_us, min_us * spread / 100, heartbeat_us)
+    };
+    let present_us = plan.present.heartbeat_us.max(floor_us);
+    let shortest = [present_us, floor_us].map(|it| [above(it, 100, 100), above(it, 100, 25)]);
+    let longer = longer.iter().map(|percent| above(present_us, *percent, 50));
+    shortest.into_iter().flatten().chain(longer).collect()
 }
 
 /// Returns the settings that differ from `centre` by one notch.

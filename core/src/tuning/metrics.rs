@@ -28,6 +28,10 @@ pub struct Metrics {
     pub majority_failed_runs: u64,
     /// The totals over the runs of the whole script. `None` if the script is empty.
     pub script: Option<ScriptMetrics>,
+    /// The number of runs in which the leader stayed in office although the script's longest stall
+    /// hit it. It is measured only if the present setting may not outlast that stall: for the
+    /// present setting, and for those that do.
+    pub kept_leader_runs: Option<u64>,
 }
 
 /// The totals of one setting over the runs of the whole script.
@@ -85,6 +89,7 @@ impl Metrics {
                 timed_out: sum(|trial| trial.replay().timed_out),
                 stuck_runs: sum(|trial| trial.replay().stuck_runs),
             }),
+            kept_leader_runs: trials.iter().map(|trial| trial.kept_leader.map(u64::from)).sum(),
         }
     }
 

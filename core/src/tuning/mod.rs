@@ -12,7 +12,8 @@
 //! - `setting`: those numbers, with pre-vote and check quorum.
 //! - `etcd`: the settings that etcd accepts.
 //! - `script`: the whole script, and the part that the watched runs keep.
-//! - `majority`: the majority that is slowest to elect.
+//! - `majority`: the script's configurations, and their majority that is slowest to elect.
+//! - `stall`: the script's stalls, and the run in which the longest hits the leader.
 //! - `plan`: the bounds, seeds and length of the runs, from a budget of steps.
 //! - `trial`: one run of one setting, with its crashes.
 //! - `replay`: one run of the whole script.
@@ -36,6 +37,7 @@ mod replay;
 mod script;
 mod search;
 mod setting;
+mod stall;
 mod timeouts;
 pub(crate) mod trial;
 pub(crate) mod verdict;
@@ -46,6 +48,7 @@ pub use plan::{DEFAULT_STEPS, MIN_HEARTBEAT_US, Options, Plan, Unsearchable};
 pub use script::ScriptUse;
 pub use search::{Point, Report, Search, Stage};
 pub use setting::{Setting, Switches};
+pub use stall::{Stall, StallKind};
 pub use timeouts::Timeouts;
 pub use trial::{CRASHES, Crash};
 pub use verdict::{Objection, Verdict};

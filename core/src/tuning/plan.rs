@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::script::{self, ScriptUse};
 use super::setting::{Setting, Switches};
+use super::stall::{self, Stall};
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits};
 use super::{etcd, majority, replay};
@@ -99,7 +100,8 @@ impl fmt::Display for Unsearchable {
 pub struct Plan {
     /// The scenario's own setting.
     pub present: Timeouts,
-    /// The longest round trip between two voters, with a disk sync at each end, in microseconds.
+    /// The longest round trip between two servers that vote at any time of the script, with a disk
+    /// sync at each end, in microseconds.
     pub round_trip_us: u64,
     /// The shortest heartbeat interval that is tried, in microseconds.
     pub min_heartbeat_us: u64,
@@ -119,10 +121,12 @@ pub struct Plan {
     pub switches: Switches,
     /// Whether the scenario models etcd, so that only settings that etcd accepts are tried.
     pub is_etcd: bool,
+    /// The longest stall of a server in the script.
+    pub longest_stall: Option<Stall>,
+    /// The longest scripted stall that the present timeouts always outlast, in microseconds; or 0.
+    pub survived_stall_us: u64,
     /// The number of runs of the whole script for each fresh seed.
     pub(super) fresh_replays: u64,
-    /// The longest scripted stall that the present timeouts always outlast, in microseconds.
-    pub(super) survived_stall_us: u64,
     /// Whether the scenario tunes its timeouts, which etcd cannot do.
     pub(super) is_tuned: bool,
     /// The number of steps after which a run of the whole script is given up.
@@ -142,7 +146,9 @@ impl Plan {
             return Err(Unsearchable::NoRaft);
         }
         let (script, _) = script::kept(scenario, LONGEST_WATCH_US);
-        let (round_trip_us, loss) = worst_links(config, &script::kept(scenario, u64::MAX).0)?;
+        let whole = script::whole(scenario, MAX_STEPS);
+        let choices = whole.as_ref().map_or(&[][..], |whole| &whole.choices);
+        let (round_trip_us, loss) = worst_links(config, choices)?;
         let default_us = (present.heartbeat_us / 2).max(MIN_HEARTBEAT_US);
         let min_heartbeat_us = options.min_heartbeat_us.unwrap_or(default_us).max(1);
         let min_heartbeat_us =
@@ -162,7 +168,6 @@ impl Plan {
         let limits = Limits { watch_us: SECOND_US, round_trip_us, steps: PILOT_STEPS };
         let piloted = pilot.configure(config);
         let pilot = trial::run(&piloted, &script, 0, limits);
-        let whole = script::whole(scenario, MAX_STEPS);
         let script_steps = whole.as_ref().map_or(0, |it| replay::run(&piloted, it, 0).steps);
         if pilot.steps >= PILOT_STEPS || script_steps >= MAX_STEPS {
             return Err(Unsearchable::TooBusy);
@@ -184,6 +189,9 @@ impl Plan {
         let is_etcd = etcd::is_modelled_by(config);
         let least_margin = if is_etcd { etcd::MIN_HEARTBEATS } else { MARGIN.0 };
         let first = u64::from(options.first_seed);
+        let stalls = whole.as_ref().map_or_else(Vec::new, |whole| stall::find_all(config, whole));
+        let lengths_us = stalls.iter().map(|stall| stall.length_us);
+        let survived_us = lengths_us.filter(|length_us| stall::outlasts(present, *length_us)).max();
         Ok(Self {
             present,
             round_trip_us,
@@ -196,8 +204,9 @@ impl Plan {
             script_us: whole.map(|whole| whole.until_us),
             switches: Switches::off_in(config),
             is_etcd,
+            longest_stall: stalls.into_iter().max_by_key(|stall| (stall.length_us, stall.kind)),
+            survived_stall_us: survived_us.unwrap_or(0),
             fresh_replays: (FRESH_REPLAYS.1 / script_steps.max(1)).clamp(1, FRESH_REPLAYS.0),
-            survived_stall_us: script::survived_stall_us(scenario),
             is_tuned: config.features.tuned_timeouts,
             max_script_steps: PILOT_STEPS + 10 * script_steps,
             max_run_steps: PILOT_STEPS + 10 * pilot.watched_steps * watch_us / SECOND_US,
@@ -208,6 +217,20 @@ impl Plan {
     #[must_use]
     pub const fn has_margin(&self, timeouts: Timeouts) -> bool {
         timeouts.heartbeats_per_timeout() >= self.margin
+    }
+
+    /// Tells whether a setting may lose the leader in a stall that the present timeouts outlast.
+    #[must_use]
+    pub const fn gives_up_stall(&self, timeouts: Timeouts) -> bool {
+        self.survived_stall_us > 0 && !stall::outlasts(timeouts, self.survived_stall_us)
+    }
+
+    /// Returns the longest stall, if it may cost the present setting its leader. After the stall,
+    /// the leader's next message may need a sync and a trip. Tuned timeouts can be of any length.
+    pub(super) fn risky_stall(&self) -> Option<Stall> {
+        self.longest_stall.filter(|stall| {
+            self.is_tuned || !stall::outlasts(self.present, stall.length_us + self.round_trip_us)
+        })
     }
 
     /// Tells whether the system that the scenario models can run with these timeouts.
@@ -228,14 +251,16 @@ impl Plan {
     }
 }
 
-/// Returns the longest round trip and the highest loss between voters, at the start or after any
-/// choice of the script. It reads the world's links, which may differ from `config.network`.
+/// Returns the longest round trip and the highest loss between the voters of all configurations, at
+/// the start or after any choice of the script. It reads the world's links, which may differ from
+/// `config.network`.
 fn worst_links(config: &LabConfig, script: &[Timed]) -> Result<(u64, Probability), Unsearchable> {
     let mut world = config.begin(0, false).world;
-    let voters = majority::voters(&world).ok_or(Unsearchable::NoRaft)?;
-    if voters.len() < 3 {
+    let configurations = majority::configurations(config, script);
+    if configurations.first().ok_or(Unsearchable::NoRaft)?.voters.len() < 3 {
         return Err(Unsearchable::TooFewVoters);
     }
+    let voters = majority::all_voters(&configurations);
     let (mut delays_us, mut sync_us, mut loss) = (0, 0, Probability::NEVER);
     let changes = script.iter().filter(|(_, choice)| majority::changes_speed(choice));
     for next in changes.map(Some).chain([None]) {

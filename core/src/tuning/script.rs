@@ -7,6 +7,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::majority::changes_speed;
 use super::replay::Script;
 use crate::lab::{Choice, Timed};
 use crate::scenario::{MAX_CHOICES, Scenario};
@@ -14,7 +15,7 @@ use crate::sim::disk::DiskSpeed;
 use crate::sim::process::NodeId;
 use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
 
-/// The longest pause or hang of a disk that counts as a stall of a healthy node.
+/// The longest pause or hang of a disk that the watched runs keep, as a stall of a healthy node.
 const LONGEST_STALL_US: u64 = SECOND_US;
 /// The longest time for which a scenario's own end extends a run beyond its last choice.
 const LONGEST_TAIL_US: u64 = 20 * SECOND_US;
@@ -79,6 +80,16 @@ const fn kind(choice: &Choice) -> Kind {
     }
 }
 
+/// Tells whether a choice is a condition or a client request.
+pub(super) const fn is_condition(choice: &Choice) -> bool {
+    matches!(kind(choice), Kind::Condition)
+}
+
+/// Tells whether a choice may begin or end a stall of any length.
+pub(super) const fn can_stall(choice: &Choice) -> bool {
+    matches!(kind(choice), Kind::Stall | Kind::Fault) || changes_speed(choice)
+}
+
 /// Returns the script of the cursor's branch, unless it is empty. Its runs end with the scenario,
 /// but leave time for an election after the last choice.
 pub(super) fn whole(scenario: &Scenario, max_steps: u64) -> Option<Script> {
@@ -115,22 +126,6 @@ pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse
     counts.too_late += kept.drain(kept.len().min(MAX_CHOICES - 1)..).count();
     counts.kept = kept.len();
     (kept, counts)
-}
-
-/// Returns the longest stall of a server in the script that the scenario's own timeouts outlast at
-/// any phase of the heartbeat, or 0.
-pub(super) fn survived_stall_us(scenario: &Scenario) -> u64 {
-    let (session, config) = (scenario.open(), &scenario.config);
-    let choices = session.choices();
-    let stalls_us = choices.iter().enumerate().filter_map(|(index, (at, choice))| match choice {
-        Choice::Pause(node) | Choice::Disk { node, speed: DiskSpeed::Hung }
-            if node.0 < config.servers =>
-        {
-            Some(stall_end_us(choices, index)? - at.time_us)
-        }
-        _ => None,
-    });
-    stalls_us.filter(|it| it + config.heartbeat_us <= config.election_min_us).max().unwrap_or(0)
 }
 
 /// Returns the end of the stall that the choice at `index` begins or ends, if it is part of one.

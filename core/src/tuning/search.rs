@@ -6,6 +6,7 @@ use super::experiment::{Job, Measurement};
 use super::metrics::Metrics;
 use super::plan::Plan;
 use super::setting::{Setting, Switches};
+use super::stall::Stall;
 use super::timeouts::Timeouts;
 use super::trial::Trial;
 use super::verdict::{self, Objection, Verdict};
@@ -78,6 +79,9 @@ pub struct Report {
     /// The index of a setting that cures a trouble of the recommended one, or else of the present
     /// one, but has a cost. It is known once the search is done.
     pub trade_off: Option<usize>,
+    /// The index of a setting that keeps the leader in the [deposing stall](Self::deposing_stall),
+    /// whatever its outage. It is known once the search is done.
+    pub keeps_leader: Option<usize>,
 }
 
 impl Report {
@@ -85,6 +89,15 @@ impl Report {
     #[must_use]
     pub const fn recommended(&self) -> Option<usize> {
         if let Stage::Done(Verdict::Recommended(index)) = self.stage { Some(index) } else { None }
+    }
+
+    /// Returns the script's longest stall, if it cost the present setting its leader on a fresh
+    /// seed.
+    #[must_use]
+    pub fn deposing_stall(&self) -> Option<Stall> {
+        let present = self.points.first()?.fresh?;
+        let is_deposed = present.kept_leader_runs? < present.runs;
+        self.plan.longest_stall.filter(|_| is_deposed)
     }
 
     /// Returns the indices of the points for a table: the present setting, then by rising outage
@@ -128,7 +141,8 @@ impl Search {
         settings.extend(grid::coarse(&plan).into_iter().map(Setting::from));
         settings.extend(switched(&plan, plan.present));
         let (stage, points) = (Stage::Grid, Vec::new());
-        let report = Report { plan, stage, percent: 0, steps: 0, points, trade_off: None };
+        let (trade_off, keeps_leader) = (None, None);
+        let report = Report { plan, stage, percent: 0, steps: 0, points, trade_off, keeps_leader };
         let mut search =
             Self { report, jobs: Vec::new(), results: Vec::new(), present: Vec::new() };
         search.try_new(settings, usize::MAX);
@@ -205,7 +219,13 @@ impl Search {
                     gives_up: false,
                     replays: plan.fresh_replays,
                 };
-                let others = self.finalists().into_iter().filter(|index| *index > 0);
+                let mut finalists = self.finalists();
+                for index in front::cures(plan, points) {
+                    if !finalists.contains(&index) {
+                        finalists.push(index);
+                    }
+                }
+                let others = finalists.into_iter().filter(|index| *index > 0);
                 self.jobs = [0].into_iter().chain(others).map(job).collect();
             }
             Stage::Grid | Stage::Done(_) => {}
@@ -273,7 +293,8 @@ impl Search {
         settings
     }
 
-    /// Returns the verdict on the fresh seeds, and notes a trade-off in the report.
+    /// Returns the verdict on the fresh seeds, and notes the settings that have a cost in the
+    /// report.
     fn conclude(&mut self) -> Verdict {
         let Report { plan, points, .. } = &self.report;
         let index =
@@ -281,6 +302,7 @@ impl Search {
         let objection = |result: &Measurement| points[index(result)?].objection;
         let sound = self.results[1..].iter().filter(|result| {
             plan.has_margin(result.setting.timeouts)
+                && !plan.gives_up_stall(result.setting.timeouts)
                 && objection(result) != Some(Objection::Majority)
         });
         let better = sound.clone().filter(|result| {
@@ -288,6 +310,12 @@ impl Search {
         });
         let recommended = verdict::best(better.collect());
         let chosen = recommended.map_or(&self.present, |result| &result.trials);
+        let keeps = |result: &&Measurement| verdict::keeps_leader(&result.trials);
+        let keeps_leader = recommended
+            .filter(keeps)
+            .or_else(|| verdict::best(sound.clone().filter(keeps).collect()))
+            .and_then(index)
+            .filter(|_| self.report.deposing_stall().is_some());
         let steadier = sound.filter(|result| verdict::is_steadier(&result.trials, chosen));
         let trade_off = verdict::best(steadier.collect()).and_then(index);
         let verdict = match recommended.and_then(index) {
@@ -295,7 +323,7 @@ impl Search {
             None if points[0].metrics().failed_runs > 0 => Verdict::NoneElects,
             None => Verdict::KeepPresent,
         };
-        self.report.trade_off = trade_off;
+        (self.report.trade_off, self.report.keeps_leader) = (trade_off, keeps_leader);
         verdict
     }
 }

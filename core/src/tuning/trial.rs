@@ -3,12 +3,17 @@
 //! The run elects a first leader and is then watched without any crash, so every further election
 //! is needless. At a few moments a copy of the run loses its leader, which gives the outages. The
 //! moments depend only on the seed and on the time of the first election.
+//!
+//! Two further runs answer one question each: whether the slowest majority elects, and whether a
+//! leader stays in office when the longest stall hits it.
 
 use serde::{Deserialize, Serialize};
 
+use super::majority::MajorityRun;
 use super::replay::Replay;
+use super::stall::StalledRun;
 use crate::lab::session::MAX_UNDER_WAY;
-use crate::lab::unwatched::{Unwatched, unwatched};
+use crate::lab::unwatched::Unwatched;
 use crate::lab::{Choice, LabConfig, Node, Timed};
 use crate::raft::log::Term;
 use crate::raft::participant::Timer;
@@ -19,6 +24,7 @@ use crate::sim::process::NodeId;
 use crate::sim::random::Luck;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::{LONGEST_RUN_US, Moment};
+use crate::sim::world::World;
 
 /// The number of leader crashes that are measured on each seed.
 pub const CRASHES: u64 = 4;
@@ -27,6 +33,8 @@ pub const CRASHES: u64 = 4;
 const PATIENCE: u64 = 20;
 /// The random stream of the crashes' times. The kernel uses streams 1 to 4.
 const CRASH_STREAM: u64 = 0x7475_6e65;
+/// The random stream of the phase of the heartbeat at which a stall begins.
+const STALL_STREAM: u64 = CRASH_STREAM + 1;
 
 /// The limits of a trial.
 #[derive(Clone, Copy, Debug)]
@@ -70,6 +78,8 @@ pub struct Trial {
     pub(crate) watched_steps: u64,
     /// Whether the slowest majority elected nobody.
     pub(crate) majority_failed: bool,
+    /// Whether a leader stayed in office when the longest stall hit it, if that was measured.
+    pub(crate) kept_leader: Option<bool>,
     /// The runs of the whole script, unless that is empty.
     pub(crate) replay: Option<Replay>,
     /// The number of steps of all runs.
@@ -107,27 +117,71 @@ struct Cluster<'a> {
 
 /// Runs a trial. The configuration has been checked, and its lab runs Raft.
 pub(super) fn run(config: &LabConfig, script: &[Timed], seed: u64, limits: Limits) -> Trial {
-    let mut cluster = Cluster::new(config, script, seed, limits.steps);
+    let mut cluster = Cluster::new(config, config.begin(seed, false).world, script, limits.steps);
     let patience_us = patience_us(config, limits);
     let mut trial = Trial { seed, patience_us, ..Trial::default() };
-    // A leader that tunes timeouts first collects round trips.
-    let tuning_us = (MIN_SAMPLES + 2) * config.heartbeat_us + 2 * limits.round_trip_us;
-    let warm_up_us = if config.features.tuned_timeouts { tuning_us } else { 0 };
+    let warm_up_us = warm_up_us(config, limits);
     trial.failed = watch(&mut cluster, &mut trial, warm_up_us, limits.watch_us).is_none();
     trial.steps = limits.steps - cluster.steps_left;
     trial
 }
 
-/// Tells whether a run elects a first leader, and returns its number of steps.
+/// Tells whether the slowest majority elects a leader, and returns the number of steps.
 pub(super) fn elects(
     config: &LabConfig,
-    script: &[Timed],
+    majority: &MajorityRun,
     seed: u64,
     limits: Limits,
 ) -> (bool, u64) {
-    let mut cluster = Cluster::new(config, script, seed, limits.steps);
+    let world = majority.world(config, seed);
+    let mut cluster = Cluster::new(config, world, &majority.script, limits.steps);
     let leader = cluster.await_leader(patience_us(config, limits));
     (leader.is_some(), limits.steps - cluster.steps_left)
+}
+
+/// Tells whether a leader stays in office when a stall hits it, and returns the number of steps.
+pub(super) fn keeps_leader(
+    config: &LabConfig,
+    stalled: &StalledRun,
+    seed: u64,
+    limits: Limits,
+) -> (bool, u64) {
+    let world = config.begin(seed, false).world;
+    let mut cluster = Cluster::new(config, world, &stalled.before, limits.steps);
+    let phase_us = Luck::new(seed).stream(STALL_STREAM).between(0, 0, 1, config.heartbeat_us);
+    let is_kept = stall_leader(&mut cluster, config, stalled, phase_us, limits).is_some();
+    (is_kept, limits.steps - cluster.steps_left)
+}
+
+/// Waits for a leader and stalls it, `phase_us` later than it could. Returns `None` as soon as it
+/// has lost its office, or if there is no leader.
+fn stall_leader(
+    cluster: &mut Cluster<'_>,
+    config: &LabConfig,
+    stalled: &StalledRun,
+    phase_us: u64,
+    limits: Limits,
+) -> Option<()> {
+    cluster.await_leader(patience_us(config, limits))?;
+    let ready_us = cluster.run.world.now_us() + warm_up_us(config, limits);
+    cluster.advance((ready_us.max(stalled.start_us) + phase_us).min(LONGEST_RUN_US));
+    let leader = cluster.await_leader(patience_us(config, limits))?;
+    let start_us = cluster.run.world.now_us();
+    let [begin, end] = stalled.stall.choices(leader, cluster.servers);
+    cluster.run.world.apply(&begin);
+    for (since_us, choice) in stalled.during.iter().chain([&(stalled.lasts_us, end)]) {
+        cluster.keep_leader_until(start_us + since_us)?;
+        cluster.run.world.apply(choice);
+    }
+    // Each election timer that ran during the stall has expired by then, unless it was reset.
+    let settled_us = stalled.lasts_us + config.election_max_us + 2 * limits.round_trip_us;
+    cluster.keep_leader_until(start_us + settled_us)
+}
+
+/// Returns the time in which a leader that tunes timeouts collects its round trips, or else 0.
+const fn warm_up_us(config: &LabConfig, limits: Limits) -> u64 {
+    let tuning_us = (MIN_SAMPLES + 2) * config.heartbeat_us + 2 * limits.round_trip_us;
+    if config.features.tuned_timeouts { tuning_us } else { 0 }
 }
 
 fn patience_us(config: &LabConfig, limits: Limits) -> u64 {
@@ -171,9 +225,9 @@ fn watch(
 }
 
 impl<'a> Cluster<'a> {
-    fn new(config: &LabConfig, script: &'a [Timed], seed: u64, steps_left: u64) -> Self {
+    fn new(config: &LabConfig, world: World<Node>, script: &'a [Timed], steps_left: u64) -> Self {
         Self {
-            run: unwatched(config.begin(seed, false)),
+            run: Run::new(world, Unwatched),
             script,
             servers: config.clusters().next().expect("the lab runs Raft"),
             steps_left,
@@ -234,6 +288,15 @@ impl<'a> Cluster<'a> {
 
     fn advance(&mut self, time_us: u64) {
         while self.step(time_us) {}
+    }
+
+    /// Runs until `time_us`. Returns `None` as soon as the leader steps down, a later term begins
+    /// or the steps are used up.
+    fn keep_leader_until(&mut self, time_us: u64) -> Option<()> {
+        let (leader, time_us) = (self.leader?, time_us.min(LONGEST_RUN_US));
+        let is_kept = |it: &Self| it.leader == Some(leader) && it.term == leader.0;
+        while is_kept(self) && self.run.world.now_us() < time_us && self.step(time_us) {}
+        (is_kept(self) && self.steps_left > 0).then_some(())
     }
 
     /// Runs until there is a leader, for at most `patience_us`.

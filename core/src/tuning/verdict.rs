@@ -50,10 +50,8 @@ pub(super) fn objection(plan: &Plan, result: &Measurement, present: &[Trial]) ->
     if total(trials, MAJORITY_FAILED) > 0 || is_too_short(plan, result.setting.timeouts, present) {
         return Some(Objection::Majority);
     }
-    // A scripted stall can meet the same phase of the heartbeat on every seed. At the worst phase,
-    // a follower has already waited for a whole interval when it begins.
-    let Timeouts { election_min_us, heartbeat_us, .. } = result.setting.timeouts;
-    if election_min_us < plan.survived_stall_us + heartbeat_us && plan.survived_stall_us > 0 {
+    // A scripted stall may hit a follower, or meet the same phase of the heartbeat, on every seed.
+    if plan.gives_up_stall(result.setting.timeouts) {
         return Some(Objection::Script);
     }
     // Timeouts that elect at all may have to be longer, and then the first election is too.
@@ -106,6 +104,11 @@ pub(super) fn is_steadier(trials: &[Trial], other: &[Trial]) -> bool {
         || saves_elections && gains(ELECTIONS)
         || gains(TIMED_OUT) && !seems_higher(trials, other, ELECTIONS);
     elects && cures && !seems_higher(trials, other, STUCK)
+}
+
+/// Tells whether a setting always elects, and always keeps a leader that the longest stall hits.
+pub(super) fn keeps_leader(trials: &[Trial]) -> bool {
+    trials.iter().all(|trial| !trial.failed && trial.kept_leader == Some(true))
 }
 
 /// Picks the steadiest of some settings, and of those the fastest.

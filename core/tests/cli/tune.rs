@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 const STORY: &str = "src/labs/raft/stories/first-election.json";
 
@@ -58,6 +58,27 @@ fn a_leader_that_keeps_changing_is_told_the_quiet_setting_and_its_cost() {
     let (_, steadier) = table.split_once("\nSteadier, for ").expect(&table);
     assert!(steadier.contains("ms more outage: \"election_timeout\""), "{table}");
     assert!(steadier.contains("needless elections: 0 in"), "{table}");
+}
+
+#[test]
+fn a_disk_that_hangs_is_told_the_timeout_that_keeps_the_leader_and_its_cost() {
+    let tune = |options: &[&str]| {
+        let arguments = ["tune", "tests/tuning/cases/disk-hangs.json", "--steps", "1"];
+        lockstep(&[&arguments, options].concat()).0
+    };
+    let (table, result) = (tune(&[]), serde_json::from_str::<Value>(&tune(&["--json"])).unwrap());
+    assert_eq!(result["longest_stall"], json!({"kind": "hung_disk", "length_us": 1_500_000}));
+    let index = usize::try_from(result["keeps_leader"].as_u64().unwrap()).unwrap();
+    let [yours, cure] = [0, index].map(|index| &result["points"][index]);
+    let [before_ms, after_ms] =
+        [yours, cure].map(|it| (it["fresh"]["outage_us"].as_u64().unwrap() + 500) / 1_000);
+    let kept = &yours["fresh"]["kept_leader_runs"];
+    let (risk, advice) = table.split_once("\nKeeps it in 16 of 16 runs: ").expect(&table);
+    let expected = format!("disk hangs for 1.5s, yours keeps the leader in {kept} of 16 runs.");
+    assert!(risk.ends_with(&expected), "{table}");
+    assert!(advice.contains(cure["etcd_flags"].as_str().unwrap()), "{table}");
+    let cost = format!("after a crash, the outage is {after_ms}ms instead of {before_ms}ms");
+    assert!(advice.contains(&cost), "{table}");
 }
 
 #[test]

@@ -4,17 +4,9 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Incident, Story};
 use lockstep_core::tuning::{Objection, Point, Report, Switches, Timeouts};
 
-use super::{advised, oracle, search};
+use super::{advised, case, oracle, raft, search};
 
 const STEPS: u64 = 1_000_000;
-
-fn case(name: &str) -> Scenario {
-    Scenario::from_bytes(std::fs::read(format!("tests/tuning/cases/{name}.json")).unwrap()).unwrap()
-}
-
-fn raft(fields: &str) -> Scenario {
-    Scenario::from_json(&format!("{{ lockstep: 1, lab: 'raft', {fields} }}")).unwrap()
-}
 
 fn has_objection(report: &Report, objection: Objection) -> bool {
     report.points.iter().any(|point| point.objection == Some(objection))

@@ -56,10 +56,11 @@ impl Tuning {
     }
 
     /// Returns the selected point and its index: by default the recommendation, else the
-    /// trade-off, else the present setting.
+    /// trade-off, else the setting that keeps a stalled leader, else the present setting.
     fn selection(&self) -> Option<(usize, &Point)> {
         let report = self.report()?;
-        let index = self.selected.or(report.recommended()).or(report.trade_off).unwrap_or(0);
+        let named = report.recommended().or(report.trade_off).or(report.keeps_leader);
+        let index = self.selected.or(named).unwrap_or(0);
         Some((index, report.points.get(index)?))
     }
 

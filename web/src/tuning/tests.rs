@@ -7,8 +7,10 @@ use lockstep_core::tuning::{Options, Stage, Timeouts, Unsearchable};
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
-use crate::app::update::tests::{act, page, settle};
+use crate::app::update::tests::{act, open_file, page, settle};
+use crate::app::view::rendered::Rendered;
 use crate::run::Replay;
+use crate::tuning::words::milliseconds;
 use crate::tuning::{Action, Status, Tuning};
 use crate::words::Language;
 use crate::worker::futures::{pack, unpack};
@@ -34,6 +36,11 @@ fn asked(effects: &[Effect]) -> Option<(&str, Options)> {
 fn searching(story: Story) -> (Model, Vec<Action>) {
     let mut model = page();
     act(&mut model, [PageAction::Open(Open::Story(story))]);
+    searching_in(model)
+}
+
+/// Does the same for the run that is open.
+fn searching_in(mut model: Model) -> (Model, Vec<Action>) {
     let effects = tune(&mut model, [Action::Show]);
     let (link, options) = asked(&effects).unwrap();
     let (options, mut findings) = (pack(&Options { steps: 1, ..options }), Vec::new());
@@ -68,6 +75,29 @@ fn the_cloudflare_story_gets_pre_vote() {
     assert!(!model.run.session.config().features.pre_vote);
     tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::Apply]));
     assert!(model.run.session.config().features.pre_vote);
+}
+
+#[test]
+fn a_disk_that_hangs_is_told_the_timeout_that_keeps_the_leader_and_its_cost() {
+    let mut model = page();
+    open_file(&mut model, include_str!("../../../core/tests/tuning/cases/disk-hangs.json"));
+    let (mut model, findings) = searching_in(model);
+    tune(&mut model, findings.into_iter().chain([Action::Ended(true)]));
+    let report = tuning(&model).report().unwrap();
+    let [yours, cure] = [0, report.keeps_leader.unwrap()].map(|index| report.points[index]);
+    let [before, after] =
+        [yours, cure].map(|it| milliseconds(it.fresh.unwrap().outage_us.unwrap()));
+    let shown = Rendered::of(&model);
+    let advice = shown.text(".tuning-head p:last-child");
+    for expected in [
+        "a disk hangs for 1\u{202f}500\u{a0}ms.".to_owned(),
+        format!("all 16: election timeout {}–", cure.timeouts.election_min_us / 1_000),
+        format!("After a crash, the outage is then {after} instead of {before}."),
+    ] {
+        assert!(advice.contains(&expected), "{advice}");
+    }
+    let rows = shown.texts(".tuning-table tbody tr");
+    assert_eq!(rows.iter().filter(|row| row.contains("keeps a stalled leader")).count(), 1);
 }
 
 #[test]

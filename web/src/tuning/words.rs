@@ -4,8 +4,8 @@ use lockstep_core::lab::Names;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 use lockstep_core::tuning::{
-    CRASHES, Crash, Metrics, Objection, Plan, Point, Report, Setting, Stage, Timeouts,
-    Unsearchable, Verdict,
+    CRASHES, Crash, Metrics, Objection, Plan, Point, Report, Setting, Stage, Stall, StallKind,
+    Timeouts, Unsearchable, Verdict,
 };
 
 use crate::tuning::{Opened, Status};
@@ -28,6 +28,7 @@ pub(super) const FRONT: Text = text!("Pareto front");
 pub(super) const OTHERS: Text = text!("other settings");
 pub(super) const THIN: Text = text!("thin margin");
 pub(super) const TRADE_OFF: Text = text!("trade-off");
+pub(super) const KEEPS_LEADER: Text = text!("keeps a stalled leader");
 pub(super) const WORSE: Text = text!("worse on your script");
 pub(super) const NO_MAJORITY: Text = text!("a majority may not elect");
 pub(super) const SCRIPT_COLUMN: Text = text!("Elections in your script");
@@ -170,7 +171,39 @@ fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Ve
         Verdict::NoneElects => say!(language, "No recommendation"),
     };
     paragraphs.extend(report.trade_off.map(|index| trade_off(language, report, index)));
+    paragraphs.extend(report.deposing_stall().map(|stall| stall_advice(language, report, stall)));
     (headline, paragraphs)
+}
+
+/// Says how the present setting fares when a stall hits its leader, which setting keeps the leader,
+/// and what that costs after a crash.
+fn stall_advice(language: Language, report: &Report, stall: Stall) -> String {
+    let (length, yours) = (milliseconds(stall.length_us), report.points[0].metrics());
+    let (kept, runs) = (yours.kept_leader_runs.unwrap_or(0), yours.runs);
+    let cause = match stall.kind {
+        StallKind::SlowDisk => say!(language, "In your script, a disk takes {length} for a sync."),
+        StallKind::HungDisk => say!(language, "In your script, a disk hangs for {length}."),
+        StallKind::CutOff => say!(language, "In your script, a server is cut off for {length}."),
+        StallKind::Pause => say!(language, "In your script, a server pauses for {length}."),
+    };
+    let risk = say!(
+        language,
+        "If that hits the leader, your setting keeps the leader in {kept} of {runs} runs."
+    );
+    let Some(point) = report.keeps_leader.map(|index| &report.points[index]) else {
+        let none = say!(language, "No safe setting that was tried always keeps it.");
+        return sentences([cause, risk, none]);
+    };
+    let setting = setting(language, point.setting());
+    let cure = say!(language, "This keeps it in all {runs}: {setting}.");
+    let outage = milliseconds(point.metrics().outage_us.unwrap_or(0));
+    let cost = match yours.outage_us.map(milliseconds) {
+        Some(present) => {
+            say!(language, "After a crash, the outage is then {outage} instead of {present}.")
+        }
+        None => say!(language, "After a crash, the outage is then {outage}."),
+    };
+    sentences([cause, risk, cure, cost])
 }
 
 /// Names a setting that is steadier than the recommended or the present one, with its cost.
@@ -235,6 +268,13 @@ pub(super) fn remarks(language: Language, report: &Report, index: usize) -> Stri
             language,
             "Thin margin: the timeout spans fewer than {margin} heartbeats, so it is never \
              recommended.",
+        ));
+    }
+    if report.plan.gives_up_stall(point.timeouts) {
+        let stall = milliseconds(report.plan.survived_stall_us);
+        all.push(say!(
+            language,
+            "Your timeouts outlast a stall of {stall} in your script, and these do not."
         ));
     }
     if lacks_time(point, &report.plan) {

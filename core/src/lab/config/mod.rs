@@ -233,6 +233,17 @@ impl LabConfig {
     /// Creates a run at its start. The caller must have validated the configuration.
     #[must_use]
     pub fn begin(&self, seed: u64, narrates: bool) -> Run<Participant<Machine>, LabMonitor> {
+        let world = self.world(seed, narrates, |server| self.initial_disk(server));
+        Run::new(world, LabMonitor::new(self))
+    }
+
+    /// Creates the world of a run, in which each server starts from the disk that `disk` returns.
+    pub(crate) fn world(
+        &self,
+        seed: u64,
+        narrates: bool,
+        disk: impl Fn(NodeId) -> Durable<Machine>,
+    ) -> World<Participant<Machine>> {
         assert_eq!(self.check(), Ok(()), "a configuration is checked before it runs");
         let surroundings = Surroundings {
             seed,
@@ -245,10 +256,18 @@ impl LabConfig {
         let part = self.lab().part();
         let parties = part.parties(self).into_iter().map(Participant::Party);
         let servers = self.clusters().flat_map(|cluster| cluster.iter());
-        let nodes = servers.map(|server| part.housed(self, self.server(server))).chain(parties);
+        let nodes = servers
+            .map(|server| part.housed(self, self.server(server, disk(server))))
+            .chain(parties);
         let geography = self.places.geography(self.names());
         let world = World::with_geography(nodes.collect(), surroundings, geography, narrates);
-        Run::new(world.with_relays(part.relays(self)), LabMonitor::new(self))
+        world.with_relays(part.relays(self))
+    }
+
+    /// Returns the contents of a server's disk at the start of a run.
+    pub(crate) fn initial_disk(&self, id: NodeId) -> Durable<Machine> {
+        let preset = self.presets.iter().find(|(server, _)| *server == id);
+        preset.map_or_else(Durable::default, |(_, preset)| preset.durable())
     }
 
     /// Returns the number of clusters that the servers are divided into.
@@ -265,7 +284,7 @@ impl LabConfig {
         (0..groups).map(move |group| first(group + 1).minus(first(group)))
     }
 
-    fn server(&self, id: NodeId) -> Server<Machine> {
+    fn server(&self, id: NodeId, durable: Durable<Machine>) -> Server<Machine> {
         let share = self.servers / self.groups();
         let group = id.0 / share;
         let settings = Settings {
@@ -278,8 +297,6 @@ impl LabConfig {
             most_entries: self.most_entries,
             features: self.features,
         };
-        let preset = self.presets.iter().find(|(server, _)| *server == id);
-        let durable = preset.map_or_else(Durable::default, |(_, preset)| preset.durable());
         let mut server =
             Server::carrying(self.lab().part().carried(self, group), id, settings, durable);
         for bug in &self.bugs {

@@ -43,6 +43,7 @@ fn row(report: &Report, index: usize, selected: usize, page: &Page<Action>) -> H
         (index == 0, "present", words::YOURS),
         (report.recommended() == Some(index), "recommended", words::RECOMMENDED),
         (report.trade_off == Some(index), "recommended", words::TRADE_OFF),
+        (report.keeps_leader == Some(index), "recommended", words::KEEPS_LEADER),
         (point.on_front, "front", words::FRONT),
         (!report.plan.has_margin(point.timeouts), "", words::THIN),
         (point.objection == Some(Objection::Majority), "", words::NO_MAJORITY),

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::tuning::{CRASHES, Metrics, Point, Report, Stage, Verdict};
+use lockstep_core::tuning::{CRASHES, Metrics, Point, Report, Stage, Stall, Verdict};
 use serde_json::{Value, json};
 
 /// Returns the result of a finished search.
@@ -31,6 +31,7 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
             },
         })
     };
+    let stall = |stall: Stall| json!({"kind": stall.kind, "length_us": stall.length_us});
     let recommended = report.recommended();
     let tuned = |index: usize| format!("#{}", points[index].setting().apply(scenario).encode());
     json!({
@@ -43,6 +44,9 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
         "recommended": recommended,
         "link": recommended.map(tuned),
         "trade_off": report.trade_off,
+        "keeps_leader": report.keeps_leader,
+        "longest_stall": plan.longest_stall.map(stall),
+        "survived_stall_us": plan.survived_stall_us,
         "seeds": seeds(&plan.seeds),
         "fresh_seeds": seeds(&plan.fresh_seeds),
         "crashes_per_seed": CRASHES,
@@ -68,5 +72,6 @@ fn metrics(metrics: &Metrics) -> Value {
         "watched_us": metrics.watched_us,
         "majority_failed_runs": metrics.majority_failed_runs,
         "script": metrics.script,
+        "kept_leader_runs": metrics.kept_leader_runs,
     })
 }

@@ -3,7 +3,9 @@
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::text::{duration, unscaled};
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
-use lockstep_core::tuning::{CRASHES, Metrics, Objection, Point, Report, Stage, Verdict};
+use lockstep_core::tuning::{
+    CRASHES, Metrics, Objection, Point, Report, Stage, Stall, StallKind, Verdict,
+};
 
 const HEADINGS: [&str; 7] =
     ["", "election timeout", "heartbeat", "outage", "longest", "needless/h", "heartbeats/s"];
@@ -51,6 +53,12 @@ pub(super) fn table(scenario: &Scenario, report: &Report) -> String {
         let margin = plan.margin;
         lines.push(format!("Thin margin: under {margin} heartbeats a timeout; never recommended."));
     }
+    if indices.iter().any(|index| plan.gives_up_stall(points[*index].timeouts)) {
+        let stall = duration(plan.survived_stall_us);
+        lines.push(format!(
+            "Your timeouts outlast a stall of {stall} in your script; a recommendation must too."
+        ));
+    }
     lines.extend([String::new(), "A run of each:".to_owned()]);
     for (number, index) in (1..).zip(&indices) {
         lines.push(format!(
@@ -96,6 +104,7 @@ fn notes(report: &Report, index: usize) -> String {
         (index == 0, "yours"),
         (report.recommended() == Some(index), "recommended"),
         (report.trade_off == Some(index), "trade-off"),
+        (report.keeps_leader == Some(index), "keeps a stalled leader"),
         (point.on_front, "front"),
         (!report.plan.has_margin(point.timeouts), "thin margin"),
         (point.objection == Some(Objection::Majority), "a majority may not elect"),
@@ -144,6 +153,33 @@ fn proposal(label: &str, report: &Report, index: usize) -> String {
     format!("{label}: {}{flags}\n  with it: {}", point.setting().fields(), summary(point))
 }
 
+/// Says how the present setting fares when a stall hits its leader, which setting keeps the leader,
+/// and what that costs after a crash.
+fn stall_advice(report: &Report, stall: Stall) -> String {
+    let length = duration(stall.length_us);
+    let cause = match stall.kind {
+        StallKind::SlowDisk => format!("the leader's disk takes {length} for a sync"),
+        StallKind::HungDisk => format!("the leader's disk hangs for {length}"),
+        StallKind::CutOff => format!("the leader is cut off for {length}"),
+        StallKind::Pause => format!("the leader pauses for {length}"),
+    };
+    let kept = |it: &Metrics| format!("{} of {} runs", it.kept_leader_runs.unwrap_or(0), it.runs);
+    let yours = report.points[0].metrics();
+    let risk =
+        format!("Your longest stall: if {cause}, yours keeps the leader in {}.", kept(yours));
+    let Some(index) = report.keeps_leader else {
+        return format!("{risk}\nNo safe setting that was tried always keeps it.");
+    };
+    let own = report.points[index].metrics();
+    let instead = yours.outage_us.map(|it| format!(" instead of {}", rounded(Some(it))));
+    format!(
+        "{risk}\n{}\n  cost:    after a crash, the outage is {}{}",
+        proposal(&format!("Keeps it in {}", kept(own)), report, index),
+        rounded(own.outage_us),
+        instead.unwrap_or_default(),
+    )
+}
+
 fn verdict(report: &Report) -> String {
     let headline = match report.stage {
         Stage::Done(Verdict::Recommended(index)) => proposal("Recommended", report, index),
@@ -164,7 +200,8 @@ fn verdict(report: &Report) -> String {
         };
         proposal(&format!("Steadier, for {cost}"), report, index)
     }));
-    if report.recommended().or(report.trade_off).is_some() {
+    lines.extend(report.deposing_stall().map(|stall| stall_advice(report, stall)));
+    if report.recommended().or(report.trade_off).or(report.keeps_leader).is_some() {
         lines.push(CAVEAT.to_owned());
     }
     lines.join("\n")
