@@ -1,5 +1,6 @@
 //! Users' code in the kernel: files and links, time travel, timers, limits and their costs.
 
+use lockstep_core::analysis::message_clocks::ticks;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Choice, LabConfig, Session, What};
@@ -193,6 +194,22 @@ fn a_slice_of_work_counts_the_fuel_of_its_steps() {
     let mut reader = session.reader(0, 1);
     assert!(!session.read(&mut reader, 1_000, 1_000).is_empty());
     assert_eq!(reader.steps(), session.steps());
+}
+
+#[test]
+fn logical_clocks_count_all_messages_of_code_that_takes_much_fuel() {
+    let source = "on('done', () => {});
+        setInterval(() => {
+          for (let i = 0; i < 1e4; i++);
+          send(peers[0], { type: 'done' });
+        }, 100);";
+    let mut session = open(2, source);
+    go(&mut session, 1_250);
+    let events = session.events(0, session.steps());
+    let is_message = |what: &&What| matches!(what, What::Sent { .. } | What::Delivered { .. });
+    let count = events.iter().map(|event| &event.what).filter(is_message).count();
+    assert!(count >= 48, "{count}");
+    assert_eq!(ticks(&session, session.moment()).map(|ticks| ticks.len()), Some(count));
 }
 
 #[test]

@@ -39,9 +39,17 @@ pub struct Tick {
 #[must_use]
 pub fn ticks(session: &Session, end: Moment) -> Option<Vec<Tick>> {
     let mut reader = session.reader(session.current_branch(), 0);
-    let events = session.read_until(&mut reader, end, MAX_STEPS + 1);
-    if reader.steps() > MAX_STEPS {
-        return None;
+    let mut events = Vec::new();
+    // A step of users' code counts as several, so one read may stop short of `end`.
+    loop {
+        let before = reader.steps();
+        events.append(&mut session.read_until(&mut reader, end, MAX_STEPS + 1 - before));
+        if reader.steps() > MAX_STEPS {
+            return None;
+        }
+        if reader.steps() == before {
+            break;
+        }
     }
     let mut clocks = [Stamp::default(); MAX_NODES];
     let mut ticks: Vec<Tick> = Vec::new();

@@ -123,6 +123,9 @@ impl Session {
     }
 
     /// Advances a reader up to step `last`, by at most `most` steps, and returns the events.
+    ///
+    /// A step of users' code counts as several, so fewer steps than `most` do not show that the
+    /// goal is reached. A call that takes no step does.
     #[must_use]
     pub fn read(&self, reader: &mut EventReader, last: u64, most: u64) -> Vec<Event> {
         self.read_to(reader, Goal::Steps(last.min(MAX_STEPS)), most)
@@ -152,7 +155,7 @@ impl Session {
         self.history.next_time_us_of(&mut reader.0)
     }
 
-    /// Advances a reader up to `moment`, by at most `most` steps, and returns the events.
+    /// Advances a reader up to `moment`, like [`Self::read`].
     #[must_use]
     pub fn read_until(&self, reader: &mut EventReader, moment: Moment, most: u64) -> Vec<Event> {
         self.read_to(reader, Goal::Moment(moment), most)

@@ -51,7 +51,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let mut code = ExitCode::FAILURE;
     loop {
         let before = reader.steps();
-        for event in session.read_until(&mut reader, end.moment, SLICE) {
+        for event in session.read_until(&mut reader, end.moment, SLICE - before % SLICE) {
             if !nodes.is_empty() && !nodes.contains(&event.node) {
                 continue;
             }
@@ -62,10 +62,13 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
             }
         }
         output.flush()?;
-        if let Some(excess) = reader.excess() {
+        // A step of users' code counts as several, so only a slice without any step shows the end.
+        let is_at_end = reader.steps() == before;
+        let checks_limits = is_at_end || reader.steps().is_multiple_of(SLICE);
+        if let Some(excess) = reader.excess().filter(|_| checks_limits) {
             return Err(in_words(Problem::of_excess(excess)));
         }
-        if reader.steps() < before + SLICE {
+        if is_at_end {
             if let Some(line) = end.line() {
                 writeln!(output, "{line}")?;
                 output.flush()?;
