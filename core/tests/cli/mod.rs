@@ -5,6 +5,7 @@ mod check;
 mod compare;
 mod help;
 mod latency;
+mod log;
 mod mark;
 mod random;
 mod run;

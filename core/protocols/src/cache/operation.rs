@@ -133,6 +133,6 @@ pub struct Operated {
     pub completed_us: Option<u64>,
     /// The outcome.
     pub outcome: Outcome,
-    /// Whether the local copy served the operation, or there was nothing to evict.
+    /// Whether the local copy served the operation, or there was nothing to evict or write back.
     pub hit: bool,
 }

@@ -39,7 +39,8 @@ pub struct Rumour {
     pub about: NodeId,
     /// The claim.
     pub claim: Claim,
-    /// The node that first made the claim. In a full sync, the node from which the sender heard it.
+    /// The node that made the claim. In a full sync, that holds only for a suspicion; other claims
+    /// name the node from which the sender heard them.
     pub from: NodeId,
 }
 

@@ -22,6 +22,7 @@ use super::gossip::QueuedRumour;
 use super::kernel::Kernel;
 use super::message::{Group, Packet, Speech};
 use super::note::{Evidence, Note};
+use super::old::OldRule;
 use super::opinion::Opinion;
 use super::probing::{IndirectProbe, Probe};
 use super::setup::Setup;
@@ -239,9 +240,15 @@ impl Membership {
         setup: &Setup,
         kernel: &mut Kernel<'_>,
     ) {
+        let names_accusers = !kernel.rules().has(OldRule::RelayerAccuses);
         let known = setup.others().map(|about| {
-            let Member { claim, told_by, .. } = *self.member(about);
-            Rumour { about, claim, from: told_by }
+            let Member { claim, told_by, suspicion, .. } = *self.member(about);
+            // A suspicion names a node that has raised it. Only independent suspicions count, so
+            // passing one on makes no accuser (Lifeguard).
+            let suspicion =
+                suspicion.filter(|_| names_accusers && claim.opinion == Opinion::Suspect);
+            let accuser = suspicion.and_then(|suspicion| suspicion.accusers.iter().next());
+            Rumour { about, claim, from: accuser.unwrap_or(told_by) }
         });
         let listed = known.filter(|rumour| rumour.claim.opinion != Opinion::Forgotten);
         self.send(to, listed.collect(), Speech::Sync(answers), setup, kernel);

@@ -13,6 +13,9 @@ pub enum OldRule {
     /// A node sent a raised incarnation before the number was on its disk. After a crash in
     /// between, it used the number again.
     NumberSentFirst,
+    /// A full sync named the node from which its sender had heard a suspicion, instead of an
+    /// accuser. Lifeguard counted that node as a further accuser, and shortened the suspicion.
+    RelayerAccuses,
 }
 
 impl Old for OldRule {
@@ -20,6 +23,7 @@ impl Old for OldRule {
         match self {
             Self::GenerationByClock | Self::LoadByClock => 1,
             Self::NumberSentFirst => 2,
+            Self::RelayerAccuses => 4,
         }
     }
 }

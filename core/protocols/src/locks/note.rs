@@ -178,6 +178,13 @@ pub enum Note {
         /// The client to abort.
         victim: Owner,
     },
+    /// The vault rejected an access to a resource that it does not have.
+    UnknownResource {
+        /// The client.
+        owner: Owner,
+        /// The name that the client gave.
+        resource: Resource,
+    },
 }
 
 impl Note {
@@ -208,6 +215,7 @@ impl Note {
             Self::Unheard { .. } => "vault_refused_unheard",
             Self::SharedOnly { .. } => "vault_refused_shared",
             Self::CycleGathered { .. } => "cycle_gathered",
+            Self::UnknownResource { .. } => "vault_refused",
         }
     }
 }

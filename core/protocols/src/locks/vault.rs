@@ -292,9 +292,8 @@ impl Vault {
                 Verdict::Wrote => Note::Wrote { owner, resource, token },
                 Verdict::Stale { seen } => Note::Stale { owner, resource, token, seen },
                 Verdict::Unheard { .. } => Note::Unheard { owner, resource, token },
-                Verdict::SharedOnly | Verdict::UnknownResource => {
-                    Note::SharedOnly { owner, resource, token }
-                }
+                Verdict::SharedOnly => Note::SharedOnly { owner, resource, token },
+                Verdict::UnknownResource => Note::UnknownResource { owner, resource },
             })
         });
     }

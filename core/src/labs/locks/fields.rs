@@ -65,6 +65,10 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
         | Note::Unheard { owner, resource, token } => {
             vec![whose(owner), text("resource", resource), text("token", token)]
         }
+        Note::UnknownResource { owner, resource } => {
+            let reason = Verdict::UnknownResource.name();
+            vec![whose(owner), text("resource", resource), text("reason", &reason)]
+        }
         Note::Stale { owner, resource, token, seen } => {
             vec![whose(owner), text("resource", resource), text("token", token), text("seen", seen)]
         }

@@ -32,7 +32,7 @@ enum Step {
 
 impl CacheController {
     /// Tells whether `operation` completes without messages, because the local copy serves it or
-    /// there is nothing to evict.
+    /// there is nothing to evict or write back.
     #[must_use]
     pub fn serves(&self, operation: Operation) -> bool {
         let state = self.line(operation.line()).state;
@@ -42,7 +42,9 @@ impl CacheController {
                 state.may_write()
             }
             Operation::Evict(_) => state == CacheState::I,
-            Operation::Flush(_) => state != CacheState::M && !state.is_given_up(),
+            Operation::Flush(_) => {
+                state == CacheState::I || state != CacheState::M && !state.is_given_up()
+            }
             // Other caches may have copies.
             Operation::Invalidate(_) => false,
         }

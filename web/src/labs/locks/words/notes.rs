@@ -33,6 +33,7 @@ impl Language {
             | Note::Read { .. }
             | Note::Stale { .. }
             | Note::SharedOnly { .. }
+            | Note::UnknownResource { .. }
             | Note::Unheard { .. } => self.vault_note(names, note),
         }
     }
@@ -178,6 +179,10 @@ impl Language {
                     self,
                     "The store refuses {owner}'s write to {resource}: its lock is not exclusive.",
                 )
+            }
+            Note::UnknownResource { owner, resource } => {
+                let owner = owner_name(*owner, names);
+                say!(self, "The store refuses {owner}'s access to {resource}: it has no such name.")
             }
             Note::Unheard { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
