@@ -90,6 +90,7 @@ mod recording;
 mod recording_changes;
 mod recording_etcd;
 mod recording_histories;
+mod recording_hosts;
 mod recording_partial;
 mod recording_traces;
 mod refusals;

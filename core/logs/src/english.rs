@@ -42,7 +42,8 @@ pub fn cause(cause: &Cause) -> String {
         Cause::Empty => "the file is empty".to_owned(),
         Cause::Archive => "this is an archive; unpack it first".to_owned(),
         Cause::UnknownFormat => {
-            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace"
+            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace; \
+             docs/trace-format.md has the format for other systems"
                 .to_owned()
         }
         Cause::SingleQuotes => {
@@ -50,7 +51,7 @@ pub fn cause(cause: &Cause) -> String {
         }
         Cause::NoEvents => {
             "no line tells of an election, a message or an operation; etcd logs its elections at \
-             the level info"
+             the level info, and docs/trace-format.md has the format for other systems"
                 .to_owned()
         }
         Cause::TwoClusters([one, other]) => {
@@ -350,6 +351,16 @@ pub fn remark(summary: &Summary, remark: Remark) -> String {
             let source = &summary.sources[file];
             format!("{} is cut off in line {}.", source.name, source.cut_off.unwrap_or_default())
         }
+        Remark::Unfinished(file) => {
+            let source = &summary.sources[file];
+            let (name, line) = (&source.name, source.cut_off.unwrap_or_default());
+            format!("Line {line} of {name} has no line ending. It may be cut off, and is not used.")
+        }
+        Remark::SummerEnd(time_us) => format!(
+            "At {}, the clocks seem to go back, as at the end of summer time. Later times without \
+             a zone were moved ahead by one hour.",
+            moment(summary.scale, time_us)
+        ),
         Remark::Trailer(file) => {
             let name = &summary.sources[file].name;
             format!("{name} has other bytes after its gzipped data; they were not read.")

@@ -35,6 +35,7 @@ mod change;
 pub mod english;
 mod excerpt;
 mod history;
+mod months;
 mod problem;
 pub mod read;
 mod summary;

@@ -383,4 +383,8 @@ pub enum Remark {
     Apart([usize; 2]),
     /// Some terms between two leaders have no lines, so it is unknown who led then.
     MissingTerms,
+    /// The last line of the file with this index is not used, because it may be cut off.
+    Unfinished(usize),
+    /// Summer time seems to end at this time, so later times without a zone were moved.
+    SummerEnd(u64),
 }

@@ -6,6 +6,8 @@ use lockstep_kernel::time::SECOND_US;
 use serde::{Deserialize, Serialize};
 use time::{Date, Month};
 
+use crate::months;
+
 /// An hour in microseconds.
 pub const HOUR_US: u64 = 3_600 * SECOND_US;
 /// A day in microseconds.
@@ -21,8 +23,10 @@ pub(super) const MAX_TIME_US: u64 = 1 << 61;
 const EPOCH_DAY: i32 = 2_440_588;
 /// The year of a timestamp without one. It is a leap year, so every date exists in it.
 const NO_YEAR: i32 = 2000;
-const MONTHS: [&str; 12] =
-    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+/// The most bytes of a month's name.
+const MAX_MONTH_BYTES: usize = 32;
+/// Every time zone is a multiple of this.
+const ZONE_STEP_US: u64 = HOUR_US / 4;
 
 /// The meaning of a recording's times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -105,11 +109,10 @@ impl Stamp {
         Some((stamp, rest))
     }
 
-    /// Parses syslog's `Mar  4 09:15:00`, with an optional fraction.
+    /// Parses syslog's `Mar  4 09:15:00`, with an optional fraction, in the host's language.
     pub(super) fn parse_syslog(text: &str) -> Option<(Self, &str)> {
-        let (month, _) = (1..).zip(MONTHS).find(|(_, name)| text.starts_with(name))?;
-        let (day, rest) = text[3..].trim_start().split_once(' ')?;
-        Self::on_day(day_us(NO_YEAR, month, day.parse().ok()?)?, rest, Lack::Year)
+        let (month, day, rest) = syslog_date(text)?;
+        Self::on_day(day_us(NO_YEAR, months::number(month)?, day)?, rest, Lack::Year)
     }
 
     /// Parses seconds since 1970, such as `1772615700.06`.
@@ -138,6 +141,19 @@ impl Stamp {
         Self { time_us: self.time_us.saturating_add_signed(-offset_us), lacks, ..self }
     }
 
+    /// Returns how far this timestamp's zone is ahead of that of `other`, which is of about the
+    /// same moment.
+    pub(super) const fn zone_ahead_of(self, other: Self) -> i64 {
+        let steps = (self.time_us.abs_diff(other.time_us) + ZONE_STEP_US / 2) / ZONE_STEP_US;
+        let sign = if self.time_us < other.time_us { -1 } else { 1 };
+        sign * (steps * ZONE_STEP_US).cast_signed()
+    }
+
+    /// Gives a timestamp without a year the year in which it is nearest to `other`.
+    pub(super) fn in_year_of(self, other: Self) -> Self {
+        if self.lacks == Some(Lack::Year) { self.near(other.time_us) } else { self }
+    }
+
     /// Moves a timestamp without a year into the next year. It still lacks its true one.
     pub(super) fn in_next_year(self) -> Self {
         let (_, month, day) = calendar(self.time_us).to_calendar_date();
@@ -155,6 +171,18 @@ impl Stamp {
         let time_us = times.min_by_key(|time_us| time_us.abs_diff(near_us)).unwrap_or(self.time_us);
         Self { time_us, lacks: Some(Lack::Zone), ..self }
     }
+}
+
+/// Splits a text that starts like syslog's timestamp into the month's name, the day, and the text
+/// from the time of day on.
+pub(super) fn syslog_date(text: &str) -> Option<(&str, u32, &str)> {
+    let start = &text.as_bytes()[..text.len().min(MAX_MONTH_BYTES + " 04 09:".len())];
+    let (date, rest) =
+        text.split_at_checked(start.iter().position(|it| *it == b':')?.checked_sub(2)?)?;
+    let (month, day) = date.strip_suffix(' ')?.rsplit_once(' ')?;
+    let (month, day) = (month.trim(), day.parse().ok()?);
+    // Only Vietnamese has a blank in a month's name.
+    (!month.trim_start_matches("Thg ").contains(' ')).then_some((month, day, rest))
 }
 
 fn digits(text: &str, range: Range<usize>) -> Option<u32> {

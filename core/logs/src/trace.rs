@@ -38,6 +38,8 @@ pub struct Trace {
     pub sources: Vec<Source>,
     /// The names of two nodes that may belong to different clusters.
     pub apart: Option<[Text; 2]>,
+    /// The time at which summer time seems to end. Later times were moved one hour ahead.
+    pub summer_end_us: Option<u64>,
     indexes: BTreeMap<Text, usize>,
 }
 
@@ -256,6 +258,9 @@ pub struct Source {
     pub left_out: usize,
     /// The last line, if the file ends in the middle of it.
     pub cut_off: Option<usize>,
+    /// Whether that line only lacks its line ending, so that it may also be whole.
+    #[serde(default)]
+    pub may_be_whole: bool,
     /// Whether the file is gzipped, and has other bytes after its data.
     pub has_trailer: bool,
     /// The lines that were used, in order. They are not listed if none was left out.

@@ -21,6 +21,7 @@ impl Trace {
             ("axis", json!(Some(self.scale).filter(|scale| !scale.is_time()))),
             ("times_lack", json!(self.lacks)),
             ("apart", json!(self.apart)),
+            ("summer_end_us", json!(self.summer_end_us)),
             ("shown_from_us", json!(shown_from_us)),
         ]);
         let mut events: Vec<&Event> = self.events.iter().collect();

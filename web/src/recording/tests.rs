@@ -196,12 +196,17 @@ fn the_english_is_that_of_the_command_line() {
         assert_eq!(language.change_settings(summary, &it), english::settings(summary, &it));
         assert_eq!(language.change_cure(reason), english::cure(reason));
     }
-    for it in
-        [Remark::Shifted(0), Remark::Rewound(0, 1), Remark::CutOff(0), Remark::Lacks(Lack::Year)]
-    {
+    for it in [
+        Remark::Shifted(0),
+        Remark::Rewound(0, 1),
+        Remark::CutOff(0),
+        Remark::Unfinished(0),
+        Remark::SummerEnd(1),
+        Remark::Lacks(Lack::Year),
+    ] {
         assert_eq!(language.recorded_remark(summary, it), english::remark(summary, it));
     }
-    for cause in [Cause::TooLarge, Cause::TooManyEvents, Cause::NoEvents] {
+    for cause in [Cause::TooLarge, Cause::TooManyEvents, Cause::NoEvents, Cause::UnknownFormat] {
         let problem = Problem { file: Some("a.log".to_owned()), line: Some(3), cause };
         assert_eq!(language.recording_problem(&problem), problem.to_string());
     }

@@ -157,9 +157,11 @@ fn remarks(trace: &Trace, lanes: &[Lane], order: &[Timed], epochs: &Epochs) -> V
     }
     remarks
         .extend(epochs.rewinds.first().map(|it| Remark::Rewound(it.node, order[it.rank].time_us)));
+    remarks.extend(trace.summer_end_us.map(Remark::SummerEnd));
     for (index, source) in trace.sources.iter().enumerate() {
         remarks.extend(source.skipped.is_some().then_some(Remark::Skipped(index)));
-        remarks.extend(source.cut_off.map(|_| Remark::CutOff(index)));
+        let cut = if source.may_be_whole { Remark::Unfinished } else { Remark::CutOff };
+        remarks.extend(source.cut_off.map(|_| cut(index)));
         remarks.extend(source.has_trailer.then_some(Remark::Trailer(index)));
     }
     for (index, lane) in lanes.iter().enumerate() {

@@ -41,6 +41,15 @@ pub(super) fn has_call(text: &str) -> bool {
         || text.contains(":invoke") && text.match_indices(":invoke").any(is_word)
 }
 
+/// Tells whether a line of Jepsen's log or `history.txt` ends in the value of a completed
+/// operation, so that a cut changes that value. Jepsen ends each line, and separates its columns by
+/// tabs. A history that somebody has typed with blanks may lack the last line ending.
+pub(super) fn ends_in_result(text: &str) -> bool {
+    let is_of_jepsen = text.contains('\t') || text.contains("jepsen.");
+    let is_completion = text.split_ascii_whitespace().any(|word| word == ":ok" || word == ":fail");
+    is_of_jepsen && is_completion && !text.ends_with("nil")
+}
+
 /// The models, each with all its functions.
 const FUNCTIONS: [(Model, &[&str]); 5] = [
     (Model::Register, &["read", "write", "cas"]),
@@ -105,6 +114,19 @@ impl Reader for Jepsen {
         // Whether the line is whole shows only when the file is parsed.
         found.trace.sources[place.file].cut_off = Some(place.line);
         self.text.add(place.line, text)
+    }
+
+    fn unfinished_line(
+        &mut self,
+        text: &str,
+        place: Place,
+        found: &mut Found,
+    ) -> Result<(), Problem> {
+        if ends_in_result(text) {
+            found.distrust(place);
+            return Ok(());
+        }
+        self.line(text, place, found)
     }
 
     fn end_file(&mut self, file: usize, found: &mut Found) -> Result<(), Problem> {

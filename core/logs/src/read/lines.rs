@@ -27,6 +27,16 @@ pub(super) struct Lines<'a> {
     room_bytes: u64,
 }
 
+/// A line that is not blank.
+pub(super) struct Line<'a> {
+    /// The line's number, from 1.
+    pub number: usize,
+    /// The text. Bytes that are not UTF-8 are replacement characters.
+    pub text: Cow<'a, str>,
+    /// Whether the file ends in this line, without a line ending.
+    pub is_unfinished: bool,
+}
+
 /// The bytes of a file, unpacked. An archive that breaks off ends there without an error.
 struct Bytes<'a> {
     inner: Inner<'a>,
@@ -135,9 +145,8 @@ impl<'a> Lines<'a> {
         bytes.starts_with(b"PK\x03\x04") || bytes.get(257..262) == Some(b"ustar")
     }
 
-    /// Returns the next line that is not blank, with its number. Bytes that are not UTF-8 become
-    /// replacement characters.
-    pub(super) fn next(&mut self) -> Result<Option<(usize, Cow<'_, str>)>, Problem> {
+    /// Returns the next line that is not blank.
+    pub(super) fn next(&mut self) -> Result<Option<Line<'_>>, Problem> {
         loop {
             self.line.clear();
             let mut limited = self.input.by_ref().take(MAX_WHOLE_BYTES as u64 + 1);
@@ -156,7 +165,11 @@ impl<'a> Lines<'a> {
                 // The strict check is several times faster than the lossy one.
                 let text = str::from_utf8(bytes)
                     .map_or_else(|_| String::from_utf8_lossy(bytes), Cow::from);
-                return Ok(Some((self.number, text)));
+                return Ok(Some(Line {
+                    number: self.number,
+                    text,
+                    is_unfinished: self.lacks_ending,
+                }));
             }
         }
     }

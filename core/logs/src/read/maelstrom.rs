@@ -7,7 +7,7 @@ use clojure_reader::edn::Edn;
 use lockstep_histories::linearizability::format::edn;
 use lockstep_histories::store::Text;
 
-use super::jepsen::Jepsen;
+use super::jepsen::{Jepsen, ends_in_result};
 use super::{Format, Found, Reader};
 use crate::problem::Problem;
 use crate::trace::{Event, Place, What, shortened};
@@ -59,6 +59,19 @@ impl Reader for Maelstrom {
         found.trace.events.push(Event { time_us, resolution_us: 1, node, what, text: body, place });
         found.trace.use_line(place);
         Ok(())
+    }
+
+    fn unfinished_line(
+        &mut self,
+        text: &str,
+        place: Place,
+        found: &mut Found,
+    ) -> Result<(), Problem> {
+        if ends_in_result(text) {
+            found.distrust(place);
+            return Ok(());
+        }
+        self.line(text, place, found)
     }
 
     fn end_file(&mut self, file: usize, found: &mut Found) -> Result<(), Problem> {

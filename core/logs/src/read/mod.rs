@@ -19,7 +19,7 @@ use std::io::Read;
 use std::ops::ControlFlow;
 
 use self::histories::History;
-use self::lines::Lines;
+use self::lines::{Line, Lines};
 use super::history::Model;
 use super::problem::{Cause, Problem};
 use super::time::{Scale, Stamp};
@@ -46,6 +46,16 @@ struct Format {
 trait Reader {
     /// Reads a line that is not blank.
     fn line(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem>;
+
+    /// Reads a last line that has no line ending, so that its last word may be cut short.
+    fn unfinished_line(
+        &mut self,
+        text: &str,
+        place: Place,
+        found: &mut Found,
+    ) -> Result<(), Problem> {
+        self.line(text, place, found)
+    }
 
     /// Ends the file with this index.
     fn end_file(&mut self, _file: usize, _found: &mut Found) -> Result<(), Problem> {
@@ -81,6 +91,12 @@ impl Found {
         let stamp = zone_us.map_or(stamp, |zone_us| stamp.in_zone(zone_us));
         self.trace.lacks = self.trace.lacks.max(stamp.lacks);
         stamp
+    }
+
+    /// Notes that a last line is not used, because it may be cut off.
+    fn distrust(&mut self, place: Place) {
+        let source = &mut self.trace.sources[place.file];
+        (source.cut_off, source.may_be_whole) = (Some(place.line), true);
     }
 }
 
@@ -187,9 +203,9 @@ fn read_file(
         return Ok(());
     };
     found.trace.sources[file].format = Some(format.name.to_owned());
-    while let Some((line, text)) = lines.next()? {
+    while let Some(line) = lines.next()? {
         found.trace.sources[file].lines += 1;
-        reader.line(&text, Place { file, line }, found)?;
+        read_line(&line, file, &mut **reader, found)?;
         within_limits(&found.trace)?;
     }
     *room_bytes = lines.room_bytes();
@@ -200,6 +216,21 @@ fn read_file(
     source.cut_off = source.cut_off.or(lines.broken_off());
     source.has_trailer = lines.has_trailer();
     Ok(())
+}
+
+fn read_line(
+    line: &Line<'_>,
+    file: usize,
+    reader: &mut dyn Reader,
+    found: &mut Found,
+) -> Result<(), Problem> {
+    let place = Place { file, line: line.number };
+    // A closing bracket ends a word, and the readers notice if a bracket stays open.
+    if line.is_unfinished && !line.text.ends_with(['}', ']', ')']) {
+        reader.unfinished_line(&line.text, place, found)
+    } else {
+        reader.line(&line.text, place, found)
+    }
 }
 
 /// Returns the index of the format of a file that starts with this text, and `is_long` if it has
@@ -228,11 +259,11 @@ fn find_etcd(
 ) -> Result<bool, Problem> {
     let (file, mut count) = (found.trace.sources.len() - 1, 0);
     // A file of no known format is left out, whatever else is wrong with it.
-    while let Ok(Some((line, text))) = lines.next() {
+    while let Ok(Some(line)) = lines.next() {
         count += 1;
-        if (etcd::FORMAT.recognises)(&text) {
+        if (etcd::FORMAT.recognises)(&line.text) {
             found.trace.sources[file].lines = count;
-            reader.line(&text, Place { file, line }, found)?;
+            read_line(&line, file, reader, found)?;
             return Ok(true);
         }
     }
@@ -292,8 +323,8 @@ pub fn left_out(
     }
     let in_file = |problem: Problem| problem.in_file(&source.name);
     let mut lines = Lines::open(bytes, MAX_BYTES).map_err(in_file)?;
-    while let Some((line, text)) = lines.next().map_err(in_file)? {
-        if source.used.binary_search(&line).is_err() && visit(line, &text).is_break() {
+    while let Some(Line { number, text, .. }) = lines.next().map_err(in_file)? {
+        if source.used.binary_search(&number).is_err() && visit(number, &text).is_break() {
             break;
         }
     }

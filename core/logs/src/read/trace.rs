@@ -133,6 +133,7 @@ impl TraceFile {
         trace.lacks = trace.lacks.max(fields.take("times_lack", "\"zone\" or \"year\"")?);
         let apart: Option<[String; 2]> = fields.take("apart", "a list of two names")?;
         trace.apart = apart.map(|names| names.map(Text::from));
+        trace.summer_end_us = fields.length_us("summer_end_us").or(trace.summer_end_us);
         trace.shown_from_us = fields.number("shown_from_us")?;
         Ok(())
     }

@@ -199,6 +199,22 @@ impl Language {
                 let (name, line) = (&source.name, source.cut_off.unwrap_or_default());
                 say!(self, "{name} is cut off in line {line}.")
             }
+            Remark::Unfinished(file) => {
+                let source = &summary.sources[file];
+                let (name, line) = (&source.name, source.cut_off.unwrap_or_default());
+                say!(
+                    self,
+                    "Line {line} of {name} has no line ending. It may be cut off, and is not used."
+                )
+            }
+            Remark::SummerEnd(time_us) => {
+                let at = self.recorded_moment(summary.scale, time_us);
+                say!(
+                    self,
+                    "At {at}, the clocks seem to go back, as at the end of summer time. Later \
+                     times without a zone were moved ahead by one hour.",
+                )
+            }
             Remark::Trailer(file) => {
                 let name = &summary.sources[file].name;
                 say!(self, "{name} has other bytes after its gzipped data; they were not read.")
@@ -279,7 +295,8 @@ fn cause(language: Language, cause: &Cause) -> String {
         }
         Cause::UnknownFormat => say!(
             language,
-            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace"
+            "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace; \
+             docs/trace-format.md has the format for other systems",
         ),
         Cause::SingleQuotes => {
             say!(language, "JSON needs double quotes; in Python, print json.dumps(line)")
@@ -287,7 +304,7 @@ fn cause(language: Language, cause: &Cause) -> String {
         Cause::NoEvents => say!(
             language,
             "no line tells of an election, a message or an operation; etcd logs its elections at \
-             the level info",
+             the level info, and docs/trace-format.md has the format for other systems",
         ),
         Cause::TwoClusters([one, other]) => say!(
             language,

@@ -6,14 +6,15 @@
 //! | Console (3.5 and later) | time, level, caller, message and JSON fields, between tabs |
 //! | Text | `2026-03-04 09:15:00.060123 I \| raft: …` |
 //! | Raft's text (3.4) | `raft2026/03/04 09:15:00 INFO: …` |
-//! | Raft's text in TiDB's PD | `2026/03/04 09:15:00.060 raft.go:857: [info] …` |
+//! | TiDB's PD (3.0 and later) | `[2026/03/04 09:15:00.060 +08:00] [INFO] [raft.go:771] ["…"]` |
+//! | Raft's text in older PDs | `2026/03/04 09:15:00.060 raft.go:857: [info] …` |
 //! | Text written to journald | `Mar 04 09:15:00 host etcd[7]: …` |
 
 use std::borrow::Cow;
 
 use serde::Deserialize;
 
-use crate::time::{HOUR_US, Lack, Stamp};
+use crate::time::{Lack, Stamp, parse_zone, syslog_date};
 
 /// The most words and timestamps of a prefix.
 const MAX_PREFIX_PARTS: usize = 10;
@@ -36,8 +37,6 @@ const SOURCES: [&str; 14] = [
     "schema",
     "storage/",
 ];
-/// Every time zone is a multiple of this.
-const ZONE_STEP_US: u64 = HOUR_US / 4;
 
 /// A line of etcd's log.
 pub(super) struct Line<'a> {
@@ -48,8 +47,10 @@ pub(super) struct Line<'a> {
     /// The same with its process ID.
     pub process: &'a str,
     pub stamp: Stamp,
+    /// The timestamp of the prefix, if it has one without a zone.
+    pub local_prefix: Option<Stamp>,
     pub message: Cow<'a, str>,
-    /// The JSON object with the fields; empty in the text forms.
+    /// The JSON object with the fields, or PD's `[NAME=VALUE]`s; empty in the text forms.
     fields: &'a str,
     form: Form<'a>,
 }
@@ -67,6 +68,8 @@ enum Form<'a> {
         package: &'a str,
     },
     Raft,
+    /// TiDB's unified log format, in which PD writes the lines of its embedded etcd.
+    Pd,
     /// The message alone, behind the prefix of journald.
     Bare,
 }
@@ -87,6 +90,7 @@ impl<'a> Line<'a> {
             rest = rest.trim_ascii_start();
             let body = match rest.as_bytes().first()? {
                 b'{' => Some(json(rest)?),
+                b'[' => pd_form(rest),
                 _ => text_form(rest),
             };
             let program = process.split(['[', ':']).next().unwrap_or(process);
@@ -95,7 +99,17 @@ impl<'a> Line<'a> {
             if let Some(Body { stamp, message, fields, form }) = body.or_else(|| is_bare.then(bare))
             {
                 let stamp = better(stamp, outer)?;
-                return Some(Self { origin, program, process, stamp, message, fields, form });
+                let local_prefix = outer.filter(|outer| outer.lacks.is_some());
+                return Some(Self {
+                    origin,
+                    program,
+                    process,
+                    stamp,
+                    local_prefix,
+                    message,
+                    fields,
+                    form,
+                });
             }
             if let Some((stamp, after)) = any_stamp(rest) {
                 (outer, rest) = (Some(stamp), after);
@@ -113,7 +127,7 @@ impl<'a> Line<'a> {
                 if program.is_empty() {
                     process = word;
                 }
-            } else if origin.is_empty() && is_origin(word) {
+            } else if origin.is_empty() && is_origin(word) && !is_month(word, rest) {
                 origin = if after.starts_with([' ', '\t']) { word } else { file_of(word) };
             }
             rest = after;
@@ -124,6 +138,16 @@ impl<'a> Line<'a> {
     /// Tells whether systemd has written the line, about some unit.
     pub(super) fn is_of_systemd(&self) -> bool {
         self.program == "systemd"
+    }
+
+    /// Tells whether the line has no timestamp but that of its prefix.
+    pub(super) fn is_bare(&self) -> bool {
+        self.form == Form::Bare
+    }
+
+    /// Tells whether the line has the form of PD 3.0 and later.
+    pub(super) fn is_of_pd(&self) -> bool {
+        self.form == Form::Pd
     }
 
     /// Tells whether the line has a form that etcd 3.1 writes.
@@ -139,7 +163,7 @@ impl<'a> Line<'a> {
             Form::Console { caller: source, .. } | Form::Text { package: source, .. } => {
                 source.into()
             }
-            Form::Raft | Form::Bare => return None,
+            Form::Raft | Form::Pd | Form::Bare => return None,
         };
         Some(SOURCES.iter().any(|own| source.starts_with(own)))
     }
@@ -155,22 +179,32 @@ impl<'a> Line<'a> {
             },
             Form::Console { level, .. } => is_fatal(level),
             Form::Text { level, .. } => level == b'C',
-            Form::Raft | Form::Bare => false,
+            Form::Raft | Form::Pd | Form::Bare => false,
         }
     }
 
     /// Returns the value of a field that holds `true` or `false`.
     pub(super) fn flag(&self, quoted_name: &str) -> Option<bool> {
+        if self.is_of_pd() {
+            return Some(self.field(quoted_name)? == "true");
+        }
         Some(value(self.fields, quoted_name)?.starts_with("true"))
     }
 
     /// Returns the value of a field that holds a string.
     pub(super) fn field(&self, quoted_name: &str) -> Option<Cow<'a, str>> {
+        if self.is_of_pd() {
+            return pd_field(self.fields, quoted_name.trim_matches('"'));
+        }
         string(value(Some(self.fields).filter(|it| it.contains(quoted_name))?, quoted_name)?)
     }
 
     /// Returns the first value of a field that holds a list of strings.
     pub(super) fn first_of(&self, quoted_name: &str) -> Option<Cow<'a, str>> {
+        if self.is_of_pd() {
+            let list = self.field(quoted_name)?;
+            return Some(list.strip_prefix('[')?.split([',', ']']).next()?.to_owned().into());
+        }
         string(value(self.fields, quoted_name)?.strip_prefix('[')?.trim_ascii_start())
     }
 }
@@ -233,6 +267,11 @@ fn is_origin(word: &str) -> bool {
     !(is_of_runtime || is_weekday || is_time_of_day || is_zone || is_number(word))
 }
 
+/// Tells whether the first word of a text stands where syslog has the month, in any language.
+fn is_month(word: &str, text: &str) -> bool {
+    syslog_date(text).is_some_and(|(month, ..)| month == word)
+}
+
 /// Combines a line's own timestamp with that of its prefix.
 fn better(own: Option<Stamp>, outer: Option<Stamp>) -> Option<Stamp> {
     let (Some(own), Some(outer)) = (own, outer) else { return own.or(outer) };
@@ -240,12 +279,11 @@ fn better(own: Option<Stamp>, outer: Option<Stamp>) -> Option<Stamp> {
     Some(match (own.lacks, outer.lacks) {
         (Some(_), None) if is_outer_finer => outer,
         // The two differ by the zone of the line's own time.
-        (Some(_), None) => {
-            let steps = (own.time_us.abs_diff(outer.time_us) + ZONE_STEP_US / 2) / ZONE_STEP_US;
-            let sign = if own.time_us < outer.time_us { -1 } else { 1 };
-            own.in_zone(sign * (steps * ZONE_STEP_US).cast_signed())
+        (Some(_), None) => own.in_zone(own.zone_ahead_of(outer)),
+        (Some(_), Some(Lack::Year)) if is_outer_finer => {
+            let outer = outer.in_year_of(own);
+            Stamp { lacks: own.lacks, ..outer.in_zone(outer.zone_ahead_of(own)) }
         }
-        (Some(_), Some(Lack::Year)) if is_outer_finer => outer.near(own.time_us),
         _ => own,
     })
 }
@@ -312,6 +350,28 @@ fn text_form(text: &str) -> Option<Body<'_>> {
         _ => return None,
     };
     Some(Body { stamp: Some(stamp), message: message.into(), fields, form })
+}
+
+/// Parses `[TIME ZONE] [LEVEL] [FILE.go:LINE] ["MESSAGE"] [NAME=VALUE]…`. TiKV has the same form,
+/// but its files end in `.rs`.
+fn pd_form(text: &str) -> Option<Body<'_>> {
+    let (stamp, rest) = Stamp::parse(text.strip_prefix('[')?)?;
+    let mut columns = rest.splitn(4, "] [");
+    let zone_us = parse_zone(columns.next()?.trim_start())?;
+    columns.nth(1).filter(|caller| caller.contains(".go:"))?;
+    let rest = columns.next()?;
+    let (stamp, message) = (Some(stamp.in_zone(zone_us)), pd_value(rest)?);
+    Some(Body { stamp, message, fields: rest, form: Form::Pd })
+}
+
+/// Parses the message or value that a text starts with. PD quotes only those that need it.
+fn pd_value(text: &str) -> Option<Cow<'_, str>> {
+    if text.starts_with('"') { string(text) } else { Some(text.split_once(']')?.0.into()) }
+}
+
+fn pd_field<'a>(fields: &'a str, name: &str) -> Option<Cow<'a, str>> {
+    let mut starts = fields.match_indices("] [").map(|(at, separator)| at + separator.len());
+    pd_value(starts.find_map(|at| fields[at..].strip_prefix(name)?.strip_prefix('='))?)
 }
 
 /// A line inside the JSON of Docker's log files or of `journalctl -o json`.

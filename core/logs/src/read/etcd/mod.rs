@@ -10,7 +10,10 @@
 //! - `terms`: follows a member's role and term through its log.
 //! - `claims`: weighs what followers say about leaders, and infers the leader before a log begins.
 //! - `groups`: tells clusters apart whose IDs are not logged.
+//! - `prefixes`: finds the time zone of lines that have only their prefix's time.
 //! - `years`: completes timestamps without a year.
+//! - `summer`: orders the lines of the hour that repeats when summer time ends.
+//! - `unfinished`: weighs a last line that may be cut off.
 //! - `votes`: pairs the two ends of each message.
 
 mod claims;
@@ -18,8 +21,11 @@ mod events;
 mod groups;
 mod line;
 mod members;
+mod prefixes;
 mod statement;
+mod summer;
 mod terms;
+mod unfinished;
 mod votes;
 mod years;
 
@@ -30,7 +36,9 @@ use lockstep_kernel::time::SECOND_US;
 
 use self::line::Line;
 use self::members::Members;
+use self::prefixes::{Anchor, Prefixes};
 use self::statement::Statement;
+use self::unfinished::Trust;
 use super::{Format, Found, Reader};
 use crate::MAX_EVENTS;
 use crate::change::Trouble;
@@ -113,6 +121,11 @@ struct Etcd {
     /// The process that has written each stream's last telling line, with its ID.
     processes: BTreeMap<usize, String>,
     latest: BTreeMap<Writer, Latest>,
+    prefixes: Prefixes,
+    /// Whether a line of the current file has the form of PD 3.0, and names a member.
+    is_of_pd: bool,
+    /// The last lines that end in a term, without a line ending.
+    unfinished: Vec<Place>,
 }
 
 impl Reader for Etcd {
@@ -120,7 +133,27 @@ impl Reader for Etcd {
         line::pieces(&line::unwrapped(text)).try_for_each(|piece| self.read(piece, place, found))
     }
 
+    fn unfinished_line(
+        &mut self,
+        text: &str,
+        place: Place,
+        found: &mut Found,
+    ) -> Result<(), Problem> {
+        let text = line::unwrapped(text);
+        match unfinished::trust(&text) {
+            Trust::Part(part) => return self.line(part, place, found),
+            Trust::IfConsistent => {
+                self.unfinished.push(place);
+                return self.line(&text, place, found);
+            }
+            Trust::Nothing => found.distrust(place),
+        }
+        Ok(())
+    }
+
     fn end_file(&mut self, _: usize, _: &mut Found) -> Result<(), Problem> {
+        self.read_held(None)?;
+        (self.prefixes, self.is_of_pd) = (Prefixes::default(), false);
         self.streams.clear();
         self.programs.clear();
         for (writer, latest) in std::mem::take(&mut self.latest) {
@@ -130,12 +163,18 @@ impl Reader for Etcd {
     }
 
     fn finish(&mut self, found: &mut Found) -> Result<(), Problem> {
-        let Self { mut records, mut members, .. } = std::mem::take(self);
+        let Self { mut records, mut members, unfinished, .. } = std::mem::take(self);
         members.settle();
         records.retain_mut(|record| {
             members.of(record.writer).map(|member| record.writer = Writer::Member(member)).is_some()
         });
+        for place in unfinished::remove_contradicted(&mut records, &unfinished) {
+            found.distrust(place);
+        }
         years::complete(&mut records);
+        if let Some(end) = summer::unfold(&mut records) {
+            found.trace.summer_end_us = Some(found.utc(end).time_us);
+        }
         records.iter_mut().for_each(|record| record.stamp = found.utc(record.stamp));
         // A member's log may come in several files, in any order.
         records.sort_by_key(|record| (record.writer, record.stamp.time_us));
@@ -158,26 +197,63 @@ fn words(line: &Line<'_>, statement: Statement) -> Text {
 impl Etcd {
     /// Reads one entry of the log.
     fn read(&mut self, text: &str, place: Place, found: &mut Found) -> Result<(), Problem> {
-        let Some(line) = Line::parse(text) else {
+        let Some(mut line) = Line::parse(text) else {
             found.trace.sources[place.file].cut_off = Some(place.line);
             return Ok(());
         };
         let (member, statement) = statement::of(&line);
-        if line.is_of_systemd() && statement.is_none() {
+        self.is_of_pd |= line.is_of_pd() && member.is_some();
+        // An older PD writes its own lines in this form too, but those of etcd without a zone.
+        let is_foreign = line.is_of_systemd() || line.is_of_pd() && !self.is_of_pd;
+        if is_foreign && statement.is_none() {
             return Ok(());
         }
-        let (stream, stamp) = self.stream(&line, place, member, statement);
-        self.members.learn(&line, stream, member)?;
+        if line.is_bare() && line.local_prefix.is_some() {
+            if self.prefixes.hold(text, place) {
+                return Ok(());
+            }
+            self.read_held(None)?;
+            line.stamp = self.prefixes.convert(&line, None);
+        } else if member.is_some() || line.program.starts_with("etcd") {
+            let anchor = Anchor::of(&line);
+            self.read_held(anchor)?;
+            self.prefixes.learn(line.origin, anchor);
+        }
+        self.keep(&line, place, member, statement)
+    }
+
+    /// Reads the lines that have waited for the time zone of their prefix. `next` is the anchor
+    /// that follows them.
+    fn read_held(&mut self, next: Option<Anchor>) -> Result<(), Problem> {
+        for (text, place) in self.prefixes.release() {
+            let mut line = Line::parse(&text).expect("the line was parsed before it was held");
+            line.stamp = self.prefixes.convert(&line, next);
+            let (member, statement) = statement::of(&line);
+            self.keep(&line, place, member, statement)?;
+        }
+        Ok(())
+    }
+
+    /// Keeps what a line tells about its writer.
+    fn keep(
+        &mut self,
+        line: &Line<'_>,
+        place: Place,
+        member: Option<Id>,
+        statement: Option<Statement>,
+    ) -> Result<(), Problem> {
+        let (stream, stamp) = self.stream(line, place, member, statement);
+        self.members.learn(line, stream, member)?;
         let writer = member.map_or(Writer::Stream(stream), Writer::Member);
         if statement.is_some_and(Statement::is_start) {
             self.end_life(writer, stamp);
         }
-        if self.is_sign_of_life(&line, stream, member.is_some() || statement.is_some()) {
+        if self.is_sign_of_life(line, stream, member.is_some() || statement.is_some()) {
             self.saw(writer, stamp, place);
         }
         if let Some(statement) = statement {
-            let text = words(&line, statement);
-            let settings = (statement == Statement::Booting).then(|| statement::settings(&line));
+            let text = words(line, statement);
+            let settings = (statement == Statement::Booting).then(|| statement::settings(line));
             for statement in [Some(statement), settings.flatten()].into_iter().flatten() {
                 let (stream, text) = (Some(stream), text.clone());
                 self.records.push(Record { writer, stream, stamp, place, statement, text });

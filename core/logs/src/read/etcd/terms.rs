@@ -106,7 +106,7 @@ impl Terms {
 }
 
 /// Returns the term that a line states as its writer's.
-const fn own_term(statement: Statement) -> Option<u64> {
+pub(super) const fn own_term(statement: Statement) -> Option<u64> {
     match statement {
         Statement::Campaigns { term }
         | Statement::Role { term, .. }
