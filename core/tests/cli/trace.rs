@@ -65,7 +65,7 @@ fn a_failing_check_exits_with_1_and_bad_input_with_2() {
     assert!(code == Some(1) && output.contains("is register, the initial value none"), "{output}");
     for (arguments, why) in [
         (&["trace"][..], "missing LOG"),
-        (&["trace", "leader-killed"], "leader-killed: this is a folder"),
+        (&["trace", "leader-killed/*.txt"], "leader-killed/*.txt: no file matches"),
         (&["trace", "absent.log"], "absent.log: "),
         (&["trace", "../../../LICENSE-MIT"], "LICENSE-MIT: this is not an etcd log"),
         (&["trace", "maelstrom-jepsen.log", "--zone", "Jakarta"], "--zone: must be an offset"),
@@ -112,6 +112,36 @@ fn a_folder_among_the_files_is_left_out_with_a_remark() {
 }
 
 #[test]
+fn a_folder_or_a_pattern_stands_for_its_files() {
+    let (_, expected) = killed(&[]);
+    for (arguments, count) in [
+        (&["leader-killed"][..], 4),
+        (&["leader-killed/*"], 4),
+        (&["lead*-kille?/etcd-?.log"], 3),
+        (&["leader-killed/", "README.md"], 5),
+    ] {
+        let (output, error, code) = lockstep(&[&["trace", "--left-out"], arguments].concat());
+        assert_eq!((error.as_str(), code), ("", Some(0)), "{arguments:?}");
+        let result: Value = serde_json::from_str(output.lines().last().unwrap()).unwrap();
+        assert_eq!(result["leaders"], expected["leaders"]);
+        assert_eq!(result["files"].as_array().unwrap().len(), count, "{arguments:?}");
+    }
+}
+
+#[test]
+fn a_folder_is_read_at_any_depth_and_none_of_its_files_is_overwritten() {
+    let (folder, log) = (scratch("store"), scratch("store/n1/etcd.log"));
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(scratch("store/n1")).unwrap();
+    std::fs::write(scratch("store/.hidden"), "").unwrap();
+    let (_, error, code) = lockstep(&["trace", &folder]);
+    assert!(code == Some(2) && error.contains("the folder has no files"), "{error}");
+    std::fs::write(&log, "Mar 04 09:15:01 a etcd[7]: a1 became leader at term 8\n").unwrap();
+    assert!(lockstep(&["trace", &folder]).0.contains("a, term 8"));
+    assert!(lockstep(&["trace", &folder, "-o", &log]).1.contains("would overwrite"));
+}
+
+#[test]
 fn a_change_has_its_cause_the_settings_and_a_story() {
     let (output, result) = killed(&[]);
     let change = &result["changes"][0];
@@ -128,7 +158,7 @@ fn a_change_has_its_cause_the_settings_and_a_story() {
 fn a_failed_check_shows_its_lines_and_an_inferred_leader_its_label() {
     let log = "Mar 04 09:15:00 a etcd[7]: raft.node: a1 lost leader c3 at term 8
         Mar 04 09:15:01 a etcd[7]: a1 became leader at term 8
-        Mar 04 09:15:02 b etcd[7]: b2 became leader at term 8";
+        Mar 04 09:15:02 b etcd[7]: b2 became leader at term 8\n";
     std::fs::write(scratch("twice.log"), log).unwrap();
     let (output, _, code) = lockstep(&["trace", &scratch("twice.log")]);
     assert_eq!(code, Some(1));

@@ -89,8 +89,8 @@ Example:
   lockstep check --model register --format jepsen history.edn";
 
 pub(crate) const TRACE: &str = "\
-LOG     An etcd log, a client history, Maelstrom's jepsen.log or a trace, gzipped or not. See
-        docs/logs.md.
+LOG     An etcd log, a client history, Maelstrom's jepsen.log or a trace, gzipped or not; or a
+        folder of such files. See docs/logs.md.
 WHEN    A date such as 2026-03-04T09:15:00Z, or a time such as 2.5s.
 MODEL   See `lockstep help check`.
 

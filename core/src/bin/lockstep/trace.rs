@@ -1,32 +1,33 @@
 //! `lockstep trace`: reads the logs and histories of a real system, and prints who led when and
 //! which checks fail. The last line repeats the result as JSON.
 
+mod files;
 mod json;
 mod text;
 
-use std::fs::{File, Metadata};
+use std::fs::File;
 use std::io::{self, Write};
 use std::ops::ControlFlow;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
 use lockstep_core::format::text::parse_duration;
-use lockstep_core::recording::read::{self, Input, Options};
+use lockstep_core::recording::read::{self, Options};
 use lockstep_core::recording::time::{parse_date, parse_zone};
 use lockstep_core::recording::{Model, Period, Problem, Recording, Source, Verdict};
 
+use self::files::{STANDARD_INPUT, open};
 use crate::failure::Failure;
 use crate::terminal;
 
 /// The exit code if a check's search has run out of its budget.
 const UNDECIDED: u8 = 3;
-/// The name of standard input among the files.
-const STANDARD_INPUT: &str = "-";
 
 /// The arguments of `lockstep trace`.
 #[derive(Args)]
 pub(crate) struct Arguments {
-    /// The files to read, or - for standard input.
+    /// The files or folders to read, or - for standard input.
     #[arg(value_name = "LOG", required = true)]
     files: Vec<String>,
     /// List leaders and messages from this time on.
@@ -53,11 +54,12 @@ pub(crate) struct Arguments {
 }
 
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
-    arguments.validate()?;
+    let files = files::list(&arguments.files)?;
+    arguments.validate(&files)?;
     let period = arguments.period();
-    let Arguments { files, zone_us, model, initial, lists_left_out, output, .. } = arguments;
+    let Arguments { zone_us, model, initial, lists_left_out, output, .. } = arguments;
     let options = Options { zone_us, model, initial };
-    let inputs = files.iter().map(|name| open(name)).collect::<Result<_, _>>()?;
+    let inputs = files.iter().map(|path| open(path)).collect::<Result<_, _>>()?;
     let recording = read::read(inputs, &options).and_then(Recording::new).map_err(refused)?;
     if let Some(name) = output {
         let shown_from_us = Some(period.from_us).filter(|from_us| *from_us > 0);
@@ -66,8 +68,8 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     let mut output = io::BufWriter::new(terminal::output());
     if lists_left_out {
-        for (name, source) in files.iter().zip(&recording.summary.sources) {
-            print_left_out(name, source, &mut output)?;
+        for (path, source) in files.iter().zip(&recording.summary.sources) {
+            print_left_out(path, source, &mut output)?;
         }
     }
     text::write(&recording, period, &mut output)?;
@@ -90,15 +92,14 @@ impl Arguments {
     }
 
     /// Rejects arguments that contradict each other.
-    fn validate(&self) -> Result<(), Failure> {
+    fn validate(&self, files: &[PathBuf]) -> Result<(), Failure> {
         let Period { from_us, to_us } = self.period();
-        let path = |name: &String| std::fs::canonicalize(name).ok();
-        let output = self.output.as_ref().and_then(path);
+        let output = self.output.as_ref().and_then(|name| Path::new(name).canonicalize().ok());
         let mistake = if from_us > to_us {
             "--from: is later than --to"
         } else if self.lists_left_out && self.files.iter().any(|file| file == STANDARD_INPUT) {
             "--left-out: needs files, because it reads them twice"
-        } else if output.is_some() && self.files.iter().any(|file| path(file) == output) {
+        } else if output.is_some() && files.iter().any(|file| file.canonicalize().ok() == output) {
             "--output: would overwrite a file that is read"
         } else {
             return Ok(());
@@ -133,44 +134,19 @@ fn refused(problem: Problem) -> Failure {
     Failure::Input(text::printable(&problem.to_string()))
 }
 
-/// A folder among the inputs, as `store/*` may produce. It is skipped with a note.
-struct Folder;
-
-impl io::Read for Folder {
-    fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
-        Err(io::ErrorKind::IsADirectory.into())
-    }
-}
-
-fn open(name: &str) -> Result<Input<'static>, Failure> {
-    if name == STANDARD_INPUT {
-        return Ok(Input {
-            name: "standard input".to_owned(),
-            size_bytes: 0,
-            bytes: Box::new(io::stdin()),
-        });
-    }
-    let metadata = std::fs::metadata(name).ok();
-    if metadata.as_ref().is_some_and(Metadata::is_dir) {
-        return Ok(Input { name: name.to_owned(), size_bytes: 0, bytes: Box::new(Folder) });
-    }
-    let file = File::open(name).map_err(|error| Failure::Input(format!("{name}: {error}")))?;
-    let size_bytes = metadata.map_or(0, |metadata| metadata.len());
-    Ok(Input { name: name.to_owned(), size_bytes, bytes: Box::new(file) })
-}
-
 fn save(recording: &Recording, name: &str, shown_from_us: Option<u64>) -> io::Result<()> {
     let mut file = io::BufWriter::new(File::create(name)?);
     recording.trace.write(shown_from_us).try_for_each(|line| file.write_all(line.as_bytes()))?;
     file.flush()
 }
 
-fn print_left_out(name: &str, source: &Source, output: &mut impl Write) -> Result<(), Failure> {
+fn print_left_out(path: &Path, source: &Source, output: &mut impl Write) -> Result<(), Failure> {
+    let name = &source.name;
     let mut printed = Ok(());
     let print = |line, text: &str| {
         printed = writeln!(output, "{name}:{line}: {}", text::printable(text));
         if printed.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
-    read::left_out(source, open(name)?.bytes, print).map_err(refused)?;
+    read::left_out(source, open(path)?.bytes, print).map_err(refused)?;
     Ok(printed?)
 }
