@@ -129,6 +129,9 @@ impl fmt::Display for Wrong {
             Self::NeverAnswered(answer) => write!(formatter, "the answer is never {answer:?}"),
             Self::NeverHappens(event) => write!(formatter, "{event:?} never happens in this lab"),
             Self::AlreadySo => formatter.write_str("has no effect: it is already so"),
+            Self::NoFallback => {
+                formatter.write_str("has no effect: a fallback needs more servers than replicas")
+            }
             Self::NotComparable(query) => {
                 write!(formatter, "the answer to {query:?} is not a number")
             }

@@ -80,6 +80,8 @@ pub enum Wrong {
     AfterCondition(String),
     /// A choice plants a bug that is planted, or mends one that is not.
     AlreadySo,
+    /// A setting needs a server that is not a replica, and there is none.
+    NoFallback,
 }
 
 /// What keeps a text from being JSON.

@@ -222,7 +222,15 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Lab::Quorums.first(), 6, 6),
         ],
         changed: &[],
-        changed_declared: &[],
+        changed_declared: &[
+            // It notices an acknowledged write whose disks have all been destroyed.
+            ("write_survives", VoidMoreOften),
+            // A copy that a replica lacks, and the lack of a quorum, are overdue work. Without a
+            // fault to explain it, the check is not reached.
+            ("replicas_converge", VoidMoreOften),
+            ("replicas_converge", Relaxed),
+            ("quorum_answers", VoidMoreOften),
+        ],
     },
 ];
 

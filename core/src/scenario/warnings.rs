@@ -1,4 +1,4 @@
-//! Finds the conditions, queries and changes of bugs in a scenario that cannot be meant.
+//! Finds the conditions, queries, settings and changes of bugs in a scenario that cannot be meant.
 //!
 //! Typed on the command line or in the page, they are refused. A file or a link that holds one
 //! still opens, and the reader is warned.
@@ -18,12 +18,12 @@ impl Scenario {
         Scope::new(&self.config, self.choices.iter().chain(of_branches))
     }
 
-    /// Lists what cannot be meant in its breakpoints, captions and choices. The lab must be
-    /// loaded.
+    /// Lists what cannot be meant in its settings, breakpoints, captions and choices. The lab must
+    /// be loaded.
     #[must_use]
     pub fn warnings(&self) -> Vec<Problem> {
         let (scope, names) = (self.scope(), self.config.names());
-        let mut warnings = Vec::new();
+        let mut warnings = self.futile_settings();
         for (place, condition) in self.breakpoints.iter().enumerate() {
             let problem = scope.condition(&condition.text(names)).err();
             warnings.extend(problem.map(|it| it.within(format!("breakpoints[{place}]"))));
@@ -43,6 +43,27 @@ impl Scenario {
             planted.extend(is_wanted.then_some(bug));
         }
         warnings
+    }
+
+    /// Lists the values of a declared lab's settings that have no effect in this configuration.
+    fn futile_settings(&self) -> Vec<Problem> {
+        let Some((own, manifest)) = self.config.declared().zip(self.config.lab().manifest()) else {
+            return Vec::new();
+        };
+        let futile =
+            |index, value| (manifest.futile_setting)(index, value, self.config.names(), own);
+        let initial = manifest.settings.iter().zip(&own.settings).enumerate();
+        let initial = initial.filter_map(|(index, (row, value))| {
+            let wrong = futile(index, *value)?;
+            Some(Problem::new(format!("config.features.{}", row.name), wrong))
+        });
+        let later = self.choices.iter().enumerate().filter_map(|(place, (_, choice))| {
+            let Choice::Set { setting, value } = *choice else { return None };
+            let index = manifest.all_settings().position(|it| it.number() == setting)?;
+            let wrong = futile(index, value)?;
+            Some(Problem::new(format!("choices[{place}]"), wrong))
+        });
+        initial.chain(later).collect()
     }
 }
 

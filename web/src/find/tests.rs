@@ -96,6 +96,7 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
         ("CAP; CAP theorem; teorema CAP", "quorums-cap"),
         ("Dynamo; eventual consistency; version vector", "quorums-two-carts"),
         ("ABD; read repair; linearizable quorums", "quorums-back-in-time"),
+        ("write timeout; WriteTimeoutException; partial write", "quorums-timed-out"),
         ("sloppy quorum; hinted handoff", "quorums-sloppy"),
         ("Paxos; basic paxos; proposer; single decree", "paxos-chosen"),
         ("multi-paxos; Multi Paxos", "paxos-gap"),

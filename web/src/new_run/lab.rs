@@ -89,6 +89,11 @@ pub trait LabForm: Sync {
         None
     }
 
+    /// Draws the buttons of the lab's own presets.
+    fn presets(&self, _: &Parts<'_>) -> Html {
+        Html::default()
+    }
+
     /// What only this lab asks. `shown`: the run that is shown.
     fn rows(&self, _: &Parts<'_>, _shown: &Session) -> Html {
         Html::default()

@@ -61,6 +61,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                     { parts.which_lab(shown) }
                 }
                 { for lab.has_store().then(|| parts.like_etcd()) }
+                { form(lab).presets(&parts) }
                 <div class="numbers-form">
                     { for basic.map(|field| parts.row(field)) }
                 </div>
@@ -130,10 +131,19 @@ impl Parts<'_> {
         }
     }
 
-    /// Draws the button of the preset. It is pressed while the form has the preset's values.
     fn like_etcd(&self) -> Html {
-        let [name, effect] = self.page.language.like_etcd();
-        let like = self.new_run.like(Like::Etcd);
+        self.preset("about-like", self.page.language.like_etcd(), self.new_run.like(Like::Etcd))
+    }
+
+    /// Draws the button of a preset, which turns the form into `like`. It is pressed while the form
+    /// has the preset's values. `about` is the id of its description.
+    pub(crate) fn preset(
+        &self,
+        about: impl Into<AttrValue>,
+        [name, effect]: [&'static str; 2],
+        like: NewRun,
+    ) -> Html {
+        let about: AttrValue = about.into();
         let pressed = (like == *self.new_run).to_string();
         let onclick = self.page.on::<MouseEvent>(Action::Change(Box::new(like)));
         html! {
@@ -142,12 +152,12 @@ impl Parts<'_> {
                     type="button"
                     class="button"
                     aria-pressed={pressed}
-                    aria-describedby="about-like"
+                    aria-describedby={about.clone()}
                     {onclick}
                 >
                     { name }
                 </button>
-                <small id="about-like" class="effect">{ effect }</small>
+                <small id={about} class="effect">{ effect }</small>
             </div>
         }
     }

@@ -75,6 +75,9 @@ impl Language {
                 self.broken_link(wrong).to_owned()
             }
             Wrong::AlreadySo => tr!(self, "has no effect: it is already so").to_owned(),
+            Wrong::NoFallback => {
+                tr!(self, "has no effect: a fallback needs more servers than replicas").to_owned()
+            }
             // No link says any of these: the page does without the words.
             Wrong::NotText(_)
             | Wrong::NotJson(_)

@@ -11,8 +11,10 @@ use crate::lab::machine::{Machine, Payload};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::sim::clock::TRUE_RATE_PPM;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::random::Probability;
 use crate::sim::timers::Slot;
 use crate::sim::world::{self, World};
 
@@ -78,6 +80,12 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
     #[must_use]
     pub fn disk(&self) -> Option<&'a P::Durable> {
         self.node.disk.synced().party()?.get()
+    }
+
+    /// Tells whether the node's disk hangs, so that its next write will not finish.
+    #[must_use]
+    pub fn has_hung_disk(&self) -> bool {
+        self.node.disk.speed() == DiskSpeed::Hung
     }
 
     /// Counts how often the node's disk has been destroyed.
@@ -180,6 +188,14 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub fn takes_part(&self, id: NodeId) -> bool {
         self.world.node(id).up && !self.timing.stopped.contains(id)
+    }
+
+    /// Tells whether the links between two nodes are up, and deliver most messages, both ways.
+    #[must_use]
+    pub fn can_talk(&self, one: NodeId, other: NodeId) -> bool {
+        [self.world.link(one, other), self.world.link(other, one)]
+            .iter()
+            .all(|link| link.up && link.settings.loss.parts() < Probability::ALWAYS.parts() / 2)
     }
 
     /// Returns the servers that have lied at any time. [`Self::node`] shows a split server's first

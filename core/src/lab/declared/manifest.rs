@@ -8,6 +8,7 @@
 use super::looks::{Label, Shape, Tone};
 use super::{Config, Rule};
 use crate::check::{Check, Kind};
+use crate::format::Wrong;
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
 use crate::lab::query::Question;
@@ -59,6 +60,11 @@ pub struct Manifest {
     pub parameters: &'static [Number],
     /// Numbers that can also change during a run: the fields of `config.features`.
     pub settings: &'static [Number],
+    /// The real systems whose parameters and settings a run can take.
+    pub presets: &'static [Preset],
+    /// Returns the reason why a value of the setting with this index has no effect in a run, if
+    /// there is one. A scenario that has it gets a warning.
+    pub futile_setting: fn(usize, u64, Names, &Config) -> Option<Wrong>,
     /// The bugs that can be planted.
     pub bugs: &'static [Named],
     /// The checks.
@@ -120,6 +126,8 @@ impl Manifest {
             delay_us: Bounds::new(5 * MILLISECOND_US, 15 * MILLISECOND_US),
             parameters: &[],
             settings: &[],
+            presets: &[],
+            futile_setting: |_, _, _, _| None,
             bugs: &[],
             checks: &[],
             rules: &[],
@@ -201,6 +209,16 @@ impl Named {
     pub const fn new(name: &'static str) -> Self {
         Self { name }
     }
+}
+
+/// The parameters and settings of a real system. Links and written files hold the resulting values,
+/// so changing a preset changes no saved run.
+#[derive(Clone, Copy, Debug)]
+pub struct Preset {
+    /// The value of `like` in scenario files.
+    pub name: &'static str,
+    /// Sets the values.
+    pub apply: fn(&mut Config),
 }
 
 /// A check.

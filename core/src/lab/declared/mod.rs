@@ -34,7 +34,9 @@ pub(crate) use fault_model::RIVALRY;
 pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
 pub(crate) use macros::{declare, stories};
-pub use manifest::{Count, Manifest, Named, Number, Property, RequestKind, Stories, TimerRole};
+pub use manifest::{
+    Count, Manifest, Named, Number, Preset, Property, RequestKind, Stories, TimerRole,
+};
 pub(crate) use monitor::checker;
 pub use program::Program;
 pub use rule::Rule;
@@ -179,6 +181,12 @@ pub trait Checker<P: Protocol>: Clone + 'static {
 
     /// Returns the broken assumption of the protocol's own that explains overdue work, if any.
     fn obstacle(&self, _world: &Observed<'_, P>) -> Option<Assumption> {
+        None
+    }
+
+    /// Returns the broken assumption that explains the overdue work of the progress check with this
+    /// index, where the checks differ in that. It takes precedence over [`Self::obstacle`].
+    fn cause_of_wait(&self, _check: usize, _world: &Observed<'_, P>) -> Option<Assumption> {
         None
     }
 

@@ -130,7 +130,7 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         let overdue = since_us
             .and_then(|since_us| Overdue::after(since_us, bound_us, world.now_us()))
             .or_else(|| unserved_client(world, bound_us, changed_us, without_quorum))?;
-        Some(Overdue { cause, ..overdue })
+        Some(Overdue { cause: self.checker.cause_of_wait(index, &observed).or(cause), ..overdue })
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -1,6 +1,6 @@
 //! The lab's bias for random runs.
 
-use super::protocol::{Fallbacks, ReadRepair, Versions};
+use super::protocol::{Fallbacks, ReadRepair, Versions, WriteBackTo};
 use super::{Parameter, Setting};
 use crate::lab::faults::{Fault, FaultProfile, Rng};
 use crate::sim::bounds::Bounds;
@@ -22,14 +22,20 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     let (majority, quorums) = (replicas / 2 + 1, Bounds::new(1, replicas));
     let writes = if rng.once_in(2) { majority } else { rng.between(1, replicas) };
     let fewest_reads = if is_linearizable { replicas + 1 - writes } else { 1 };
+    let reads = quorums.clamp(fewest_reads + rng.between(0, 2) / 2);
     set(Setting::WriteAcks, writes);
-    set(Setting::ReadReplies, quorums.clamp(fewest_reads + rng.between(0, 2) / 2));
+    set(Setting::ReadReplies, reads);
     if rng.once_in(4) {
         set(Setting::AntiEntropy, 0);
     }
     if is_linearizable {
         set(Setting::ReadRepair, ReadRepair::Blocking as u64);
         set(Setting::Fallbacks, rng.pick(&[Fallbacks::Off, Fallbacks::Hints]) as u64);
+        // A write-back to a read quorum suffices only if two read quorums overlap.
+        if reads < majority {
+            set(Setting::WriteBackTo, WriteBackTo::WriteQuorum as u64);
+            profile.own_settable.remove(Setting::WriteBackTo.into());
+        }
         config.parameters[usize::from(Parameter::Versions)] = Versions::Counter as u64;
         profile.own_settable.drain(..usize::from(Setting::AntiEntropy));
         profile.weights[Fault::DestroyDisk.place()] /= 4;
@@ -46,6 +52,7 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     }
     match rng.between(0, 5) {
         0..=2 => overlap_requests(profile, rng),
+        3 | 4 if is_linearizable && rng.once_in(2) => interrupt_write_backs(profile, rng),
         3 => outlast_requests(profile, rng),
         _ => {}
     }
@@ -74,6 +81,25 @@ fn outlast_requests(profile: &mut FaultProfile, rng: &mut Rng) {
     profile.lasts_us = Bounds::new(10 * timeout_us, 30 * timeout_us);
     (profile.gap, profile.steps) = (rng.scale(100, 400), rng.between(1_000, 2_000));
     profile.only(&[Fault::Crash, Fault::CrashUnsynced, Fault::Lose]);
+}
+
+/// Makes a replica crash while a read writes back to it, and stay down. Wide quorums and busy
+/// clients make write-backs frequent, and long gaps between faults let a deadline pass.
+fn interrupt_write_backs(profile: &mut FaultProfile, rng: &mut Rng) {
+    let (hop_us, timeout_us) = keep_busy(profile, rng);
+    let config = &mut profile.config;
+    (config.servers, config.clients, config.load_us) = (config.servers.max(4), 4, Some(hop_us / 8));
+    (config.network.loss, config.request_timeout_us) = (Probability::NEVER, 40 * timeout_us);
+    // The crash needs a server with an unsynced write.
+    (config.sync_min_us, config.sync_max_us) = (hop_us / 6, hop_us / 3);
+    if let Some(config) = config.declared_mut() {
+        config.parameters[usize::from(Parameter::Replicas)] = 4;
+        config.settings[usize::from(Setting::ReadReplies)] = 3;
+        config.settings[usize::from(Setting::WriteAcks)] = 3;
+    }
+    profile.lasts_us = Bounds::new(10 * timeout_us, 15 * timeout_us);
+    (profile.gap, profile.steps) = (rng.between(400, 700), rng.between(3_000, 4_000));
+    profile.only(&[Fault::CrashUnsynced]);
 }
 
 /// Sets up busy clients. Returns the time of a message and the replicas' timeout, which follows it

@@ -8,14 +8,15 @@ mod queries;
 pub mod rules;
 mod view;
 
+use crate::format::Wrong;
 use crate::lab::LabConfig;
 use crate::lab::declared::{
-    Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Property, Shape,
-    TimerRole, Tone, declare, stories,
+    Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Preset, Property,
+    Shape, TimerRole, Tone, declare, stories,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
-use protocol::{Cluster, Fallbacks, ReadRepair, Server, Versions};
+use protocol::{Cluster, Fallbacks, ReadRepair, Server, Versions, WriteBackTo};
 
 declare! {
     /// A number that is fixed for a run.
@@ -39,6 +40,8 @@ declare! {
         Fallbacks = Number::one_of("fallbacks", &Fallbacks::NAMES),
         /// The time between a replica's exchanges with its peers. 0 switches them off.
         AntiEntropy = Number::time_ms("anti_entropy", 500, 0, 60_000).random(40, 300),
+        /// The quorum that must hold the result of a read with blocking repair.
+        WriteBackTo = Number::one_of("write_back_to", &WriteBackTo::NAMES),
     }
     /// A bug that can be planted. `docs/labs/quorums.md` has the source of each.
     Bug: Named {
@@ -121,6 +124,7 @@ stories! {
         "quorums-two-carts",
         "quorums-sloppy",
         "quorums-cap",
+        "quorums-timed-out",
     ],
     bugs: [
         "quorums-bug-write-back-unawaited",
@@ -152,6 +156,8 @@ pub static MANIFEST: Manifest = Manifest {
     has_disks: true,
     parameters: Parameter::ROWS,
     settings: Setting::ROWS,
+    presets: &[Preset { name: "cassandra", apply: like_cassandra }],
+    futile_setting,
     bugs: Bug::ROWS,
     checks: Check::ROWS,
     rules: rules::Rule::ROWS,
@@ -180,6 +186,30 @@ fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {
         "read_replies" | "write_acks" => Some(Bounds::new(1, replicas)),
         _ => None,
     }
+}
+
+/// Configures three replicas like Cassandra's, with reads and writes at `QUORUM`. Its anti-entropy
+/// runs only when an operator starts it.
+fn like_cassandra(config: &mut Config) {
+    config.parameters[usize::from(Parameter::Replicas)] = 3;
+    config.parameters[usize::from(Parameter::Versions)] = Versions::Clock as u64;
+    for (setting, value) in [
+        (Setting::ReadReplies, 2),
+        (Setting::WriteAcks, 2),
+        (Setting::ReadRepair, ReadRepair::Blocking as u64),
+        (Setting::WriteBackTo, WriteBackTo::ReadQuorum as u64),
+        (Setting::Fallbacks, Fallbacks::Off as u64),
+        (Setting::AntiEntropy, 0),
+    ] {
+        config.settings[usize::from(setting)] = value;
+    }
+}
+
+/// Objects to hints and sloppy quorums if every server is a replica.
+fn futile_setting(setting: usize, value: u64, names: Names, config: &Config) -> Option<Wrong> {
+    let is_used = setting == usize::from(Setting::Fallbacks) && value != Fallbacks::Off as u64;
+    let has_fallback = config.parameter(Parameter::Replicas) < names.servers.into();
+    (is_used && !has_fallback).then_some(Wrong::NoFallback)
 }
 
 /// Configures "Find the planted bug": the hints and vectors that some bugs need, and at times the

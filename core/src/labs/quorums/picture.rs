@@ -159,7 +159,9 @@ impl Row {
         let phase = account.map(|account| account.phase);
         let (replied, holders) = account.map(|it| (it.replied, it.holders)).unwrap_or_default();
         let result = account.map(|account| account.object.clone()).unwrap_or_default();
-        let is_query = is_read || phase == Some(Phase::Query);
+        let is_abandoned_query =
+            account.is_some_and(|it| it.phase == Phase::Abandoned && !it.has_stored);
+        let is_query = is_read || phase == Some(Phase::Query) || is_abandoned_query;
         let (quorum, flying) =
             (if is_query { replied } else { holders }, in_flight(operation, is_query, world));
         let has_write_back = is_read && account.is_some_and(|it| it.has_stored);
@@ -198,6 +200,8 @@ impl Row {
             quorum,
             tally: if is_query && !operation.is_writing_back() {
                 (replied.len(), demands.read_replies)
+            } else if is_read {
+                (holders.len(), demands.write_back_acks)
             } else {
                 (holders.len(), demands.write_acks)
             },

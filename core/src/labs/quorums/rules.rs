@@ -24,7 +24,7 @@ declare! {
         AwaitAcks = Row::new("await_acks", "coordinator", "advance", "4.5").minor(),
         /// A read returns its merged replies.
         AnswerRead = Row::new("answer_read", "coordinator", "finish_query", "4.5"),
-        /// A blocking read puts its result on W replicas first.
+        /// A blocking read puts its result on a quorum first.
         WriteBack = Row::new("write_back", "coordinator", "finish_query", ""),
         /// A read repairs replicas in the background.
         Repair = Row::new("repair_later", "coordinator", "finish_query", "").minor(),
@@ -32,6 +32,10 @@ declare! {
         AnswerWrite = Row::new("answer_write", "coordinator", "advance", "4.5"),
         /// Silent replicas are asked again.
         Repeat = Row::new("ask_again", "coordinator", "repeat_overdue", "").minor(),
+        /// A request that its client has stopped repeating is given up.
+        GiveUp = Row::new("give_up", "coordinator", "repeat_overdue", ""),
+        /// A read's late replies are used for repair.
+        LateRepair = Row::new("use_late_reply", "repair", "on_late_reply", "5"),
         /// A counter is the highest plus one.
         Count = Row::new("count_up", "versions", "issue_version", "").only(COUNTER),
         /// The clock gives the version.
@@ -74,5 +78,7 @@ pub(super) const fn of(event: &Event) -> Rule {
         Event::Merged(..) | Event::Kept(_) => Rule::Merge,
         Event::HintKept(..) | Event::HintDropped(_) => Rule::KeepHint,
         Event::IdentityTaken => Rule::Identity,
+        Event::LateRepairSent(..) => Rule::LateRepair,
+        Event::Abandoned(_) => Rule::GiveUp,
     }
 }

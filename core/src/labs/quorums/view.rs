@@ -1,8 +1,8 @@
 //! The visible side of the protocol: states, fields, trace events and the answers to queries.
 
-use super::checks::{Anomaly, Checks, Outcome};
+use super::checks::{Anomaly, Checks};
 use super::picture::Board;
-use super::protocol::{Client, Event, Message, Object, Phase, Put, Round, Server};
+use super::protocol::{Client, Event, Message, Object, Put, Round, Server};
 use super::{MANIFEST, MessageKind, Setting, State, cluster, rules};
 use crate::lab::declared::{
     BoxedCaller, Config, Fields, Label, Manifest, Names, Observed, Picture, Protocol, Rule, Shape,
@@ -29,7 +29,7 @@ impl Protocol for Server {
 
     fn state(&self) -> &'static Label<Tone> {
         let state = match (self.is_replica(), self.disk.hints.is_empty()) {
-            _ if self.jobs.iter().any(|job| job.phase != Phase::Answered) => State::Coordinating,
+            _ if self.jobs.iter().any(|job| job.phase.is_active()) => State::Coordinating,
             (true, _) => State::Replica,
             (false, true) => State::Fallback,
             (false, false) => State::KeepingHints,
@@ -54,6 +54,7 @@ impl Protocol for Server {
             Setting::ReadRepair => self.settings.read_repair as u64,
             Setting::Fallbacks => self.settings.fallbacks as u64,
             Setting::AntiEntropy => self.settings.anti_entropy_us / MILLISECOND_US,
+            Setting::WriteBackTo => self.settings.write_back_to as u64,
         })
     }
 
@@ -137,6 +138,10 @@ impl Protocol for Server {
             Event::HintKept(replica, object) => ("hint_kept", of(object).with("replica", replica)),
             Event::HintDropped(replica) => ("hint_dropped", one("replica", replica.into())),
             Event::IdentityTaken => ("identity_taken", Fields::new()),
+            Event::LateRepairSent(server, object, replicas) => {
+                ("late_repair_sent", of(object).with("late", server).with("replicas", replicas))
+            }
+            Event::Abandoned(client) => ("request_abandoned", one("client", client.into())),
         }
     }
 
@@ -175,10 +180,7 @@ impl Protocol for Server {
             }
             "fresh" => {
                 let client = checks.cluster.servers.len() as usize + index('c')?;
-                let last =
-                    checks.operations.iter().rfind(|it| it.request.client.index() == client)?;
-                let is_read = last.value.is_none() && matches!(last.outcome, Outcome::Answered(_));
-                is_read.then(|| last.anomaly.is_none().into())
+                checks.is_fresh(client).map(Value::from)
             }
             _ => None,
         }

@@ -30,6 +30,13 @@ pub(super) static READ_AND_WRITE_QUORUMS: Topic = Topic {
                 context = "search terms"
             ),
         ),
+        (
+            declared("quorums-timed-out"),
+            text!(
+                "write timeout, WriteTimeoutException, failed write, partial write, no rollback",
+                context = "search terms"
+            ),
+        ),
     ],
 };
 

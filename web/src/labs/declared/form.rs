@@ -1,7 +1,7 @@
 //! The form for a new run of a declared lab: a row for each node count, parameter and setting.
 
 use lockstep_core::lab::config::Field;
-use lockstep_core::lab::declared::{Count, Number};
+use lockstep_core::lab::declared::{Count, Number, Preset};
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::sim::bounds::Bounds;
@@ -79,6 +79,21 @@ pub(super) fn retype(lab: Lab, typed: &mut [String], index: usize, text: String)
             *text = new.bounds.clamp(text.trim().parse().unwrap_or(new.default)).to_string();
         }
     }
+}
+
+/// Returns a form with a preset's parameters and settings. Those that the preset does not name get
+/// their defaults, and everything else stays as it was typed.
+pub(in crate::labs) fn like(new_run: &NewRun, preset: &Preset) -> NewRun {
+    let mut config = LabConfig::usual(new_run.lab);
+    config.declared_mut().into_iter().for_each(preset.apply);
+    let NewRun { own, own_settings, .. } = NewRun::of(&config);
+    let mut like = NewRun { own, own_settings, ..new_run.clone() };
+    if let Some(before) = new_run.own::<Typed>() {
+        like.change_own(|typed: &mut Typed| {
+            typed[..=CLIENTS].clone_from_slice(&before[..=CLIENTS])
+        });
+    }
+    like
 }
 
 impl DeclaredUi {
@@ -190,6 +205,14 @@ impl LabForm for DeclaredUi {
             .enumerate()
             .map(group)
             .collect()
+    }
+
+    fn presets(&self, parts: &Parts<'_>) -> Html {
+        let button = |preset: &Preset| {
+            let words = self.explained(parts.page.language, preset.name);
+            parts.preset(format!("about-{}", preset.name), words, like(parts.new_run, preset))
+        };
+        manifest(self.lab).presets.iter().map(button).collect()
     }
 
     fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {

@@ -6,7 +6,7 @@
 mod cards;
 pub mod dictionary;
 mod drawing;
-mod form;
+pub(super) mod form;
 mod geometry;
 mod request;
 pub(crate) mod shapes;

@@ -151,6 +151,7 @@ fn every_name_of_a_declared_lab_has_words() {
         labelled.extend(arguments().map(|argument| argument.name));
         labelled.extend(numbers().flat_map(|number: &Number| number.options));
         let explained = numbers().map(|number| number.name);
+        let explained = explained.chain(table.presets.iter().map(|preset| preset.name));
         let explained = explained.chain(table.bugs.iter().map(|bug| bug.name));
         let explained = explained.chain(table.checks.iter().map(|check| check.name));
         let needs = labelled.into_iter().map(|name| (name, 1)).chain(explained.map(|it| (it, 2)));

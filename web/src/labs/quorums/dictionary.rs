@@ -59,6 +59,8 @@ const TERMS: &[Entry] = &[
     entry("background", text!("background")),
     entry("off", text!("off")),
     entry("sloppy", text!("sloppy")),
+    entry("write_quorum", text!("write quorum")),
+    entry("read_quorum", text!("read quorum")),
     // Parameters and settings.
     entry("replicas", text!("Replicas (N)"))
         .about(text!("The first N servers hold every key. The others are fallbacks.")),
@@ -76,15 +78,23 @@ const TERMS: &[Entry] = &[
          quorums overlap."
     )),
     entry("read_repair", text!("Read repair")).about(text!(
-        "Blocking: a read writes its result back to W replicas before it answers. Background: it \
+        "Blocking: a read writes its result back to a quorum before it answers. Background: it \
          answers first."
     )),
     entry("fallbacks", text!("Fallbacks")).about(text!(
         "Hints: a fallback keeps the writes for a silent replica. Sloppy: its replies also count \
-         towards quorums."
+         towards quorums. Both need more servers than replicas."
     )),
     entry("anti_entropy", text!("Anti-entropy")).about(text!(
         "The interval at which a replica sends its copies to another. 0 switches it off."
+    )),
+    entry("write_back_to", text!("Write-back to")).about(text!(
+        "Blocking repair waits for W replicas, as in ABD, or repairs only the R replicas of the \
+         read, as in Cassandra."
+    )),
+    // Presets.
+    entry("cassandra", text!("Like Cassandra")).about(text!(
+        "Three replicas at QUORUM. The last writer wins, and a read repairs only its own quorum."
     )),
     // Stories.
     entry("quorums-meet", text!("Do the quorums meet?"))
@@ -111,5 +121,10 @@ const TERMS: &[Entry] = &[
         .about(text!("CAP: the network splits. Who is answered?"))
         .guide(text!(
             "Compare with the same partition in Raft: search the stories for “minority”."
+        )),
+    entry("quorums-timed-out", text!("A write times out"))
+        .about(text!("A write has timed out. Can it still be read?"))
+        .guide(text!(
+            "Go back, and destroy n1's disk before the network heals. What does c2 read?"
         )),
 ];

@@ -73,6 +73,7 @@ fn progress(language: Language, row: &Row) -> Note {
     let title = match (row.phase, &row.value) {
         (None, _) => say!(language, "Request sent"),
         (Some(Phase::Answered), _) => say!(language, "Answer sent"),
+        (Some(Phase::Abandoned), _) => say!(language, "The coordinator has given up"),
         (Some(Phase::Query), Some(_)) => {
             say!(language, "Versions read: {count} of {needed}")
         }

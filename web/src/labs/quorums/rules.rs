@@ -6,16 +6,17 @@ use crate::words::text;
 pub(super) const RULES: &[Entry] = &[
     heading("coordinator", text!("Coordinator")),
     heading("versions", text!("Versions")),
+    heading("repair", text!("Read repair")),
     heading("replica", text!("Replica")),
     heading("hints", text!("Fallback")),
     rule("ask_all", text!("Any server can coordinate a read. It asks all replicas.")),
     rule("read_versions", text!("A write first reads the versions of R replicas.")),
     rule("await_replies", text!("A query needs replies from R replicas.")),
-    rule("await_acks", text!("A write or a write-back needs W replicas that hold it.")),
+    rule("await_acks", text!("A write needs W replicas that hold it, and a write-back W or R.")),
     rule("answer_read", text!("A read returns the newest of its replies, with any siblings.")),
     rule(
         "write_back",
-        text!("With blocking repair, a read puts its result on W replicas before it answers."),
+        text!("With blocking repair, a read puts its result on a quorum before it answers."),
     ),
     rule(
         "repair_later",
@@ -25,6 +26,11 @@ pub(super) const RULES: &[Entry] = &[
     ),
     rule("answer_write", text!("A write is done once W servers have acknowledged it.")),
     rule("ask_again", text!("After a timeout, the coordinator asks the silent replicas again.")),
+    rule("give_up", text!("The coordinator gives up a request that its client no longer repeats.")),
+    rule(
+        "use_late_reply",
+        text!("A reply that comes after a read's quorum is still used to repair old copies."),
+    ),
     rule("keep_version", text!("A repeated put keeps its version, so it takes effect only once.")),
     rule(
         "count_up",

@@ -47,6 +47,14 @@ pub(super) const SENTENCES: &[Entry] = &[
         "identity_taken",
         text!("{node} finds its disk empty, and takes a new identity for its versions."),
     ),
+    event(
+        "late_repair_sent",
+        text!("After a late reply from {late}, {node} sends {value} to {replicas} as a repair."),
+    ),
+    event(
+        "request_abandoned",
+        text!("{node} gives up the request of {client}, which has stopped asking."),
+    ),
     // Queries.
     question("holds", text!("Which value does {1} hold?")),
     statement("holds", text!("{1} holds {answer}")),

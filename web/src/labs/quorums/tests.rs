@@ -1,15 +1,20 @@
 //! Tests of the quorums lab's picture and texts.
 
 use lockstep_core::lab::{Lab, LabConfig, Names};
-use lockstep_core::labs::quorums::Setting;
 use lockstep_core::labs::quorums::picture::{Board, Cell};
+use lockstep_core::labs::quorums::{MANIFEST, Setting};
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::app::update::tests::{open_file, page, seek};
+use crate::app::action::{Action, Page};
+use crate::app::model::Dialog;
+use crate::app::update::tests::{act, open_file, page, seek};
+use crate::app::view::rendered::Rendered;
 use crate::geometry::area::assert_apart;
 use crate::geometry::{Form, Room};
+use crate::labs::declared::form::like;
 use crate::labs::quorums::{geometry, notes};
-use crate::new_run::NewRun;
+use crate::new_run::{self, NewRun};
 use crate::words::Language;
 
 fn board(story: &str, time_ms: u64) -> Board {
@@ -97,4 +102,37 @@ fn the_form_limits_a_quorum_to_the_replicas() {
     new_run.own_settings[usize::from(Setting::WriteAcks)].1 = "5".to_owned();
     let config = new_run.config().expect("the form is valid");
     assert_eq!(config.declared().unwrap().settings[usize::from(Setting::WriteAcks)], 3);
+}
+
+#[test]
+fn a_write_that_has_timed_out_is_read_later() {
+    let expected =
+        ["c1 writes B SS? Outcome unknown", "c2 reads ?rr Returns A", "c2 reads Owl Returns B"];
+    assert_eq!(rows("quorums-timed-out", 1_680), expected);
+}
+
+#[test]
+fn the_preset_gives_the_same_run_in_the_form_as_in_a_file() {
+    let file = |like| format!("{{lockstep: 1, lab: 'quorums', config: {{{like} servers: 5}}}}");
+    let mut model = page();
+    open_file(&mut model, &file(""));
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    assert_eq!(Rendered::of(&model).text(".like [aria-pressed=false]"), "Like Cassandra");
+
+    let new_run = like(&NewRun::of(model.run.session.config()), &MANIFEST.presets[0]);
+    let written = Scenario::from_json(&file("like: 'cassandra',")).expect("the file is valid");
+    assert_eq!(new_run.config(), Some(written.config));
+    act(&mut model, [Action::NewRun(new_run::Action::Change(Box::new(new_run)))]);
+    assert_eq!(Rendered::of(&model).text(".like [aria-pressed=true]"), "Like Cassandra");
+}
+
+#[test]
+fn hints_without_a_fallback_get_a_note() {
+    let mut model = page();
+    open_file(
+        &mut model,
+        "{lockstep: 1, lab: 'quorums', config: {features: {fallbacks: 'hints'}}}",
+    );
+    let page = Rendered::of(&model).texts(".notice").concat();
+    assert!(page.contains("a fallback needs more servers than replicas"), "{page}");
 }

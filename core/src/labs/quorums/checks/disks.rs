@@ -2,7 +2,7 @@
 
 use super::Checks;
 use super::ledger::Clash;
-use crate::lab::declared::{Observed, ObservedNode, Report};
+use crate::lab::declared::{Assumption, Observed, ObservedNode, Report};
 use crate::labs::quorums::Check;
 use crate::labs::quorums::protocol::{Disk, Object, Server, Sibling};
 use crate::raft::store::Text;
@@ -40,6 +40,25 @@ impl Checks {
         }
     }
 
+    /// Tells whether each of `writes` is in a replica's copy or in a hint on some disk.
+    pub(super) fn survive(&self, key: &Text, writes: &[Sibling]) -> bool {
+        let held = |server: NodeId| {
+            let disk = &self.watches[server.index()].disk;
+            if self.cluster.replicas.contains(server) { disk.copy(key) } else { disk.hinted(key) }
+        };
+        writes.chunks(1).all(|write| {
+            self.cluster.servers.iter().any(|server| self.ledger.includes(&held(server), write))
+        })
+    }
+
+    /// Checks that the loss of disks has left a copy of every acknowledged write.
+    fn check_survivors(&self, server: NodeId, report: &mut Report<'_>) {
+        if !self.results.iter().all(|(key, results)| self.survive(key, results.written())) {
+            let excuse = Some(Assumption::DisksDestroyed);
+            report.fail_unless(excuse, Check::WriteSurvives, vec![server]);
+        }
+    }
+
     /// Checks the versions and the siblings of an object that `server` has stored or sent.
     pub(super) fn check_object(
         &mut self,
@@ -47,7 +66,8 @@ impl Checks {
         world: &Observed<'_, Server>,
         report: &mut Report<'_>,
     ) {
-        for clash in object.siblings().iter().filter_map(|it| self.ledger.see(key, it)) {
+        let now_us = world.now_us();
+        for clash in object.siblings().iter().filter_map(|it| self.ledger.see(key, it, now_us)) {
             // An empty disk does not know the puts that its server has coordinated.
             let excuse = world.disk_loss().filter(|_| clash == Clash::PutRepeated);
             report.fail_unless(excuse, Check::VersionUnique, vec![server]);
@@ -65,29 +85,42 @@ impl Checks {
         world: &Observed<'_, Server>,
         report: &mut Report<'_>,
     ) {
-        let watch = &mut self.watches[node.id.index()];
-        if watch.disks_destroyed != node.disks_destroyed() {
-            *watch = Watch { disks_destroyed: node.disks_destroyed(), ..Watch::default() };
+        let disks_destroyed = node.disks_destroyed();
+        if self.watches[node.id.index()].disks_destroyed != disks_destroyed {
+            self.watches[node.id.index()] = Watch { disks_destroyed, ..Watch::default() };
+            self.has_lost_disk = true;
+            self.check_survivors(node.id, report);
         }
+        let watch = &mut self.watches[node.id.index()];
         if std::mem::replace(&mut watch.last_sync, node.last_sync()) == node.last_sync() {
             return;
         }
         let Some(now) = node.disk() else { return };
         let before = std::mem::replace(&mut watch.disk, now.clone());
-        for (key, copy) in now.copies.iter().filter(|it| before.copies.get(it.0) != Some(it.1)) {
+        let mut kept = 0;
+        for (key, copy) in now.copies.iter() {
+            let old = before.copies.get(key);
+            if old == Some(copy) {
+                kept += 1;
+                continue;
+            }
             self.check_object((node.id, key, copy), world, report);
+            kept += usize::from(old.is_some_and(|old| self.ledger.includes(copy, old.siblings())));
         }
+        let keeps_copies = kept == before.copies.len();
         let includes = |now: Option<&Object>, old: &Object| {
             now.is_some_and(|now| now == old || self.ledger.includes(now, old.siblings()))
         };
-        let keeps_copies =
-            before.copies.iter().all(|(key, old)| includes(now.copies.get(key), old));
         let keeps_hints = before.hints.iter().all(|(place, old)| {
             includes(now.hints.get(place), old)
                 || self.is_on_disk(place.1, &place.0, old.siblings())
         });
         if !keeps_copies || !keeps_hints {
             report.fail(Check::WriteSurvives, vec![node.id]);
+        }
+        // A replica may have lost a hint with its disk, after it had acknowledged it.
+        if self.has_lost_disk && before.hints.keys().any(|place| !now.hints.contains_key(place)) {
+            self.check_survivors(node.id, report);
         }
     }
 }

@@ -14,6 +14,8 @@ struct Write {
     read: Object,
     /// The first version with which it has been seen.
     version: Option<Version>,
+    /// The time at which that version was first seen.
+    seen_us: u64,
 }
 
 /// A way in which versions and puts fail to pair up.
@@ -39,17 +41,34 @@ impl Ledger {
         Self { versions, writes: SharedMap::default(), used: SharedSet::default() }
     }
 
+    /// Returns the source of versions.
+    pub(super) const fn versions(&self) -> Versions {
+        self.versions
+    }
+
+    /// Returns the number of puts that began before a put.
+    pub(super) fn order(&self, request: RequestId) -> usize {
+        self.writes.get(&request).map_or(0, |write| write.order)
+    }
+
+    /// Returns the time at which a write was first on a disk or in a delivered message.
+    pub(super) fn seen_us(&self, sibling: &Sibling) -> u64 {
+        self.writes.get(&sibling.request).map_or(0, |write| write.seen_us)
+    }
+
     /// Records the start of a put, whose client has last read `read`.
     pub(super) fn begin(&mut self, request: RequestId, read: Object) {
-        self.writes.insert(request, Write { order: self.writes.len(), read, version: None });
+        let order = self.writes.len();
+        self.writes.insert(request, Write { order, read, version: None, seen_us: 0 });
     }
 
     /// Records a write that is on a disk or in a message.
-    pub(super) fn see(&mut self, key: &Text, sibling: &Sibling) -> Option<Clash> {
+    pub(super) fn see(&mut self, key: &Text, sibling: &Sibling, now_us: u64) -> Option<Clash> {
         match self.writes.get(&sibling.request)?.version {
             Some(version) => (version != sibling.version).then_some(Clash::PutRepeated),
             None => {
-                self.writes.get_mut(&sibling.request)?.version = Some(sibling.version);
+                let write = self.writes.get_mut(&sibling.request)?;
+                (write.version, write.seen_us) = (Some(sibling.version), now_us);
                 let count = self.used.len();
                 self.used.insert((sibling.version, key.clone()));
                 (self.used.len() == count).then_some(Clash::VersionReused)
@@ -63,16 +82,20 @@ impl Ledger {
         let held = holder.siblings();
         let mut missing = writes.iter().filter(|write| held.binary_search(write).is_err());
         if self.versions == Versions::Vector {
-            self.descend_from(held, missing.collect())
+            self.unread(held, missing.collect()).is_empty()
         } else {
             missing.all(|write| holder.version() > Some(write.version))
         }
     }
 
-    /// Tells whether each of `ancestors` was read on the way to one of `held`.
-    fn descend_from(&self, held: &[Sibling], mut ancestors: Vec<&Sibling>) -> bool {
-        let order = |it: &&Sibling| self.writes.get(&it.request).map_or(0, |write| write.order);
-        let Some(first) = ancestors.iter().map(order).min() else { return true };
+    /// Returns those of `ancestors` that were not read on the way to one of `held`.
+    pub(super) fn unread<'a>(
+        &self,
+        held: &[Sibling],
+        mut ancestors: Vec<&'a Sibling>,
+    ) -> Vec<&'a Sibling> {
+        let orders = ancestors.iter().map(|ancestor| self.order(ancestor.request));
+        let Some(first) = orders.min() else { return ancestors };
         let mut open: Vec<RequestId> = held.iter().map(|sibling| sibling.request).collect();
         let mut visited = SharedSet::default();
         while let Some(request) = open.pop().filter(|_| !ancestors.is_empty()) {
@@ -85,7 +108,7 @@ impl Ledger {
                 open.extend(read.iter().map(|sibling| sibling.request));
             }
         }
-        ancestors.is_empty()
+        ancestors
     }
 
     /// Tells whether the client of one sibling had read another.

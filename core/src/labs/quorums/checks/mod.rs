@@ -6,9 +6,12 @@
 mod disks;
 mod ledger;
 mod operation;
+mod overdue;
 mod progress;
+mod results;
 
-pub use operation::{Account, Anomaly, Demands, Operation, Outcome};
+pub use operation::{Account, Demands, Operation, Outcome};
+pub use results::Anomaly;
 
 use super::protocol::{
     Client, Cluster, Message, Object, Phase, RequestId, Server, Settings, Versions,
@@ -23,8 +26,9 @@ use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
 use disks::Watch;
 use ledger::Ledger;
-use operation::Results;
+use overdue::Outages;
 use progress::Probe;
+use results::Results;
 
 /// The number of operations that are kept, for the picture. It exceeds the number of clients.
 const MAX_OPERATIONS: usize = 8;
@@ -44,16 +48,23 @@ pub struct Checks {
     demands: Option<Demands>,
     /// Whether a server's clock has differed from true time.
     has_skew: bool,
+    /// Whether a disk has been destroyed.
+    has_lost_disk: bool,
     ledger: Ledger,
     watches: Vec<Watch>,
     /// The number of operations that each node has begun.
     begun: Vec<usize>,
+    /// For each client whose last operation is an answered read: whether it had no anomaly.
+    fresh: Vec<Option<bool>>,
+    /// The time at which a write was last acknowledged.
+    last_write_us: u64,
     results: SharedMap<Text, Results>,
     /// The result of each client's last read of each key.
     reads: SharedMap<(NodeId, Text), Object>,
     /// The message of the current step, with its sender, if it is yet to be checked.
     delivered: Option<(NodeId, Message)>,
     probe: Option<Probe>,
+    outages: Outages,
 }
 
 impl Checks {
@@ -61,6 +72,12 @@ impl Checks {
     #[must_use]
     pub const fn count(&self, anomaly: Anomaly) -> u64 {
         self.anomalies[anomaly as usize]
+    }
+
+    /// Tells whether the last operation of the node with this index has no anomaly, if it is an
+    /// answered read.
+    pub(super) fn is_fresh(&self, client: usize) -> Option<bool> {
+        *self.fresh.get(client)?
     }
 
     fn operation(&mut self, request: RequestId) -> Option<&mut Operation> {
@@ -149,6 +166,7 @@ impl Checks {
         {
             self.operations.remove(oldest);
         }
+        self.fresh[client.index()] = None;
         let demands = Demands::of(&self.settings);
         self.demands.get_or_insert(demands);
         self.operations.push(Operation {
@@ -185,7 +203,7 @@ impl Checks {
         if self.ledger.has_false_siblings(&answer) {
             report.fail(Check::SiblingsConcurrent, nodes());
         }
-        let anomaly = operation.anomaly_of(&answer, self.cluster.versions, &self.ledger);
+        let anomaly = operation.anomaly_of(&answer, &self.ledger);
         if anomaly == Some(Anomaly::Lost) {
             let excuse = match self.cluster.versions {
                 Versions::Clock => self.has_skew.then_some(Assumption::ClocksStray),
@@ -195,14 +213,19 @@ impl Checks {
         }
         let mut results = self.results.get(&key).cloned().unwrap_or_default();
         if operation.value.is_none() {
-            results.read = answer.clone();
+            results.add_read(&answer);
+            self.fresh[request.client.index()] = Some(anomaly.is_none());
             if self.cluster.versions == Versions::Vector {
                 self.reads.insert((request.client, key.clone()), answer.clone());
             }
-        } else if self.cluster.versions == Versions::Vector {
-            results.written = operation.write_in(&answer).cloned();
-        } else {
-            results.written = results.written.max(operation.write_in(&answer).cloned());
+        } else if let Some(write) = operation.write_in(&answer) {
+            results.add_write(write, &operation.before, &self.ledger);
+            self.last_write_us = world.now_us();
+            // The disks may have been destroyed while the answer was on its way.
+            if self.has_lost_disk && !self.survive(&key, std::slice::from_ref(write)) {
+                let excuse = Some(Assumption::DisksDestroyed);
+                report.fail_unless(excuse, Check::WriteSurvives, nodes());
+            }
         }
         self.results.insert(key, results);
         anomaly.into_iter().for_each(|anomaly| self.anomalies[anomaly as usize] += 1);
@@ -221,13 +244,17 @@ impl Checker<Server> for Checks {
             anomalies: [0; 3],
             demands: None,
             has_skew: false,
+            has_lost_disk: false,
             ledger: Ledger::new(cluster.versions),
             watches: vec![Watch::default(); names.servers.into()],
             begun: vec![0; names.count().into()],
+            fresh: vec![None; names.count().into()],
+            last_write_us: 0,
             results: SharedMap::default(),
             reads: SharedMap::default(),
             delivered: None,
             probe: None,
+            outages: Outages::new(names.servers),
         }
     }
 
@@ -265,6 +292,7 @@ impl Checker<Server> for Checks {
                 operation.outcome = Outcome::Unknown;
             }
         }
+        self.observe_outages(world);
         self.check_answers(world, report);
         self.check_convergence(world, report);
     }
@@ -273,14 +301,19 @@ impl Checker<Server> for Checks {
         check != usize::from(Check::SiblingsConcurrent) || self.cluster.versions == Versions::Vector
     }
 
-    /// Returns the start of the last operation, if it is unanswered and a fault lasts. With small
-    /// quorums the servers can work on while the clients are cut off from all of them.
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Server>) -> Option<u64> {
-        let last = self.operations.last()?;
-        let is_unanswered = !matches!(last.outcome, Outcome::Answered(_))
-            && world.node(last.request.client).up
-            && world.fault_free_since_us().is_none();
-        (check == usize::from(Check::QuorumAnswers) && is_unanswered).then_some(last.begun_us)
+        if check == usize::from(Check::ReplicasConverge) {
+            return self.diverged_since_us();
+        }
+        self.unanswered_since_us(world).into_iter().chain(self.no_quorum_since_us()).min()
+    }
+
+    fn cause_of_wait(&self, check: usize, _: &Observed<'_, Server>) -> Option<Assumption> {
+        if check == usize::from(Check::ReplicasConverge) {
+            let is_off = self.settings.anti_entropy_us == 0 && self.diverged_since_us().is_some();
+            return is_off.then_some(Assumption::AntiEntropyOff);
+        }
+        self.no_quorum_since_us().map(|_| Assumption::TooManyFaults)
     }
 
     fn obstacle(&self, world: &Observed<'_, Server>) -> Option<Assumption> {
@@ -293,7 +326,10 @@ impl Checker<Server> for Checks {
             Versions::Clock => Some(Assumption::ClockVersions),
             Versions::Vector => Some(Assumption::Siblings),
             Versions::Counter => {
-                let lacks_write_back = !self.demands?.writes_back;
+                // Every read quorum must meet the holders of an earlier read's result.
+                let Demands { read_replies, write_back_acks, writes_back, .. } = self.demands?;
+                let lacks_write_back =
+                    !writes_back || read_replies + write_back_acks <= self.cluster.replicas.len();
                 let no_write_back = lacks_write_back.then_some(Assumption::NoWriteBack);
                 self.missed_quorum().or(no_write_back).or_else(|| world.disk_loss())
             }

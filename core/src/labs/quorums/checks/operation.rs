@@ -1,7 +1,7 @@
 //! The record of a client's operation: the replies that have reached its coordinator, and its
 //! outcome.
 
-use super::Ledger;
+use super::{Anomaly, Ledger, Results};
 use crate::labs::quorums::Check;
 use crate::labs::quorums::protocol::{
     Cluster, Fallbacks, Object, Phase, ReadRepair, RequestId, Settings, Sibling, Versions,
@@ -21,6 +21,8 @@ pub struct Demands {
     pub writes_back: bool,
     /// Whether quorums were ever sloppy.
     pub is_sloppy: bool,
+    /// The smallest number of holders that a write-back has needed.
+    pub write_back_acks: u32,
 }
 
 impl Demands {
@@ -30,6 +32,7 @@ impl Demands {
             write_acks: settings.write_acks,
             writes_back: settings.read_repair == ReadRepair::Blocking,
             is_sloppy: settings.fallbacks == Fallbacks::Sloppy,
+            write_back_acks: settings.write_back_acks(),
         }
     }
 
@@ -39,6 +42,7 @@ impl Demands {
         self.write_acks = self.write_acks.min(other.write_acks);
         self.writes_back &= other.writes_back;
         self.is_sloppy |= other.is_sloppy;
+        self.write_back_acks = self.write_back_acks.min(other.write_back_acks);
     }
 
     /// Returns the servers whose replies may count.
@@ -56,26 +60,6 @@ pub enum Outcome {
     Unknown,
     /// The client has an answer, with the object that was read or written.
     Answered(Object),
-}
-
-/// A result that a single copy would not have given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Anomaly {
-    /// A read lacks a write that was acknowledged before it began.
-    Stale,
-    /// A read lacks a write that an earlier read has returned.
-    Reversed,
-    /// A write has a lower version than one that was acknowledged before it began.
-    Lost,
-}
-
-/// The last results for a key.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Results {
-    /// The last acknowledged write. Without vectors, the one with the highest version.
-    pub(super) written: Option<Sibling>,
-    /// The result of the last read.
-    pub(super) read: Object,
 }
 
 /// A `put` or a `get`.
@@ -159,7 +143,7 @@ impl Operation {
         (cluster, ledger): (&Cluster, &Ledger),
         is_on_disk: impl Fn(NodeId, &[Sibling]) -> bool,
     ) -> Option<Check> {
-        let Demands { read_replies, write_acks, writes_back, .. } = self.demands;
+        let Demands { read_replies, write_acks, write_back_acks, writes_back, .. } = self.demands;
         let (eligible, writes) = (self.demands.eligible(cluster), self.vouched(answer));
         let repliers = |counts: &dyn Fn(&Object) -> bool| -> NodeSet {
             let servers = self.replies.iter().filter(|(_, copy)| counts(copy));
@@ -181,7 +165,7 @@ impl Operation {
         let holders = repliers(&|copy| !is_put && ledger.includes(copy, writes));
         let holders = holders.union(self.acks).with(self.coordinator).intersection(eligible);
         let durable: NodeSet = holders.iter().filter(|it| is_on_disk(*it, writes)).collect();
-        if durable.len() >= write_acks {
+        if durable.len() >= if is_put { write_acks } else { write_back_acks } {
             return None;
         }
         let is_acknowledged = is_put && holders.len() >= write_acks;
@@ -189,19 +173,10 @@ impl Operation {
     }
 
     /// Compares an answer with the results that were known when the operation began.
-    pub(super) fn anomaly_of(
-        &self,
-        answer: &Object,
-        versions: Versions,
-        ledger: &Ledger,
-    ) -> Option<Anomaly> {
-        let has_written = ledger.includes(answer, self.before.written.as_slice());
-        if self.value.is_some() {
-            (!has_written && versions != Versions::Vector).then_some(Anomaly::Lost)
-        } else if !ledger.includes(answer, self.before.read.siblings()) {
-            Some(Anomaly::Reversed)
-        } else {
-            (!has_written).then_some(Anomaly::Stale)
+    pub(super) fn anomaly_of(&self, answer: &Object, ledger: &Ledger) -> Option<Anomaly> {
+        match self.value {
+            Some(_) => self.before.anomaly_of_write(answer, ledger),
+            None => self.before.anomaly_of_read(answer, ledger),
         }
     }
 }

@@ -28,12 +28,14 @@ impl Checks {
     /// Tells whether enough eligible servers take part for an operation.
     pub(super) fn has_quorum(&self, operation: &Operation, world: &Observed<'_, Server>) -> bool {
         let demands = Demands::of(&self.settings);
-        let (reads, writes) = match operation.value {
-            Some(_) => (self.cluster.versions == Versions::Counter, true),
-            None => (true, demands.writes_back || operation.is_writing_back()),
+        let (reads, acks) = match operation.value {
+            Some(_) => (self.cluster.versions == Versions::Counter, demands.write_acks),
+            None if demands.writes_back || operation.is_writing_back() => {
+                (true, demands.write_back_acks)
+            }
+            None => (true, 0),
         };
-        let needed =
-            (u32::from(reads) * demands.read_replies).max(u32::from(writes) * demands.write_acks);
+        let needed = (u32::from(reads) * demands.read_replies).max(acks);
         let working = demands.eligible(&self.cluster).iter().filter(|id| world.takes_part(*id));
         working.count() >= needed as usize
     }
@@ -54,6 +56,11 @@ impl Checks {
         let bound_us = timeouts_us + timeouts_us / 10 + 6 * hop_us(world);
         if report.is_due(oldest.begun_us.saturating_sub(since_us) + bound_us) {
             let excuse = (!self.has_quorum(oldest, world)).then_some(Assumption::TooManyFaults);
+            // With such delays a client's repeats can arrive so far apart that its request is
+            // given up.
+            let gap_us = self.cluster.client_retry_us() + world.max_delay_us();
+            let is_slow = gap_us >= self.cluster.give_up_us();
+            let excuse = excuse.or_else(|| is_slow.then_some(Assumption::NetworkSlow));
             report.fail_unless(excuse, Check::QuorumAnswers, vec![oldest.coordinator]);
         }
     }
@@ -76,7 +83,10 @@ impl Checks {
             return;
         }
         let judged = self.probe.take();
-        judged.iter().for_each(|probe| self.judge(probe, world, report));
+        let has_spread = judged.as_ref().is_some_and(|probe| self.judge(probe, world, report));
+        if has_spread && !self.has_stopped_replica(world) {
+            self.outages.end_splits();
+        }
         // A replica sends to each of its peers in turn.
         let turns_us = u64::from(self.cluster.replicas.len()) * self.settings.anti_entropy_us;
         let bound_us = turns_us + 3 * self.cluster.timeout_us + 4 * hop_us(world);
@@ -89,7 +99,8 @@ impl Checks {
         });
     }
 
-    fn judge(&self, probe: &Probe, world: &Observed<'_, Server>, report: &mut Report<'_>) {
+    /// Reports on a probe that is due, and tells whether its copies have reached all replicas.
+    fn judge(&self, probe: &Probe, world: &Observed<'_, Server>, report: &mut Report<'_>) -> bool {
         let disks = || probe.disks.iter().filter(|(server, _)| world.takes_part(*server));
         let replicas = || disks().filter(|(server, _)| self.cluster.replicas.contains(*server));
         let has_stuck_hint = |(fallback, before): &&(NodeId, Disk)| {
@@ -115,5 +126,6 @@ impl Checks {
         } else if copies().next().is_some() {
             report.reach(Check::ReplicasConverge);
         }
+        behind.is_empty()
     }
 }

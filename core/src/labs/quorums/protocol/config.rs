@@ -28,12 +28,19 @@ impl Cluster {
     pub const fn client_retry_us(&self) -> u64 {
         2 * self.timeout_us
     }
+
+    /// Returns the time after which a coordinator gives up a request that its client has stopped
+    /// repeating. It spans several repeats, because some may be lost.
+    #[must_use]
+    pub const fn give_up_us(&self) -> u64 {
+        5 * self.client_retry_us()
+    }
 }
 
 /// The treatment of replicas that lack the result of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ReadRepair {
-    /// The read is answered once W replicas hold its result: ABD's write-back.
+    /// The read is answered once a quorum holds its result: see [`WriteBackTo`].
     Blocking,
     /// The read is answered first, and its result is sent once.
     Background,
@@ -46,6 +53,22 @@ impl ReadRepair {
     pub const ALL: [Self; 3] = [Self::Blocking, Self::Background, Self::Off];
     /// The names in scenario files.
     pub const NAMES: [&str; 3] = ["blocking", "background", "off"];
+}
+
+/// The quorum that must hold the result of a read with blocking repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum WriteBackTo {
+    /// W replicas, as in ABD.
+    WriteQuorum,
+    /// R replicas, as in Cassandra. Those that have replied to the read are asked first.
+    ReadQuorum,
+}
+
+impl WriteBackTo {
+    /// Every value, in the order of [`Self::NAMES`].
+    pub const ALL: [Self; 2] = [Self::WriteQuorum, Self::ReadQuorum];
+    /// The names in scenario files.
+    pub const NAMES: [&str; 2] = ["write_quorum", "read_quorum"];
 }
 
 /// The use of the servers that are not replicas.
@@ -79,6 +102,8 @@ pub struct Settings {
     pub fallbacks: Fallbacks,
     /// The time between two messages of a replica's anti-entropy; 0 switches it off.
     pub anti_entropy_us: u64,
+    /// The quorum of a write-back.
+    pub write_back_to: WriteBackTo,
 }
 
 impl Settings {
@@ -91,6 +116,21 @@ impl Settings {
             read_repair: ReadRepair::Blocking,
             fallbacks: Fallbacks::Off,
             anti_entropy_us: 0,
+            write_back_to: WriteBackTo::WriteQuorum,
         }
+    }
+
+    /// Returns the number of holders that a write-back needs.
+    #[must_use]
+    pub const fn write_back_acks(&self) -> u32 {
+        match self.write_back_to {
+            WriteBackTo::WriteQuorum => self.write_acks,
+            WriteBackTo::ReadQuorum => self.read_replies,
+        }
+    }
+
+    /// Tells whether reads follow Cassandra's rule: they repair their own quorum, and wait for it.
+    pub(super) fn repairs_read_quorum(&self) -> bool {
+        self.read_repair == ReadRepair::Blocking && self.write_back_to == WriteBackTo::ReadQuorum
     }
 }

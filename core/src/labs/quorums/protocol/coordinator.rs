@@ -1,9 +1,10 @@
 //! The coordinator: the server that a client has asked. It sends the request to all replicas, and
 //! answers after a quorum of replies (Dynamo 4.5).
 
+use super::old::OldRule;
 use super::{
     Bug, Context, Event, Fallbacks, Message, NAMES_LUCK, Object, Put, ReadRepair, RequestId, Round,
-    Server, Versions,
+    Server, Settings, Versions,
 };
 use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
@@ -14,10 +15,20 @@ use crate::sim::process::NodeId;
 pub enum Phase {
     /// The coordinator collects R copies.
     Query,
-    /// The coordinator waits until W servers hold the object.
+    /// The coordinator waits until a quorum holds the object.
     Store,
     /// The coordinator has answered the client.
     Answered,
+    /// The coordinator has given up, because the client has stopped asking.
+    Abandoned,
+}
+
+impl Phase {
+    /// Tells whether the coordinator waits for a quorum.
+    #[must_use]
+    pub const fn is_active(self) -> bool {
+        matches!(self, Self::Query | Self::Store)
+    }
 }
 
 /// A request that a coordinator serves.
@@ -41,6 +52,8 @@ pub struct Job {
     pub(super) due_us: u64,
     /// The number of times that the phase has been repeated.
     repeats: usize,
+    /// The time on the steady clock at which the client's request has last arrived.
+    asked_us: u64,
 }
 
 impl Job {
@@ -81,12 +94,17 @@ impl Server {
     ) {
         let known = self.jobs.iter().position(|job| job.round.request.client == request.client);
         let last_put = self.disk.puts.get(&request.client).cloned();
-        // The client has moved on, or its request is already under way: drop the message.
-        let is_stale = |job: &Job| {
-            job.round.request > request
-                || job.round.request == request && job.phase != Phase::Answered
-        };
-        if known.is_some_and(|job| is_stale(&self.jobs[job]))
+        let asked_us = context.steady_now_us();
+        // The request is already under way, and its client still waits.
+        if let Some(job) = known.map(|job| &mut self.jobs[job])
+            && job.round.request == request
+            && job.phase.is_active()
+        {
+            job.asked_us = asked_us;
+            return;
+        }
+        // The client has moved on: drop the message.
+        if known.is_some_and(|job| self.jobs[job].round.request > request)
             || last_put.as_ref().is_some_and(|(number, _)| *number > request.number)
         {
             return;
@@ -105,6 +123,7 @@ impl Server {
             holders: NodeSet::EMPTY,
             due_us: 0,
             repeats: 0,
+            asked_us,
         });
         match last_put {
             // A repeated put keeps its version. With a second one it could take effect twice.
@@ -141,18 +160,36 @@ impl Server {
     /// Sends a job's message to the replicas that have not replied in its phase, and returns them.
     fn ask_replicas(&mut self, job: usize, context: &mut Context<'_>) -> NodeSet {
         self.jobs[job].due_us = context.steady_now_us() + self.cluster.timeout_us;
-        let silent = self.cluster.replicas.minus(self.jobs[job].heard());
+        let mut silent = self.cluster.replicas.minus(self.jobs[job].heard());
+        // Cassandra repairs the replicas of the read, and turns to the others only after a timeout.
+        if self.is_repairing_read_quorum(job) && self.jobs[job].repeats == 0 {
+            silent = silent.intersection(self.jobs[job].replied);
+        }
         for replica in silent.iter() {
             self.send(replica, self.jobs[job].message(None), context);
         }
         silent
     }
 
-    /// Repeats the phases that have waited for a timeout.
+    /// Tells whether a job is a read that writes back to a read quorum.
+    fn is_repairing_read_quorum(&self, job: usize) -> bool {
+        let Job { phase, ref put, .. } = self.jobs[job];
+        self.settings.repairs_read_quorum() && phase == Phase::Store && put.is_none()
+    }
+
+    /// Repeats the phases that have waited for a timeout, or gives their requests up.
     pub(super) fn repeat_overdue(&mut self, now_us: u64, context: &mut Context<'_>) {
         for job in 0..self.jobs.len() {
-            let Job { phase, due_us, repeats, .. } = self.jobs[job];
-            if phase == Phase::Answered || due_us > now_us {
+            let Job { phase, due_us, repeats, asked_us, round, .. } = self.jobs[job];
+            if !phase.is_active() || due_us > now_us {
+                continue;
+            }
+            // The client has stopped asking. Nothing is undone: a write stays where it has arrived.
+            if now_us >= asked_us + self.cluster.give_up_us()
+                && !context.rules().has(OldRule::CoordinatorNeverGivesUp)
+            {
+                self.jobs[job].phase = Phase::Abandoned;
+                context.note(|| Event::Abandoned(round.request.client));
                 continue;
             }
             self.jobs[job].repeats += 1;
@@ -182,7 +219,9 @@ impl Server {
         copy: &Object,
         context: &mut Context<'_>,
     ) {
-        let Some(index) = self.waiting_job(round, Phase::Query) else { return };
+        let Some(index) = self.waiting_job(round, Phase::Query) else {
+            return self.on_late_reply(from, round, copy, context);
+        };
         let job = &mut self.jobs[index];
         let merged = job.object.merged(copy);
         // The earlier replies lack something that this one has.
@@ -209,7 +248,8 @@ impl Server {
     pub(super) fn advance(&mut self, job: usize, context: &mut Context<'_>) {
         let Job { phase, replied, holders, ref put, .. } = self.jobs[job];
         let (replies, acks) = (self.counted(replied).len(), self.counted(holders).len());
-        let (read_replies, write_acks) = (self.settings.read_replies, self.settings.write_acks);
+        let Settings { read_replies, write_acks, .. } = self.settings;
+        let needed = if put.is_some() { write_acks } else { self.settings.write_back_acks() };
         let insists = put.is_none() && self.bugs.has(Bug::WriteBackInsists);
         match phase {
             Phase::Query if replies < read_replies => {
@@ -217,15 +257,17 @@ impl Server {
             }
             Phase::Query if put.is_some() => self.begin_write(job, context),
             Phase::Query => self.finish_query(job, context),
-            // Any W servers will do, whichever have replied to the query.
-            Phase::Store if acks < write_acks || insists && !replied.minus(holders).is_empty() => {
-                context.note(|| Event::AckCounted(acks, write_acks));
+            // Any quorum will do, whichever servers have replied to the query.
+            Phase::Store if acks < needed || insists && !replied.minus(holders).is_empty() => {
+                context.note(|| Event::AckCounted(acks, needed));
             }
+            // Cassandra keeps no hints for a repair.
+            Phase::Store if self.is_repairing_read_quorum(job) => self.answer(job, context),
             Phase::Store => {
                 self.answer(job, context);
                 self.await_confirmation(job);
             }
-            Phase::Answered => {}
+            Phase::Answered | Phase::Abandoned => {}
         }
     }
 
@@ -233,20 +275,25 @@ impl Server {
     fn finish_query(&mut self, job: usize, context: &mut Context<'_>) {
         let Job { replied, holders, ref object, .. } = self.jobs[job];
         let is_unwritten = object.siblings().is_empty();
-        let is_safe = is_unwritten || self.counted(holders).len() >= self.settings.write_acks;
+        let is_safe =
+            is_unwritten || self.counted(holders).len() >= self.settings.write_back_acks();
         let repair = self.settings.read_repair;
-        // The next read must not return anything older, so the result has to be on a write quorum
-        // before the client sees it (ABD).
+        // The next read must not return anything older, so the result has to be on a quorum before
+        // the client sees it (ABD).
         if repair == ReadRepair::Blocking && !is_safe && !self.bugs.has(Bug::WriteBackUnawaited) {
             context.note(|| Event::WriteBackBegun(object.clone()));
-            return self.begin_phase(job, Phase::Store, context);
+            self.begin_phase(job, Phase::Store, context);
+            return self.await_late_replies(job, self.cluster.replicas, context);
         }
         self.answer(job, context);
         // A reply was out of date: repair the replicas without waiting (Kleppmann, Quorums).
+        let mut updated = holders;
         if repair != ReadRepair::Off && holders != replied {
             let repaired = self.ask_replicas(job, context);
             context.note(|| Event::RepairSent(repaired));
+            updated = updated.union(repaired);
         }
+        self.await_late_replies(job, updated, context);
     }
 
     fn answer(&mut self, job: usize, context: &mut Context<'_>) {

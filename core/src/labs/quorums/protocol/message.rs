@@ -89,6 +89,10 @@ pub enum Event {
     HintDropped(NodeId),
     /// A server with an empty disk has taken a new identity.
     IdentityTaken,
+    /// After this server's late reply to a read, the coordinator sends an object to these replicas.
+    LateRepairSent(NodeId, Object, NodeSet),
+    /// The coordinator gives up the request of this client.
+    Abandoned(NodeId),
 }
 
 impl Encode for Round {

@@ -6,7 +6,8 @@
 //! servers are the replicas of every key.
 //!
 //! Read [`object`] first: it has the rules of versions and merging. `coordinator` serves a request
-//! in one or two phases, `replica` holds the copies, and `hints` stands in for silent replicas.
+//! in one or two phases, `repair` uses a read's late replies, `replica` holds the copies, and
+//! `hints` stands in for silent replicas.
 
 mod client;
 mod config;
@@ -15,13 +16,15 @@ mod disk;
 mod hints;
 mod message;
 pub mod object;
+mod old;
+mod repair;
 mod replica;
 mod versions;
 
 use std::collections::VecDeque;
 
 pub use client::Client;
-pub use config::{Cluster, Fallbacks, ReadRepair, Settings};
+pub use config::{Cluster, Fallbacks, ReadRepair, Settings, WriteBackTo};
 pub use coordinator::{Job, Phase};
 pub use disk::Disk;
 pub use message::{Event, Message, Put, Round};
@@ -33,6 +36,7 @@ use crate::sim::planted::Planted;
 use crate::sim::process::{Kernel, NodeId, Process};
 use crate::sim::time::MILLISECOND_US;
 use hints::Unconfirmed;
+use repair::OpenRead;
 
 type Context<'a> = Kernel<'a, Message, Timer, Disk, Event>;
 
@@ -56,6 +60,8 @@ pub struct Server {
     pub(super) jobs: Vec<Job>,
     /// The answered writes that a replica has yet to acknowledge, oldest first.
     unconfirmed: VecDeque<Unconfirmed>,
+    /// The reads whose late replies are still used, oldest first.
+    open_reads: VecDeque<OpenRead>,
     /// The time on the steady clock for which the retry timer is set.
     retry_at_us: Option<u64>,
 
@@ -76,6 +82,7 @@ impl Server {
             loopback: VecDeque::new(),
             jobs: Vec::new(),
             unconfirmed: VecDeque::new(),
+            open_reads: VecDeque::new(),
             retry_at_us: None,
             exchanges: 0,
         }
@@ -132,7 +139,7 @@ impl Server {
         while let Some(message) = self.loopback.pop_front() {
             self.handle(self.id, message, context);
         }
-        let jobs = self.jobs.iter().filter(|job| job.phase != Phase::Answered);
+        let jobs = self.jobs.iter().filter(|job| job.phase.is_active());
         let writes = self.unconfirmed.front().map(|write| write.due_us);
         let next_us = jobs.map(|job| job.due_us).chain(writes).min();
         if std::mem::replace(&mut self.retry_at_us, next_us) == next_us {
@@ -197,6 +204,9 @@ impl Process for Server {
                 settings.fallbacks = kind;
             }
             Some(Setting::AntiEntropy) => settings.anti_entropy_us = value * MILLISECOND_US,
+            Some(Setting::WriteBackTo) if let Some(kind) = picked(&WriteBackTo::ALL, option) => {
+                settings.write_back_to = kind;
+            }
             _ => {}
         }
     }

@@ -56,4 +56,12 @@ pub(super) const QUESTIONS: &[Practised] = &[
         2,
         text!("Five replicas, with R = W = 3, are split three to two by a partition."),
     ),
+    asks(
+        "quorums-timed-out",
+        3,
+        text!(
+            "N = 3 and R = W = 2, and x is A. A write of B reached only n1, and its client and n1 \
+             have given it up. The network has healed, and c2 reads at n1."
+        ),
+    ),
 ];
