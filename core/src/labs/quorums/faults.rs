@@ -52,7 +52,7 @@ pub(super) fn bias(profile: &mut FaultProfile, rng: &mut Rng) {
     }
     match rng.between(0, 5) {
         0..=2 => overlap_requests(profile, rng),
-        3 | 4 if is_linearizable && rng.once_in(2) => interrupt_write_backs(profile, rng),
+        3 | 4 if rng.once_in(2) => interrupt_write_backs(profile, rng),
         3 => outlast_requests(profile, rng),
         _ => {}
     }
@@ -96,6 +96,7 @@ fn interrupt_write_backs(profile: &mut FaultProfile, rng: &mut Rng) {
         config.parameters[usize::from(Parameter::Replicas)] = 4;
         config.settings[usize::from(Setting::ReadReplies)] = 3;
         config.settings[usize::from(Setting::WriteAcks)] = 3;
+        config.settings[usize::from(Setting::ReadRepair)] = ReadRepair::Blocking as u64;
     }
     profile.lasts_us = Bounds::new(10 * timeout_us, 15 * timeout_us);
     (profile.gap, profile.steps) = (rng.between(400, 700), rng.between(3_000, 4_000));
