@@ -39,9 +39,10 @@ pub use coverage::Coverage;
 pub use family::{Families, Family};
 pub use profile::USUAL_STEPS;
 pub(crate) use trial::history_failure;
-pub use trial::{Trial, Violation};
+pub use trial::{Outcome, Trial, Violation};
 pub use trouble::Trouble;
 
+use crate::check::{Check, Verdict};
 use crate::lab::machine::Machine;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Lab, LabMonitor, liars};
@@ -122,6 +123,19 @@ impl Drawn {
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {
         trial::first_failure(&self.run).or_else(|| history_failure(&self.trial.config, &self.run))
+    }
+
+    /// Lists the outcome of each check that applies to the run, that of the clients' history last.
+    #[must_use]
+    pub fn outcomes(&self) -> Vec<(Check, Outcome)> {
+        let reports = self.run.monitor.reports(&self.run.world).into_iter();
+        let outcomes = reports.map(|report| match report.verdict {
+            Verdict::Holds => (report.check, Outcome::Holds),
+            Verdict::Fails(failure) => (report.check, Outcome::Fails(failure.moment)),
+            Verdict::AssumptionVoid(_) => (report.check, Outcome::Void),
+            Verdict::NotReached => (report.check, Outcome::NotReached),
+        });
+        outcomes.chain(trial::history_outcome(&self.trial.config, &self.run)).collect()
     }
 
     /// Returns the first disagreement of honest servers, if a server has lied. With too many liars

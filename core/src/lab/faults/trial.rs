@@ -107,14 +107,41 @@ pub(crate) fn history_failure(
     config: &LabConfig,
     run: &Run<Participant<Machine>, LabMonitor>,
 ) -> Option<Violation> {
+    let (check, Outcome::Fails(moment)) = history_outcome(config, run)? else { return None };
+    Some(Violation { check, moment })
+}
+
+/// The verdict of a check in a random run, without its details.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The check holds.
+    Holds,
+    /// The check fails at this moment.
+    Fails(Moment),
+    /// An assumption of the check is violated.
+    Void,
+    /// The run has not decided the check.
+    NotReached,
+}
+
+/// Returns the outcome of the check of the clients' history, if the lab has one. A history that is
+/// not promised to be linearizable is not searched.
+pub(super) fn history_outcome(
+    config: &LabConfig,
+    run: &Run<Participant<Machine>, LabMonitor>,
+) -> Option<(Check, Outcome)> {
     let (seen, histories) = (Seen::of(config, run), config.lab().histories()?);
     let check = config.lab().part().history_check()?;
     if seen.excuse(histories).is_some() {
-        return None;
+        return Some((check, Outcome::Void));
     }
-    let verdict = HistoryJudge::of(histories, seen, BUDGET).finished();
-    let Verdict::NotLinearizable(violation) = verdict else { return None };
-    let Charge { conviction: violation, explained, .. } = histories.charge(seen, &violation);
-    let moment = Moment::before(violation.to + 1);
-    explained.is_none().then_some(Violation { check, moment })
+    let outcome = match HistoryJudge::of(histories, seen, BUDGET).finished() {
+        Verdict::Linearizable => Outcome::Holds,
+        Verdict::Undecided => Outcome::NotReached,
+        Verdict::NotLinearizable(violation) => match histories.charge(seen, &violation) {
+            Charge { explained: Some(_), .. } => Outcome::Void,
+            Charge { conviction, .. } => Outcome::Fails(Moment::before(conviction.to + 1)),
+        },
+    };
+    Some((check, outcome))
 }
