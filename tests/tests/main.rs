@@ -67,6 +67,7 @@ mod moves;
 mod never_met;
 mod odds;
 mod operation_outcome;
+mod outages;
 mod own_code;
 mod paper_5_1;
 mod paper_5_2;

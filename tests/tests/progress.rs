@@ -14,29 +14,11 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use serde_json::Value;
 
-/// The progress checks that promise something other than answers to requests. All others must
-/// notice unanswered requests, and so must those of a new lab.
-const OF_OTHER_WORK: [&str; 13] = [
-    "leader_stays",
-    "change_finished",
-    "all_apply",
-    "deadlock_broken",
-    "dead_freed",
-    "session_kept",
-    "delivered_again",
-    "in_place",
-    "down_found",
-    "living_trusted",
-    "one_view",
-    "sold_is_shipped",
-    "commits_unhindered",
-];
-
-/// Lists the checks of requests that hold.
+/// Lists the progress checks that hold.
 fn holding(session: &Session) -> Vec<&'static str> {
     let reports = session.checks().into_iter().filter(|it| it.verdict == Verdict::Holds);
     let checks = reports.map(|report| report.check).filter(|check| check.kind() == Kind::Within);
-    checks.map(Check::name).filter(|name| !OF_OTHER_WORK.contains(name)).collect()
+    checks.map(Check::name).collect()
 }
 
 fn pass(session: &mut Session, duration_us: u64) {
@@ -89,10 +71,7 @@ fn no_lab_holds_once_its_clients_are_cut_off_for_good() {
             session.act(Choice::Cut { from, to, both_ways: true });
         }
         pass(&mut session, 120 * SECOND_US);
-        // In a lab of layers, a request that is stuck in one layer never reaches the others.
-        let mut after = holding(&session);
-        after.retain(|name| Check::named(name).is_some_and(|it| !lab.layers().contains(&it.lab())));
-        assert_eq!(after, [""; 0], "{lab:?}, where {before:?} held");
+        assert_eq!(holding(&session), [""; 0], "{lab:?}, where {before:?} held");
     }
 }
 
@@ -181,9 +160,10 @@ fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
             pass(&mut session, 60 * SECOND_US);
             if let Some(stuck) = waiting(&session).iter().find(|it| before.contains(it)) {
                 stuck_runs += 1;
-                // The lock table's Raft cluster may be well while a client cannot reach it.
+                // The lock table and its cluster may serve others while one client is cut off.
                 let mut held = holding(&session);
                 held.retain(|name| !matches!(Check::named(name), Some(Check::Raft(_))));
+                held.retain(|name| *name != "deadlock_broken");
                 assert_eq!(held, [""; 0], "{lab:?}, seed {seed}, {stuck}");
             }
         }
@@ -202,7 +182,7 @@ fn detectors_do_not_hold_while_a_partition_keeps_their_opinions_wrong() {
     };
     let (lasting, healed) = (run(split), run(&format!("{split}, {{ at: '50s', heal: 'all' }}")));
     assert_eq!(verdict(&lasting, "living_trusted"), "nodes_failed");
-    assert_eq!(verdict(&lasting, "down_found"), "holds");
+    assert_eq!(verdict(&lasting, "down_found"), "nodes_failed");
     assert_eq!(verdict(&healed, "living_trusted"), "holds");
 }
 
@@ -331,4 +311,35 @@ fn a_sold_order_that_became_a_dead_letter_is_not_shipped() {
             {{ at: '1s', {order} }}, {{ at: '10s', crash: 'post' }}, {{ at: '11s', {order} }}] }}"
     ));
     assert_eq!(verdict(&session, "sold_is_shipped"), "dead_letter");
+}
+
+#[test]
+fn raft_does_not_hold_after_a_long_time_of_failed_elections() {
+    let session = played(include_str!("../cases/answers/raft-leaderless-for-long.json"));
+    assert_eq!(verdict(&session, "liveness"), "network_slow");
+    assert_eq!(holding(&session), [""; 0]);
+}
+
+#[test]
+fn a_cluster_that_keeps_its_leader_holds_under_a_fault_that_is_not_judged() {
+    for fault in ["cut: ['n2', 'n3'], one_way: true", "network: { loss: 0.02 }"] {
+        let session = played(&format!(
+            "{{ lockstep: 1, lab: 'raft', until: '30s', config: {{ servers: 3 }},
+                choices: [{{ at: '0ms', timeout: 'n1' }}, {{ at: '5s', {fault} }}] }}"
+        ));
+        assert_eq!(verdict(&session, "liveness"), "holds", "{fault}");
+    }
+}
+
+#[test]
+fn an_answer_under_a_fault_that_is_not_judged_shows_that_the_service_is_there() {
+    let run = |request: &str| {
+        played(&format!(
+            "{{ lockstep: 1, lab: 'pbft', until: '60s', choices: [
+                {{ at: '1s', client: 'c1', put: ['x', 'A'] }},
+                {{ at: '5s', cut: ['n3', 'n4'], one_way: true }}, {request}] }}"
+        ))
+    };
+    assert_eq!(verdict(&run(""), "requests_served"), "nodes_failed");
+    assert_eq!(verdict(&run("{ at: '6s', client: 'c1', get: 'x' }"), "requests_served"), "holds");
 }

@@ -213,6 +213,19 @@ fn the_deadline_does_not_apply_beyond_its_promise() {
 }
 
 #[test]
+fn longer_timeouts_extend_the_deadline() {
+    let choices = [act(720, "crash", "n2"), order(800, "book")];
+    let slow = "features: { cache_lease: '3s', grace: '4s', credit: 2 }";
+    let session = sound(&format!("config: {{ {slow} }},"), &choices, 20_000);
+    assert_eq!(verdict(&session, "shipped_in_time"), Verdict::Holds);
+
+    let broken =
+        played(&format!("config: {{ {slow}, bugs: ['home_never_moves'] }},"), &choices, 20_000);
+    let Verdict::Fails(failure) = verdict(&broken, "shipped_in_time") else { panic!("it fails") };
+    assert_eq!((failure.moment.time_us / 1_000 - 800) / 100, 3 * DEADLINE_MS / 100);
+}
+
+#[test]
 fn caches_are_held_to_their_promise_while_a_machine_stays_down() {
     let choices = [price(500, "n1", 99), act(720, "crash", "n1"), order(800, "book")];
     assert_eq!(verdict(&sound("", &choices, 20_000), "dead_given_up"), Verdict::Holds);

@@ -29,6 +29,29 @@ impl Overdue {
     }
 }
 
+/// The time for which a protocol has been without its service, or has not shown that it works
+/// under a fault that its checks do not judge.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Outage(Option<Overdue>);
+
+impl Outage {
+    /// Begins or continues the outage if `is_out`, and ends it otherwise. Keeps the last `cause`.
+    pub(crate) fn record(&mut self, is_out: bool, cause: Option<Assumption>, now_us: u64) {
+        let before = self.0.unwrap_or(Overdue { since_us: now_us, cause });
+        self.0 = is_out.then_some(Overdue { cause: cause.or(before.cause), ..before });
+    }
+
+    /// Ends the outage, because the protocol has done some work under the present faults.
+    pub(crate) const fn end(&mut self) {
+        self.0 = None;
+    }
+
+    /// Returns the outage if it has lasted for longer than `bound_us`.
+    pub(crate) fn overdue(&self, bound_us: u64, now_us: u64) -> Option<Overdue> {
+        self.0.filter(|outage| now_us.saturating_sub(outage.since_us) > bound_us)
+    }
+}
+
 /// Lists all nodes of a world.
 pub(crate) fn all_nodes<P: Process>(world: &World<P>) -> NodeSet {
     (0..).map(NodeId).take(world.nodes().len()).collect()

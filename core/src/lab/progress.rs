@@ -1,15 +1,26 @@
-//! The rule that all progress checks share: a run with overdue work does not pass.
+//! The rule that all progress checks share: a verdict describes the end of the run.
 //!
 //! A check judges the periods in which its assumptions hold. On its own it would go on holding
 //! through a fault that never ends, on the strength of an earlier period. So each monitor also
-//! names the work that is [overdue](Overdue) at the moment of a verdict, and the verdict then names
-//! the fault that explains it. This rule never makes a check fail.
+//! names what is [overdue](Overdue) at the moment of a verdict: work that has waited for long, or
+//! a long [outage](crate::check::outage::Outage), in which nobody needs to wait. The verdict then
+//! names the fault that explains it. This rule never makes a check fail.
 
-use super::Node;
+use super::{Lab, Node};
 use crate::check::outage::{any_fault, blocking_fault};
-use crate::check::{Assumption, Overdue, Verdict, Void};
+use crate::check::{Assumption, Check, Kind, Overdue, Verdict, Void};
 use crate::raft::client::Outcome;
 use crate::sim::world::World;
+
+/// Tells whether overdue work of the check `other` keeps `check` from holding in a run of `lab`.
+///
+/// A protocol's progress checks hold only together. None holds while the lab's own protocol or its
+/// Raft cluster is out of service. Other layers do not affect each other: a detector's wrong
+/// opinion says nothing about the shop's orders.
+pub(super) fn depends_on(check: Check, other: Check, lab: Lab) -> bool {
+    other.kind() == Kind::Within
+        && (matches!(other, Check::Raft(_)) || other.lab() == lab || other.lab() == check.lab())
+}
 
 /// The faults of a run, as far as they can explain overdue work.
 #[derive(Clone, Copy, Debug, Default)]
@@ -73,4 +84,16 @@ pub(super) fn unserved_client(
         }
         None
     })
+}
+
+/// Returns the time of the last answer to a client of the store, if there was one after `since_us`.
+pub(super) fn last_answer_us(world: &World<Node>, since_us: u64) -> Option<u64> {
+    let clients = world.nodes().iter().filter_map(|node| node.process.client());
+    let answers = clients.filter_map(|client| {
+        let record = client.record();
+        let backwards = (0..record.len()).rev().filter_map(|index| record.get(index));
+        let mut recent = backwards.take_while(|it| it.completed_us.is_none_or(|us| us > since_us));
+        recent.find(|it| matches!(it.outcome, Outcome::Ok(_)))?.completed_us
+    });
+    answers.max()
 }

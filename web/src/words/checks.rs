@@ -232,7 +232,7 @@ impl Language {
                 tr!(self, "The queue gave up on a message after too many deliveries.")
             }
             Assumption::SettingsChanged => {
-                tr!(self, "This check applies only with the default settings.")
+                tr!(self, "This check applies only with settings close to the defaults.")
             }
             Assumption::TooManyFaults => {
                 tr!(self, "There were more faults than this check allows.")

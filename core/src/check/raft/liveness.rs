@@ -96,8 +96,8 @@ pub(super) struct Liveness {
     silences: Silences,
     /// The members whose disk hangs, and that have not written since.
     about_to_stall: NodeSet,
-    /// The time at which the working members stopped being a majority. `None` while they are one.
-    no_majority_since_us: Option<u64>,
+    /// Whether too few members can work together.
+    lacks_majority: bool,
     /// The broken assumption about clocks, network, disks and timeouts, if any.
     obstacle: Option<Assumption>,
 }
@@ -114,17 +114,14 @@ impl Liveness {
             suffices: false,
             silences: Silences::default(),
             about_to_stall: NodeSet::EMPTY,
-            no_majority_since_us: None,
+            lacks_majority: false,
             obstacle: None,
         }
     }
 
-    pub(super) const fn no_majority_since_us(&self) -> Option<u64> {
-        self.no_majority_since_us
-    }
-
+    /// Returns the broken assumption that can keep the cluster from working, if any.
     pub(super) const fn obstacle(&self) -> Option<Assumption> {
-        self.obstacle
+        if self.lacks_majority { Some(Assumption::TooManyFaults) } else { self.obstacle }
     }
 
     /// Tells whether a node has just made its first write to a hung disk, which makes it absent.
@@ -178,8 +175,7 @@ impl Liveness {
             working.unwrap_or_else(|| all.iter().filter(|id| world.node(*id).up).collect());
         let (absent, stalled) = (all.minus(members), outage::stalled(world, all));
         self.about_to_stall = outage::hung(world, all).minus(stalled);
-        let since_us = self.no_majority_since_us.unwrap_or(world.now_us());
-        self.no_majority_since_us = (!configuration.reached(members)).then_some(since_us);
+        self.lacks_majority = !configuration.reached(members);
         let settings = settings(world);
         // Timed heartbeats do not wait for the disk, so a stalled leader can keep its followers.
         let is_heard = circumstances.features.tuned_timeouts && !stalled.is_empty();
@@ -451,7 +447,8 @@ pub(super) fn leader_of<S: StateMachine>(
     leads.filter(|server| watched.contains(server.id())).max_by_key(|server| server.current_term())
 }
 
-fn follows<S: StateMachine>(
+/// Tells whether `member` is `leader`, or follows it in its term.
+pub(super) fn follows<S: StateMachine>(
     world: &World<Participant<S>>,
     member: NodeId,
     leader: &Server<S>,

@@ -13,6 +13,7 @@
 //! - `office`: the duties of a leader.
 //! - `changes`: that a membership change yields the requested members.
 //! - `tuning`: that election timeouts, if tuned to the network, follow the measured round trips.
+//! - `service`: the time without a working leader, under any faults.
 //! - `hearing`: a record of the messages that each server has received.
 //! - `entries`: every entry that was ever stored, including compacted ones.
 //! - `honest`: the logs and applied entries of honest servers, once some server has lied.
@@ -35,6 +36,7 @@ mod monitor;
 mod office;
 mod reads;
 mod seen;
+mod service;
 mod settled;
 mod terms;
 pub(crate) mod tuning;

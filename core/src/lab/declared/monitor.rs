@@ -7,10 +7,11 @@ use super::config::own;
 use super::timing::Timing;
 use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report, Value, View, store};
 use crate::check::findings::Findings;
+use crate::check::outage::{Outage, all_nodes, hung};
 use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
-use crate::lab::progress::unserved_client;
+use crate::lab::progress::{last_answer_us, unserved_client};
 use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names, Node};
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
@@ -29,6 +30,9 @@ pub(super) struct Monitor<P: Protocol> {
     progress: Progress,
     /// The time after which unfinished work is overdue.
     patience_us: u64,
+    /// The time under faults that the checks do not judge. `None` in a run without the store,
+    /// whose work ends when its requests are done.
+    outage: Option<Outage>,
 }
 
 /// Returns the checker of a run, if the run's protocol is `P`.
@@ -45,7 +49,28 @@ impl<P: Protocol> Monitor<P> {
             findings: Findings::default(),
             progress: Progress::default(),
             patience_us: OVERDUE_TIMEOUTS * P::MANIFEST.longest_timeout_us(own(config)),
+            outage: config.asks_store().then(Outage::default),
         }
+    }
+
+    /// Records whether the checks judge the run under its present faults.
+    #[cold]
+    fn survey(&mut self, world: &World<Node>) {
+        let cause = self.checker.obstacle(&self.observed(world));
+        // A disk that hangs stops its server only at the next write.
+        let will_stall = !hung(world, all_nodes(world)).minus(self.timing.stopped).is_empty();
+        let is_out = cause.is_some() || will_stall || self.timing.fault_free_since_us.is_none();
+        if let Some(outage) = &mut self.outage {
+            outage.record(is_out, cause, world.now_us());
+        }
+    }
+
+    /// Returns the outage if it is overdue, and no client has been answered since the last fault.
+    fn overdue_outage(&self, world: &World<Node>) -> Option<Overdue> {
+        let (now_us, changed_us) = (world.now_us(), self.timing.changed_us);
+        let overdue = self.outage?.overdue(self.patience_us, now_us)?;
+        let since_us = changed_us.min(now_us - self.patience_us);
+        last_answer_us(world, since_us).is_none().then_some(overdue)
     }
 
     const fn observed<'a>(&'a self, world: &'a World<Node>) -> Observed<'a, P> {
@@ -105,11 +130,14 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
 
     fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
         let Self { checker, timing, findings, progress, .. } = self;
-        timing.observe(world);
+        let has_changed = timing.observe(world);
         progress.is_settling = false;
         let mut report = Report { manifest: P::MANIFEST, world, timing, findings, progress };
         let (timing, stepped) = (&*timing, stepped.node);
         checker.observe(&Observed { world, timing, stepped, protocol: PhantomData }, &mut report);
+        if has_changed {
+            self.survey(world);
+        }
     }
 
     fn verdict(&self, check: Check) -> Verdict {
@@ -129,8 +157,10 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         let (bound_us, changed_us) = (self.patience_us, self.timing.changed_us);
         let overdue = since_us
             .and_then(|since_us| Overdue::after(since_us, bound_us, world.now_us()))
-            .or_else(|| unserved_client(world, bound_us, changed_us, without_quorum))?;
-        Some(Overdue { cause: self.checker.cause_of_wait(index, &observed).or(cause), ..overdue })
+            .or_else(|| unserved_client(world, bound_us, changed_us, without_quorum))
+            .or_else(|| self.overdue_outage(world))?;
+        let cause = self.checker.cause_of_wait(index, &observed).or(cause).or(overdue.cause);
+        Some(Overdue { cause, ..overdue })
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

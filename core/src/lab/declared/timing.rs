@@ -70,11 +70,14 @@ impl Timing {
     }
 
     /// Surveys the world at the start of the run, after an intervention, and when a replica stalls.
-    pub(super) fn observe(&mut self, world: &World<Node>) {
-        if !self.is_surveyed || self.about_to_stall.iter().any(|id| world.node(id).disk.is_behind())
-        {
+    /// Tells whether it has done so.
+    pub(super) fn observe(&mut self, world: &World<Node>) -> bool {
+        let has_stalled = || self.about_to_stall.iter().any(|id| world.node(id).disk.is_behind());
+        let is_due = !self.is_surveyed || has_stalled();
+        if is_due {
             self.survey(world);
         }
+        is_due
     }
 
     #[cold]

@@ -31,6 +31,8 @@ pub enum Apart {
     Double = 85,
     /// Whether a run has the default settings.
     DefaultSettings = 95,
+    /// Whether a run has settings close to the defaults, and which.
+    CloseSettings = 130,
     /// Whether disks are slower than the protocol's timeouts, and by how much.
     SlowDisks = 96,
     /// The frequency of lies, if the user asks for liars.

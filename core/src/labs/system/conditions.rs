@@ -1,15 +1,71 @@
 //! The assumptions of `shipped_in_time` that follow from the configuration and the choices.
 
-use super::config::{own, own_mut};
+use super::checks::DEADLINE_US;
+use super::config::{SystemConfig, own, own_mut};
 use crate::check::Assumption;
 use crate::lab::Choice;
 use crate::lab::LabConfig;
 use crate::lab::machine::Ask;
 use crate::labs::locks::protocol::payload::Order;
+use crate::registry::OwnConfig;
 use crate::sim::disk::DiskSpeed;
 
+/// The shortest of the [`timeouts`] for which the guarantee is made, in percent of their defaults.
+pub(super) const MIN_PERCENT: [u64; 6] = [100, 100, 100, 50, 50, 50];
+
+/// Lists the timeouts that an order may have to wait for after a fault: the longest election
+/// timeout, the client's request timeout, the visibility timeout, the leases of the locks and of
+/// the cache, and the keeper's grace period.
+pub(super) const fn timeouts(config: &mut LabConfig) -> [&mut u64; 6] {
+    let LabConfig { election_max_us, request_timeout_us, own: OwnConfig::System(system), .. } =
+        config
+    else {
+        panic!("it is the whole system")
+    };
+    let SystemConfig { locks, cache, queue, .. } = &mut **system;
+    [
+        election_max_us,
+        request_timeout_us,
+        &mut queue.features.visibility_us,
+        &mut locks.features.lease_us,
+        &mut cache.features.lease_us,
+        &mut queue.features.grace_us,
+    ]
+}
+
+/// Returns the time within which an order must be shipped, or `None` if the settings promise
+/// nothing. Recovery is a sequence of timeouts, so it slows down by at most their largest factor.
+pub(super) fn deadline_us(config: &LabConfig) -> Option<u64> {
+    let (mut given, mut default) = (config.clone(), LabConfig::of_system());
+    let mut deadline_us = DEADLINE_US;
+    let pairs = timeouts(&mut given).into_iter().zip(timeouts(&mut default));
+    for ((given_us, default_us), min_percent) in pairs.zip(MIN_PERCENT) {
+        if *given_us * 100 < *default_us * min_percent {
+            return None;
+        }
+        deadline_us = deadline_us.max(DEADLINE_US * *given_us / *default_us);
+        *given_us = *default_us;
+    }
+    reset_harmless(&mut given, &default);
+    has_default_settings(&given).then_some(deadline_us)
+}
+
+/// Resets the settings that change how an order is served, but not how long recovery takes.
+const fn reset_harmless(config: &mut LabConfig, default: &LabConfig) {
+    config.features.snapshot_every = default.features.snapshot_every;
+    config.features.pipeline = default.features.pipeline;
+    let (SystemConfig { locks, cache, queue, .. }, default) = (own_mut(config), own(default));
+    locks.features.victim = default.locks.features.victim;
+    locks.features.overtaking = default.locks.features.overtaking;
+    cache.features.exclusive = default.cache.features.exclusive;
+    queue.features.points = default.queue.features.points;
+    queue.features.extending = default.queue.features.extending;
+    queue.features.ordered = default.queue.features.ordered;
+    queue.features.credit = default.queue.features.credit;
+}
+
 /// Tells whether `config` has the default settings. Ignores size, goods, workload and bugs.
-pub(super) fn has_default_settings(config: &LabConfig) -> bool {
+pub(crate) fn has_default_settings(config: &LabConfig) -> bool {
     let (given, load_us, rules) = (own(config), config.load_us, config.rules);
     let mut default =
         LabConfig { load_us, rules, bugs: config.bugs.clone(), ..LabConfig::of_system() };

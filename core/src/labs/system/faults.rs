@@ -5,7 +5,8 @@
 //! If a layer's bug is planted, that layer leads.
 
 use super::LAYERS;
-use super::config::{MAX_LINES, Size, own, own_mut};
+use super::conditions::{MIN_PERCENT, timeouts};
+use super::config::{MAX_LINES, Size, SystemConfig, own, own_mut};
 use crate::check::MAX_DRIFT_PPM;
 use crate::lab::LabConfig;
 use crate::lab::faults::{
@@ -20,6 +21,7 @@ use crate::labs::cache::protocol::note::Note as CacheNote;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::system::protocol::note::Note;
 use crate::labs::system::protocol::rules::{Bug, Features, Setting};
 use crate::registry::OwnConfig;
@@ -74,8 +76,12 @@ impl FaultModel for SystemFaults {
         let mut profile = draw(rng, demand);
         add_shop(&mut profile, rng, demand);
         let by_default = rng.apart(Apart::DefaultSettings).once_in(8);
-        if by_default && demand.bug.is_none() {
+        let mut close = rng.apart(Apart::CloseSettings);
+        if demand.bug.is_none() && (by_default || close.once_in(3)) {
             use_default_settings(&mut profile, rng);
+            if !by_default {
+                vary_settings(&mut profile.config, &mut close);
+            }
         }
         if let Some(AnyBug::Shop(bug)) = demand.bug {
             bias_towards(bug, &mut profile, rng);
@@ -284,6 +290,26 @@ fn use_default_settings(profile: &mut FaultProfile, rng: &mut Rng) {
     (profile.steps, profile.gap) = (16_000, rng.scale(400, 4_000));
     (profile.fault_free, profile.only_reads) = (false, false);
     profile.lasts_us = Bounds::new(10 * MILLISECOND_US, 4_000 * MILLISECOND_US);
+}
+
+/// Varies the default settings, as far as `shipped_in_time` still applies.
+fn vary_settings(config: &mut LabConfig, rng: &mut Rng) {
+    for (timeout_us, min_percent) in timeouts(config).into_iter().zip(MIN_PERCENT) {
+        if rng.once_in(2) {
+            let varied_us = *timeout_us * rng.between(min_percent, 200) / 100;
+            *timeout_us = varied_us / MILLISECOND_US * MILLISECOND_US;
+        }
+    }
+    config.features.snapshot_every = rng.pick(&[0, 0, 8, 50]);
+    config.features.pipeline = rng.between(1, 4);
+    let SystemConfig { locks, cache, queue, .. } = own_mut(config);
+    locks.features.victim = rng.pick(&Victim::ALL);
+    locks.features.overtaking = rng.once_in(2);
+    cache.features.exclusive = rng.once_in(2);
+    queue.features.points = rng.pick(&[1, 4, 16, 64]);
+    queue.features.extending = rng.once_in(2);
+    queue.features.ordered = rng.once_in(2);
+    queue.features.credit = rng.pick(&[1, 2, 8]);
 }
 
 /// Biases a fault profile so that `bug`, a bug of the shop, is likely to show.

@@ -17,7 +17,7 @@
 
 mod answers;
 pub mod checks;
-mod conditions;
+pub(crate) mod conditions;
 pub mod config;
 mod faults;
 mod history;

@@ -3,7 +3,7 @@
 
 use std::any::Any;
 
-use super::conditions::{has_default_settings, taken_by};
+use super::conditions::{deadline_us, taken_by};
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers, Turns};
 use super::timing::Timings;
@@ -56,8 +56,9 @@ impl SystemMonitor {
             cache.checks.use_store(store, &own.first_memory());
         }
         let mut shop = ShopMonitor::new(NodeId(size.machines + size.workers), size.shops, pieces);
-        if !has_default_settings(config) {
-            shop.lacks(ShopCheck::ShippedInTime, Assumption::SettingsChanged);
+        match deadline_us(config) {
+            Some(within_us) => shop.set_deadline(within_us),
+            None => shop.lacks(ShopCheck::ShippedInTime, Assumption::SettingsChanged),
         }
         let first_ring = Layers::new(config, NodeId(0)).queue.setup().first_ring();
         first_ring.outside.iter().for_each(|broker| shop.foresee_removal(broker));
@@ -223,8 +224,11 @@ impl OwnMonitor for SystemMonitor {
     }
 
     fn overdue(&self, check: Check, world: &World<Node>) -> Option<crate::check::Overdue> {
-        if check == Check::Shop(ShopCheck::SoldIsShipped) {
-            return self.shop.overdue(&self.queue, world.now_us());
+        if matches!(check, Check::Shop(_)) {
+            let running = self.names.nodes().filter(|(node, _)| world.node(*node).runs());
+            let open = running.filter_map(|(node, _)| layers(world, node).till()?.open());
+            let open_us = open.map(|order| order.began_us).min();
+            return self.shop.overdue(&self.queue, open_us, world.now_us());
         }
         self.all().into_iter().find_map(|layer| layer.overdue(check, world))
     }

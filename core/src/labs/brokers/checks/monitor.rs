@@ -25,6 +25,7 @@ use keeping::Keeping;
 use lending::{Acknowledged, Lender};
 
 use crate::check::findings::Findings;
+use crate::check::outage::{Outage, all_nodes, hung};
 use crate::check::{Assumption, Failure, MAX_DRIFT_PPM, Now, Verdict};
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::checks::backlog::{Backlog, Tracked};
@@ -183,6 +184,8 @@ pub struct BrokerMonitor {
     /// Whether the run follows the old rule that timed-out deliveries use no credit.
     lends_to_silent: bool,
     fault_free: FaultFree,
+    /// The time under faults that the progress checks do not judge, without a put being answered.
+    outage: Outage,
     /// The backlog at the last inspection. An intervention or a ring change discards it.
     tracked: Option<Tracked>,
     reviews: u64,
@@ -238,6 +241,7 @@ impl Default for BrokerMonitor {
             trusts_old_rings: false,
             lends_to_silent: false,
             fault_free: FaultFree::default(),
+            outage: Outage::default(),
             tracked: None,
             reviews: 0,
             surveyed: None,
@@ -426,6 +430,9 @@ impl BrokerMonitor {
         if !is_fault_free || !self.fault_free.is_fault_free() {
             self.unrest_us = world.now_us();
         }
+        // A hung disk, or a ring without brokers, ends no fault-free period.
+        let is_stuck = !hung(world, all_nodes(world)).is_empty() || !brokers().any(|it| it.up);
+        self.outage.record(!is_fault_free || is_stuck, self.fault_free.disturbance, world.now_us());
         let sync_us = world.max_sync_us();
         // A change that has waited for a slow disk cannot be held to the time of a faster one.
         if sync_us < self.fault_free.sync_us {

@@ -11,7 +11,8 @@ use super::progress::Progress;
 use super::record::{CacheRecord, HomeRecord, LineRecord};
 use super::{CacheCheck, Findings};
 use crate::check::findings::Place;
-use crate::check::{Assumption, Failure, Now, Verdict};
+use crate::check::outage::Outage;
+use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
 use crate::labs::cache::protocol::address::{Address, Line, Word, Words};
 use crate::labs::cache::protocol::assignment::Assignment;
 use crate::labs::cache::protocol::node::{CacheNode, LinkLayer, Node};
@@ -76,6 +77,8 @@ pub struct CacheMonitor {
     progress: Progress,
     /// The progress check for periods in which caches are down.
     progress_without: Progress,
+    /// The time under faults that neither progress check judges, without a miss being served.
+    outage: Outage,
     /// The number of copies that a cache may hold. Under `OldRule::SettingsUnheard`, the largest
     /// capacity so far.
     capacity: u8,
@@ -112,6 +115,7 @@ impl CacheMonitor {
             missing: Missing::default(),
             progress: Progress::default(),
             progress_without: Progress::default(),
+            outage: Outage::default(),
             capacity: u8::MAX,
             forsaken: None,
             surveyed_us: 0,
@@ -144,10 +148,11 @@ impl CacheMonitor {
         &self.lines[line.index()].words
     }
 
-    /// Returns the oldest operation of a cache that is up, if it is overdue.
-    pub(crate) fn overdue(&self, now_us: u64) -> Option<crate::check::Overdue> {
-        let since_us = self.waits.iter().flatten().min()?;
-        crate::check::Overdue::after(*since_us, self.progress.bound_us(), now_us)
+    /// Returns the oldest operation of a cache that is up, or else the outage, if it is overdue.
+    pub(crate) fn overdue(&self, now_us: u64) -> Option<Overdue> {
+        let (oldest_us, bound_us) = (self.waits.iter().flatten().min(), self.progress.bound_us());
+        let operation = oldest_us.and_then(|since_us| Overdue::after(*since_us, bound_us, now_us));
+        operation.or_else(|| self.outage.overdue(bound_us, now_us))
     }
 
     /// Lists the failed checks, each with its first failure.
@@ -324,6 +329,9 @@ impl CacheMonitor {
             now_us,
             caches,
         );
+        let is_judged = self.progress.is_fault_free() || self.progress_without.is_fault_free();
+        let cause = circumstances.hurries().then_some(Assumption::LeasesShort);
+        self.outage.record(!is_judged, cause, now_us);
         self.changed = true;
     }
 
@@ -448,6 +456,9 @@ impl CacheMonitor {
         }
         self.progress.answered();
         self.progress_without.answered();
+        if !operated.hit {
+            self.outage.end();
+        }
         if operated.operation.address().is_some() && self.circumstances.leases() {
             self.check_lease(look, operated.operation.line());
         }

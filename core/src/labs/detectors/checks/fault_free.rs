@@ -34,7 +34,7 @@ pub(super) struct FaultFree {
     pub(super) is_passable: bool,
     /// The time at which the fault-free period is long enough to be checked.
     pub(super) due_us: u64,
-    /// The time of the last intervention.
+    /// The time of the first intervention since the last check.
     changed_us: u64,
     /// The time that the detectors would need to agree with the facts, if there were no fault.
     span_us: u64,
@@ -114,7 +114,7 @@ impl FaultFree {
             is_fault_free,
             is_passable,
             due_us,
-            changed_us: world.now_us(),
+            changed_us: if last.due_us == u64::MAX { world.now_us() } else { last.changed_us },
             span_us,
             is_slow,
             stalls,
@@ -123,8 +123,7 @@ impl FaultFree {
         }
     }
 
-    /// Returns how long a wrong opinion has lasted, if the world has been unchanged for a whole
-    /// span and that time has not been checked.
+    /// Returns the time for which no opinion has been checked, if that is longer than a span.
     pub(super) fn overdue(&self, now_us: u64) -> Option<Overdue> {
         let overdue = Overdue::after(self.changed_us, self.span_us, now_us)?;
         let cause = self.is_slow.then_some(Assumption::NetworkSlow);

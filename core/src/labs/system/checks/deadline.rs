@@ -2,7 +2,8 @@
 //!
 //! A *plain* order locks an item, reads its price, sells it and sends the message. It must be
 //! shipped or refused as sold out within [`DEADLINE_US`] of its start or of the last fault,
-//! whichever is later. The guarantee needs the default settings, and is suspended while
+//! whichever is later. Longer timeouts extend the deadline. The guarantee needs settings close to
+//! the defaults, and is suspended while
 //!
 //! - more than a minority of the machines is stopped, or any other node;
 //! - two of the remaining nodes have no route, not even a [detour](crate::sim::detour);
@@ -11,6 +12,7 @@
 //! An order that misses its deadline meanwhile makes the check void, with that reason.
 
 use super::{ShopCheck, ShopMonitor};
+use crate::check::outage::hung;
 use crate::check::{Assumption, Now};
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::cache::protocol::processor::Processor;
@@ -24,7 +26,7 @@ use crate::sim::shared_map::{SharedMap, SharedSet};
 use crate::sim::time::SECOND_US;
 use crate::sim::world::World;
 
-/// The time within which an order must be shipped, in microseconds.
+/// The time within which an order must be shipped under the default settings, in microseconds.
 pub const DEADLINE_US: u64 = 5 * SECOND_US;
 /// The maximum number of sold orders that may wait ahead of an order for the deadline to apply to
 /// it.
@@ -35,6 +37,8 @@ const CHECK: ShopCheck = ShopCheck::ShippedInTime;
 /// The orders that have a deadline, and the conditions of the guarantee.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Deadlines {
+    /// The time by which this run's settings extend [`DEADLINE_US`].
+    extension_us: u64,
     /// The plain orders that are not shipped yet, each with the time of its start.
     open: SharedMap<OrderId, u64>,
     /// The open orders that were sold behind a backlog.
@@ -54,10 +58,19 @@ pub(super) struct Deadlines {
 }
 
 impl Deadlines {
+    /// Returns the time within which an order must be shipped.
+    pub(super) const fn within_us(&self) -> u64 {
+        DEADLINE_US + self.extension_us
+    }
+
+    /// Returns the reason why the guarantee applies to no order now, if any.
+    pub(super) fn hindrance(&self) -> Option<Assumption> {
+        self.suspended_by.or((!self.busy.is_empty()).then_some(Assumption::OtherWork))
+    }
+
     /// Returns the reason why the guarantee does not apply to `order` now, if any.
     fn exemption(&self, order: OrderId) -> Option<Assumption> {
-        let has_other_work = !self.busy.is_empty() || self.queued.contains(&order);
-        self.suspended_by.or(has_other_work.then_some(Assumption::OtherWork))
+        self.hindrance().or(self.queued.contains(&order).then_some(Assumption::OtherWork))
     }
 
     /// Records that `order` waits behind a backlog.
@@ -97,6 +110,11 @@ pub(super) fn is_plain(script: &Script) -> bool {
 }
 
 impl ShopMonitor {
+    /// Sets the time within which an order must be shipped. It is at least [`DEADLINE_US`].
+    pub(crate) const fn set_deadline(&mut self, within_us: u64) {
+        self.deadlines.extension_us = within_us.saturating_sub(DEADLINE_US);
+    }
+
     /// Records which nodes have failed after an intervention. The first `machines` are machines.
     pub fn survey_faults<P: Process>(&mut self, world: &World<P>, machines: u8) {
         let all = NodeSet::first(u8::try_from(world.nodes().len()).expect("there are few nodes"));
@@ -123,6 +141,9 @@ impl ShopMonitor {
         let since_us = delayed.map(|it| it.due_us).fold(world.now_us().max(late_us), u64::max);
         (self.deadlines.stopped, self.deadlines.suspended_by) = (stopped, suspended_by);
         self.deadlines.since_us = since_us;
+        let hangs = (!hung(world, all).is_empty()).then_some(Assumption::DisksSlow);
+        let hindrance = suspended_by.or(hangs);
+        self.outage.record(hindrance.is_some(), hindrance, world.now_us());
         if let Some(assumption) = suspended_by {
             self.findings.void(CHECK, assumption);
         }
@@ -153,9 +174,9 @@ impl ShopMonitor {
         if now_us <= self.deadlines.next_us {
             return;
         }
-        self.deadlines.next_us = now_us + DEADLINE_US;
+        self.deadlines.next_us = now_us + self.deadlines.within_us();
         for (&order, began_us) in self.deadlines.open.clone().iter() {
-            let due_us = self.deadlines.since_us.max(*began_us) + DEADLINE_US;
+            let due_us = self.deadlines.since_us.max(*began_us) + self.deadlines.within_us();
             if now_us <= due_us {
                 self.deadlines.next_us = self.deadlines.next_us.min(due_us);
                 continue;

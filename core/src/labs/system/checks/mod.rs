@@ -36,8 +36,8 @@ pub enum ShopCheck {
     PriceWasTrue,
     /// After a fault-free period, each order sold before it is shipped or still waits in the queue.
     SoldIsShipped,
-    /// With the default settings, an order is shipped within 5 s although a minority of the
-    /// machines is stopped.
+    /// An order is shipped within 5 s although a minority of the machines is stopped. Longer
+    /// timeouts extend the deadline.
     ShippedInTime,
     /// An order ends as sold out only if no piece was left and the order itself got none.
     SoldOutWasTrue,

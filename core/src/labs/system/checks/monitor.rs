@@ -1,11 +1,12 @@
 //! The shop's monitor. It reads the new entries of each record, and tracks each order's outcome.
 
 use super::ShopCheck;
-use super::deadline::{DEADLINE_US, Deadlines, MAX_BACKLOG};
+use super::deadline::{Deadlines, MAX_BACKLOG};
 use super::joins::Removals;
 use super::orders::Counter;
 use super::prices::Prices;
 use crate::check::findings::Findings;
+use crate::check::outage::Outage;
 use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
@@ -49,6 +50,10 @@ pub struct ShopMonitor {
     outcomes: SharedMap<OrderId, OrderOutcome>,
     /// The orders that are sold but not shipped, each with the time of its sale in microseconds.
     owed: SharedMap<OrderId, u64>,
+    /// The time of the last parcel, in microseconds.
+    shipped_us: u64,
+    /// The time under faults that the shop need not survive, without a parcel.
+    pub(super) outage: Outage,
     /// The number of entries read from the vault's record. `parcels` and `quotes` count the same
     /// for the post and for each till.
     accesses: usize,
@@ -164,6 +169,8 @@ impl ShopMonitor {
             self.outcomes.insert(*order, OrderOutcome { parcels: before.parcels + 1, ..before });
             self.owed.remove(order);
             self.deadlines.ship(*order);
+            self.shipped_us = now.moment.time_us;
+            self.outage.end();
             if before.sales == 0 {
                 self.fail(ShopCheck::ShippedWasSold, vec![node], now);
             }
@@ -216,10 +223,29 @@ impl ShopMonitor {
             (now.moment.time_us, queue.fault_free_due_us());
     }
 
+    /// Returns the shop's overdue work or outage, if any. `open_us` is the start of the oldest
+    /// order that a running shop is working on.
+    pub(crate) fn overdue(
+        &self,
+        queue: &BrokerMonitor,
+        open_us: Option<u64>,
+        now_us: u64,
+    ) -> Option<Overdue> {
+        let bound_us = 2 * self.deadlines.within_us();
+        // Under load an order may wait for long, but parcels keep leaving.
+        let unshipped = || {
+            now_us.checked_sub(self.shipped_us + bound_us)?;
+            let since_us = self.owed.iter().map(|(_, sold_us)| *sold_us).chain(open_us).min()?;
+            let overdue = Overdue::after(since_us, bound_us, now_us)?;
+            Some(Overdue { cause: self.deadlines.hindrance(), ..overdue })
+        };
+        let lost = self.lost_order(queue, bound_us, now_us);
+        lost.or_else(unshipped).or_else(|| self.outage.overdue(bound_us, now_us))
+    }
+
     /// Returns the oldest sold order that is neither shipped nor in the queue, if it is overdue.
-    pub(crate) fn overdue(&self, queue: &BrokerMonitor, now_us: u64) -> Option<Overdue> {
-        let mut late =
-            self.owed.iter().filter(|(_, us)| now_us > **us + 2 * DEADLINE_US).peekable();
+    fn lost_order(&self, queue: &BrokerMonitor, bound_us: u64, now_us: u64) -> Option<Overdue> {
+        let mut late = self.owed.iter().filter(|(_, us)| now_us > **us + bound_us).peekable();
         late.peek()?;
         let waiting = queued_orders(queue);
         let lost = late.filter(|(id, _)| !waiting.contains(&Some(**id)));

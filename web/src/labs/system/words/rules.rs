@@ -40,8 +40,8 @@ impl Language {
                 tr!(self, "Shipped within 5 s"),
                 tr!(
                     self,
-                    "With the default settings, an order is shipped within 5 s while a \
-                     majority of the machines and the store are up.",
+                    "An order is shipped within 5 s while a majority of the machines and the \
+                     store are up. Longer timeouts than the defaults extend this deadline.",
                 ),
             ],
             ShopCheck::SoldOutWasTrue => [

@@ -133,6 +133,7 @@ impl BrokerMonitor {
 
     /// Checks that a message is on enough disks when its producer learns that it is stored.
     pub(super) fn hear_stored(&mut self, node: NodeId, id: Id, now: Now) {
+        self.outage.end();
         // If a retry was mistaken for a new put, either message may be the acknowledged one.
         let last = id.with_copy(u8::MAX);
         let known = self.messages.range(id..=last).max_by_key(|(_, one)| one.disks.len());

@@ -42,14 +42,28 @@ impl BrokerMonitor {
         write_us > self.features.grace_us + HEARTBEAT_US
     }
 
-    /// Returns the overdue work of a progress check: a put that is not answered, a message that is
-    /// not delivered though all consumers are idle, or one that a fault keeps from its brokers.
+    /// Returns the work of a progress check, or else the outage, if it is overdue.
     pub(crate) fn overdue<P: Process>(
         &self,
         check: BrokerCheck,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<Overdue> {
+        let bound_us = 2 * (default_span_us(&self.features) + SECOND_US);
+        let oldest_us = self.oldest_work_us(check, world, of);
+        let work = oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()));
+        work.or_else(|| self.outage.overdue(bound_us, world.now_us()))
+    }
+
+    /// Returns the start of a progress check's oldest work: a put that is not answered, a message
+    /// that is not delivered though all consumers are idle, or one that a fault keeps from its
+    /// brokers.
+    fn oldest_work_us<P: Process>(
+        &self,
+        check: BrokerCheck,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) -> Option<u64> {
         let running = world.nodes().iter().filter(|node| node.runs());
         let nodes = running.filter_map(|node| of(&node.process));
         let since_us = match check {
@@ -76,7 +90,7 @@ impl BrokerMonitor {
             }
             _ => return None,
         };
-        Overdue::after(since_us, 2 * (default_span_us(&self.features) + SECOND_US), world.now_us())
+        Some(since_us)
     }
 
     /// Runs the checks that are due after a span of a fault-free period.
