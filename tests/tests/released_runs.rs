@@ -41,10 +41,10 @@ fn a_check_that_has_become_void_is_excused_in_expectations_and_captions() {
     assert_eq!(mismatches(&link, Origin::Versioned), [vec![], vec!["answered", "no_unexpected"]]);
     assert_eq!(link.untrue(link.end()), []);
 
-    // Engine 2 already had the change. Only `answered` has become void in more runs since.
+    // Engine 2 already had the change.
     let later = link.by_rules(Rules::of(2));
-    assert_eq!(mismatches(&later, Origin::Versioned), [["no_unexpected"], ["answered"]]);
-    assert_eq!(later.untrue(later.end()).len(), 1);
+    assert_eq!(mismatches(&later, Origin::Versioned), [vec!["answered", "no_unexpected"], vec![]]);
+    assert_ne!(later.untrue(later.end()), []);
 }
 
 #[test]
@@ -75,14 +75,65 @@ fn a_hand_written_file_is_as_new_as_its_bugs() {
 }
 
 #[test]
-fn a_stricter_check_is_excused_unless_the_run_was_saved_to_show_its_failure() {
-    let file = expecting_nothing("detector-bug-number-kept-once");
-    assert_eq!(mismatches(&file, Origin::HandWritten)[0], ["number_kept"]);
-    let run = file.by_rules(Rules::of(2));
-    assert_eq!(mismatches(&run, Origin::Versioned), [vec![], vec!["number_kept"]]);
-    let reports = played(&run, run.end()).checks();
-    let failure = reports.iter().find_map(|report| report.verdict.failure()).expect("one fails");
-    assert_eq!(mismatches_at(&run, Origin::Versioned, failure.moment)[0], ["number_kept"]);
+fn a_stricter_check_excuses_no_failure_that_its_release_may_have_reported() {
+    // The check became stricter after engine 2, whose release already detected this bug.
+    let run = expecting_nothing("detector-bug-number-kept-once").by_rules(Rules::of(2));
+    assert_eq!(mismatches(&run, Origin::Versioned), [vec!["number_kept"], vec![]]);
+
+    let file = Scenario::from_json(include_str!("../cases/released/released-failure.json"));
+    assert_eq!(mismatches(&file.unwrap(), Origin::Versioned), [vec!["requests_served"], vec![]]);
+}
+
+#[test]
+fn a_failure_in_a_gap_of_the_old_check_is_excused_unless_the_run_was_saved_to_show_it() {
+    let run = |fault: &str| {
+        let file = format!(
+            "{{ lockstep: 1, engine: 3, lab: 'raft', until: '60s',
+                config: {{ servers: 3, bugs: ['waits_for_all'], load: {{ every: '100ms' }} }},
+                choices: [{{ at: '0ms', timeout: 'n1' }}, {{ at: '2s', {fault}: 'n3' }}] }}"
+        );
+        Scenario::from_json(&file).unwrap()
+    };
+    // That release judged a cluster with a crashed server, but not one with a paused server.
+    assert_eq!(mismatches(&run("crash"), Origin::Versioned), [vec!["majority_suffices"], vec![]]);
+    let paused = run("pause");
+    assert_eq!(mismatches(&paused, Origin::Versioned), [vec![], vec!["majority_suffices"]]);
+    let reports = played(&paused, paused.end()).checks();
+    let failure = reports.iter().find(|it| it.verdict.name() == "fails").expect("one fails");
+    let moment = failure.verdict.failure().unwrap().moment;
+    assert_eq!(mismatches_at(&paused, Origin::Versioned, moment)[0], ["majority_suffices"]);
+}
+
+#[test]
+fn a_file_is_no_older_than_the_newest_name_in_it() {
+    let excused = |features: &str, choice: &str| {
+        let file = format!(
+            "{{ lockstep: 1, lab: 'raft', until: '3s', choices: [{choice}],
+                config: {{ servers: 3, bugs: ['heartbeats_ignored'],
+                           features: {{ {features} }} }} }}"
+        );
+        let scenario = Scenario::from_json(&file).unwrap();
+        let dated = Expectations::of(&scenario, Origin::HandWritten).with_file(file.into_bytes());
+        let excused = dated.compare(&[], &played(&scenario, scenario.end())).excused;
+        excused.into_iter().any(|check| check.name() == "timeouts_kept")
+    };
+    assert!(excused("", ""));
+    for features in ["tuned_timeouts: true", "tuned_timeouts: false", "reads: 'local'"] {
+        assert!(!excused(features, ""), "{features}");
+    }
+    for choice in ["manual: true", "disk: 'n1', sync: 'hung'", "set: 'tuned_timeouts', to: true"] {
+        assert!(!excused("", &format!("{{ at: '2900ms', {choice} }}")), "{choice}");
+    }
+}
+
+#[test]
+fn a_released_run_may_expect_a_progress_check_to_hold_that_is_now_overdue() {
+    let file = include_str!("../cases/answers/raft-leaderless-for-long.json");
+    let mut run = Scenario::from_json(file).unwrap();
+    run.expect = vec![(Check::named("liveness").unwrap(), Expected::Holds)];
+    assert_eq!(mismatches(&run, Origin::Versioned), [vec!["liveness"], vec![]]);
+    run.config.rules = Rules::of(4);
+    assert_eq!(mismatches(&run, Origin::Versioned), [vec![], vec!["liveness"]]);
 }
 
 #[test]

@@ -3,29 +3,71 @@
 //! A saved run is checked by the standards of its release: see
 //! [`Expectations`](crate::scenario::Expectations). New checks, bugs and assumptions need no entry
 //! here, because their lists only grow. A change to an existing check needs a line in the `changed`
-//! list of the latest release.
+//! list of the latest release, and a new setting, choice or field of files one in its `added` list.
 
-use self::Change::{Relaxed, Stricter, VoidMoreOften};
+use self::Change::{Relaxed, Stricter, VoidMoreOften, Widened};
+use self::Gap::{Bug, Detour, ShopSettings, StoppedServer};
 use super::Lab;
 use super::numbered::AnyBug;
+use crate::check::outage::{all_nodes, hung, working};
 use crate::check::raft::RaftCheck;
 use crate::check::{Assumption, Check, First};
+use crate::lab::Session;
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::detectors::checks::DetectorCheck;
 use crate::labs::locks::checks::LockCheck;
 use crate::labs::system::checks::ShopCheck;
+use crate::labs::system::conditions::has_default_settings;
+use crate::sim::node_set::NodeSet;
 use crate::sim::numbers::place;
 
 /// A way in which a check can differ from the same check in a release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
-    /// It fails in more runs, or holds where it was void or not reached.
+    /// It fails in more runs, or holds where it was void or not reached. A run does not show
+    /// whether the old check would have failed too, so this excuses no failure.
     Stricter,
+    /// It is stricter in runs that the old check did not judge.
+    Widened(Gap),
     /// It is void in more runs, for an assumption that the release already had.
     VoidMoreOften,
     /// It holds where it failed, or is not reached where it had another verdict.
     Relaxed,
+}
+
+/// A state of a run in which an old check could not fail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Gap {
+    /// A server is paused, has a hung disk, or is cut off from another.
+    StoppedServer,
+    /// Two nodes reach each other only through a third.
+    Detour,
+    /// The whole system has other settings than the default.
+    ShopSettings,
+    /// The bug of this name is the only one planted.
+    Bug(&'static str),
+}
+
+impl Gap {
+    /// Tells whether the run is in this gap at its cursor. `bugs` are all that it ever plants.
+    pub(crate) fn covers(self, session: &Session, bugs: &[AnyBug]) -> bool {
+        let (config, world) = (session.config(), &session.history().run().world);
+        match self {
+            StoppedServer => {
+                let servers = NodeSet::first(config.servers).iter();
+                let up: NodeSet = servers.filter(|id| world.node(*id).up).collect();
+                working(world, up) != Some(up) || !hung(world, up).is_empty()
+            }
+            Detour => {
+                let all = all_nodes(world);
+                let is_detour = |from, to| !world.link(from, to).up && world.has_route(from, to);
+                all.iter().any(|from| all.iter().any(|to| is_detour(from, to)))
+            }
+            ShopSettings => !has_default_settings(config),
+            Bug(name) => !bugs.is_empty() && bugs.iter().all(|bug| bug.name() == name),
+        }
+    }
 }
 
 /// A check that has changed, how, and in which lab; `None` means every lab that has the check.
@@ -46,6 +88,10 @@ pub(crate) struct Release {
     changed: &'static [Changed],
     /// The same for the checks of declared labs, by name.
     changed_declared: &'static [(&'static str, Change)],
+    /// Whether more work counts as overdue since this release, which concerns all progress checks.
+    pub(crate) has_more_overdue: bool,
+    /// The names that files have gained between this release and the next one, or today.
+    added: &'static [&'static str],
 }
 
 /// All releases, the oldest first.
@@ -62,6 +108,8 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
         ],
         changed_declared: &[],
+        has_more_overdue: false,
+        added: &["by_hand", "destroy_disk"],
     },
     Release {
         engine: 1,
@@ -113,7 +161,11 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Check::Broker(BrokerCheck::DoneByWork), Stricter, None),
             (Check::Broker(BrokerCheck::OneHolder), Stricter, None),
             (Check::Broker(BrokerCheck::DeliveriesLimited), Stricter, None),
-            (Check::Detector(DetectorCheck::GreatestCounts), Stricter, None),
+            (
+                Check::Detector(DetectorCheck::GreatestCounts),
+                Widened(Bug("deaf_to_refutation")),
+                None,
+            ),
             (Check::Detector(DetectorCheck::AccusedObject), Stricter, None),
             (Check::Detector(DetectorCheck::TimeToObject), Stricter, None),
             (Check::Detector(DetectorCheck::WindowRight), Stricter, None),
@@ -121,6 +173,8 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Check::Detector(DetectorCheck::StaysForgotten), Stricter, None),
         ],
         changed_declared: &[],
+        has_more_overdue: false,
+        added: &["compare", "layer", "luck", "question", "source", "title"],
     },
     Release {
         engine: 2,
@@ -149,6 +203,25 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
         ],
         changed_declared: &[],
+        has_more_overdue: false,
+        added: &[
+            "choices.disk",
+            "cut_off",
+            "exercise",
+            "hand_in",
+            "like",
+            "local",
+            "place",
+            "places",
+            "power_off",
+            "power_on",
+            "reconnect",
+            "round_trips",
+            "stop_lying",
+            "tamper",
+            "tuned_timeouts",
+            "twin",
+        ],
     },
     Release {
         engine: 3,
@@ -168,40 +241,24 @@ pub(crate) static RELEASES: [Release; 5] = [
         ],
         changed: &[
             // It applies while a link has a detour, and is void once an exempt order is late.
-            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+            (Check::Shop(ShopCheck::ShippedInTime), Widened(Detour), None),
             (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
             // It allows for a connection that breaks as a fault-free period begins.
             (Check::Lock(LockCheck::HolderServed), Relaxed, None),
             // It waits for a forgotten lock's lease, which begins when the leader first commits.
             (Check::Lock(LockCheck::ClientsAgree), Relaxed, None),
-            // Overdue work voids a progress check, or leaves it not reached.
-            (Check::Raft(RaftCheck::Liveness), VoidMoreOften, None),
-            (Check::Raft(RaftCheck::RequestsAnswered), VoidMoreOften, None),
-            (Check::Raft(RaftCheck::MajoritySuffices), VoidMoreOften, None),
-            (Check::Lock(LockCheck::ClientsAgree), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::DeadGivenUp), VoidMoreOften, None),
-            (Check::Shop(ShopCheck::SoldIsShipped), VoidMoreOften, None),
-            (Check::Broker(BrokerCheck::ClientsAnswered), VoidMoreOften, None),
-            (Check::Broker(BrokerCheck::DeliveredAgain), VoidMoreOften, None),
-            (Check::Broker(BrokerCheck::InPlace), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::DownFound), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::LivingTrusted), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::OneView), VoidMoreOften, None),
             // A member that is paused, stalled or partitioned off is absent, like a crashed one.
-            (Check::Raft(RaftCheck::MajoritySuffices), Stricter, None),
-            (Check::Raft(RaftCheck::Liveness), Stricter, None),
+            (Check::Raft(RaftCheck::MajoritySuffices), Widened(StoppedServer), None),
+            (Check::Raft(RaftCheck::Liveness), Widened(StoppedServer), None),
             (Check::Raft(RaftCheck::Liveness), Relaxed, None),
         ],
         changed_declared: &[
-            // Overdue work voids these too.
-            ("progress", VoidMoreOften),
-            ("doubt_resolved", VoidMoreOften),
-            ("requests_served", VoidMoreOften),
             // They are judged while a minority of the servers is stopped.
-            ("progress", Stricter),
-            ("requests_served", Stricter),
+            ("progress", Widened(StoppedServer)),
+            ("requests_served", Widened(StoppedServer)),
         ],
+        has_more_overdue: true,
+        added: &["beside", "manual", "same_move", "second_copy"],
     },
     Release {
         engine: 4,
@@ -221,16 +278,18 @@ pub(crate) static RELEASES: [Release; 5] = [
             (Lab::Code.first(), 8, 0),
             (Lab::Quorums.first(), 6, 6),
         ],
-        changed: &[],
+        changed: &[
+            // It applies under settings close to the defaults.
+            (Check::Shop(ShopCheck::ShippedInTime), Widened(ShopSettings), None),
+        ],
         changed_declared: &[
             // It notices an acknowledged write whose disks have all been destroyed.
             ("write_survives", VoidMoreOften),
-            // A copy that a replica lacks, and the lack of a quorum, are overdue work. Without a
-            // fault to explain it, the check is not reached.
-            ("replicas_converge", VoidMoreOften),
-            ("replicas_converge", Relaxed),
+            // It allows for a request that is given up because messages take too long.
             ("quorum_answers", VoidMoreOften),
         ],
+        has_more_overdue: true,
+        added: &["cassandra", "write_back_to"],
     },
 ];
 
@@ -253,6 +312,11 @@ impl Release {
     /// Tells whether the release had a planted bug.
     pub(crate) fn has_bug(&self, bug: AnyBug) -> bool {
         self.protocols.iter().any(|&(first, _, bugs)| is_among(bug.number(), first, bugs))
+    }
+
+    /// Tells whether the next release, or today's version, is the first that reads this name.
+    pub(crate) fn is_followed_by(&self, name: &str) -> bool {
+        self.added.contains(&name)
     }
 
     /// Lists how a check changed in a lab between this release and the next one.

@@ -3,15 +3,20 @@
 //! Checks are added and changed, and saved runs must keep passing. So a scenario is dated to the
 //! oldest release that can have made it, and a mismatch is *excused* if a later change to the check
 //! explains it. Results always report today's verdicts; only the comparison is affected.
+//!
+//! An excuse must not hide a failure that the release reported. So the failure of a check that the
+//! release had counts, unless the run is in a known gap of the old check.
 
+use super::json::{file_text, names_in};
 use super::{Expected, Scenario};
-use crate::check::{Check, Verdict};
+use crate::check::{Check, Kind, Verdict};
 use crate::lab::linearizability::BUDGET;
 use crate::lab::numbered::AnyBug;
 use crate::lab::session::CheckReport;
 use crate::lab::{Choice, Lab, Session};
 use crate::registry::releases::{Change, RELEASES, Release};
 use crate::sim::rules::Rules;
+use crate::sim::run::Goal;
 
 /// Where a scenario comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,21 +49,35 @@ pub struct Expectations {
 }
 
 impl Expectations {
-    /// Dates a scenario by its engine, its lab, its planted bugs and the checks that it names.
+    /// Dates a scenario by its engine, its lab, its planted bugs, its settings and choices, and
+    /// the checks that it names.
     #[must_use]
     pub fn of(scenario: &Scenario, origin: Origin) -> Self {
-        let of_branches = scenario.branches.iter().flat_map(|branch| &branch.choices);
-        let planted = scenario.choices.iter().chain(of_branches).filter_map(|timed| match timed {
-            (_, Choice::Plant { bug, .. }) => AnyBug::numbered(*bug),
-            _ => None,
-        });
-        let bugs: Vec<AnyBug> = scenario.config.all_bugs().chain(planted).collect();
+        let bugs = bugs_of(scenario);
         let dated = Self::dated(scenario.config.lab(), scenario.config.rules, origin, |release| {
             bugs.iter().all(|bug| release.has_bug(*bug))
                 && scenario.expect.iter().all(|(check, _)| release.has_check(*check))
         });
         let expects_failure = scenario.expect.iter().any(|(_, it)| *it == Expected::Fails);
-        Self { expects_failure, ..dated }
+        Self { expects_failure, ..dated }.with_names_of(&scenario.to_json())
+    }
+
+    /// Also dates the scenario by the file that it was read from. A file can name a setting and
+    /// leave it at its default, which the scenario does not show.
+    #[must_use]
+    pub fn with_file(self, bytes: Vec<u8>) -> Self {
+        file_text(bytes).map_or(self, |text| self.with_names_of(&text))
+    }
+
+    /// Leaves out the releases that could not read a name in `text`.
+    fn with_names_of(self, text: &str) -> Self {
+        let names = names_in(text);
+        let check_of = |name: &str| Check::named(name.strip_prefix("check ")?);
+        let lacks = |release: &Release, name: &str| {
+            release.is_followed_by(name) || check_of(name).is_some_and(|it| !release.has_check(it))
+        };
+        let too_old = self.releases.iter().rposition(|it| names.iter().any(|name| lacks(it, name)));
+        Self { releases: &self.releases[too_old.map_or(0, |last| last + 1)..], ..self }
     }
 
     /// Finds the oldest release that has the lab and the engine, and for which `fits` is true.
@@ -96,12 +115,26 @@ impl Expectations {
             // `lockstep random` are: its release saw the failure too.
             let is_shown = matches!(&report.verdict, Verdict::Fails(failure)
                 if failure.moment == session.moment() && self.engine_had(report.check));
-            match !is_shown && self.excuses(expected, &report) {
+            let is_excused = self.excuses(expected, &report)
+                || self.may_differ(expected, &report.verdict) && self.is_in_gap(&report, session);
+            match !is_shown && is_excused {
                 true => mismatches.excused.push(report.check),
                 false => mismatches.real.push(report.check),
             }
         }
         mismatches
+    }
+
+    /// Tells whether a check has failed at a moment that its release did not judge.
+    fn is_in_gap(&self, report: &CheckReport, session: &Session) -> bool {
+        let Verdict::Fails(failure) = &report.verdict else { return false };
+        let mut changes = self.releases.iter().flat_map(|it| it.changes(report.check, self.lab));
+        changes.any(|change| {
+            let Change::Widened(gap) = change else { return false };
+            let mut then = session.clone();
+            then.go(Goal::Moment(failure.moment));
+            gap.covers(&then, &bugs_of(&Scenario::capture(session, 0)))
+        })
     }
 
     /// Tells whether some release of the scenario's engine had a check.
@@ -130,11 +163,22 @@ impl Expectations {
         if expected.is_none() && !release.has_check(*check) {
             return true;
         }
+        // The property is broken, which the release may have reported whatever has changed since.
+        if verdict.failure().is_some() && matches!(expected, None | Some(Expected::Holds)) {
+            return false;
+        }
         let is_void_for_new_reason =
             verdict.assumption().is_some_and(|assumption| !release.has_assumption(assumption));
+        // Overdue work keeps a progress check from holding, and never from failing.
+        let may_be_overdue = check.kind() == Kind::Within
+            && expected != Some(Expected::Fails)
+            && matches!(verdict, Verdict::AssumptionVoid(_) | Verdict::NotReached)
+            && self.releases.iter().any(|release| release.has_more_overdue);
         let mut changes = self.releases.iter().flat_map(|it| it.changes(*check, self.lab));
         self.may_differ(expected, verdict)
-            && (is_void_for_new_reason || changes.any(|change| explains(change, expected, verdict)))
+            && (is_void_for_new_reason
+                || may_be_overdue
+                || changes.any(|change| explains(change, expected, verdict)))
     }
 
     /// Tells whether a changed check can be excused at all. A hand-written file may be today's, so
@@ -150,14 +194,23 @@ impl Expectations {
     }
 }
 
-/// Tells whether `change` can turn the expected verdict into `verdict`.
+/// Lists the bugs that a scenario plants, on any branch.
+fn bugs_of(scenario: &Scenario) -> Vec<AnyBug> {
+    let of_branches = scenario.branches.iter().flat_map(|branch| &branch.choices);
+    let planted = scenario.choices.iter().chain(of_branches).filter_map(|timed| match timed {
+        (_, Choice::Plant { bug, .. }) => AnyBug::numbered(*bug),
+        _ => None,
+    });
+    scenario.config.all_bugs().chain(planted).collect()
+}
+
+/// Tells whether `change` can turn the expected verdict into `verdict`, if that is no failure.
 fn explains(change: Change, expected: Option<Expected>, verdict: &Verdict) -> bool {
-    let needed = match verdict {
-        Verdict::Fails(_) => Change::Stricter,
-        Verdict::Holds if expected == Some(Expected::Fails) => Change::Relaxed,
-        Verdict::Holds => Change::Stricter,
-        Verdict::AssumptionVoid(_) => Change::VoidMoreOften,
-        Verdict::NotReached => Change::Relaxed,
-    };
-    change == needed
+    match verdict {
+        Verdict::Fails(_) => false,
+        Verdict::Holds if expected == Some(Expected::Fails) => change == Change::Relaxed,
+        Verdict::Holds => matches!(change, Change::Stricter | Change::Widened(_)),
+        Verdict::AssumptionVoid(_) => change == Change::VoidMoreOften,
+        Verdict::NotReached => change == Change::Relaxed,
+    }
 }

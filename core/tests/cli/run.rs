@@ -637,6 +637,40 @@ fn a_released_link_exits_with_0_though_its_checks_have_changed() {
 }
 
 #[test]
+fn an_excuse_hides_no_failure_of_a_release_or_of_a_newer_file() {
+    for name in ["released-failure", "new-file-is-excused"] {
+        let file = format!("{}/../tests/cases/released/{name}.json", env!("CARGO_MANIFEST_DIR"));
+        assert_eq!(code(&run(&["run", &file])), Some(1), "{name}");
+    }
+}
+
+#[test]
+fn the_summary_names_a_lost_write_and_a_wrong_read_that_the_settings_allow() {
+    let said = printed(&["run", &answers_case("own-write-is-missing"), "--text"]);
+    for line in [
+        "write_survives: assumption void by clocks_stray at 232.468ms on n2",
+        "linearizable_history: assumption void by clock_versions at 437.523ms on c2",
+        "c2 put x B at 200ms: done",
+        "c2 get x at 400ms: A",
+    ] {
+        assert!(said.contains(line), "{line} in {said}");
+    }
+}
+
+#[test]
+fn random_runs_count_the_verdicts_of_each_check() {
+    let output = run(&["random", "--lab", "raft", "--from", "1", "--bug", "vote_not_persisted"]);
+    let last = text(&output.stdout).lines().last().map(serde_json::from_str::<Value>);
+    let result = last.expect("a result").expect("JSON");
+    let checks = result["checks"]["raft"].as_object().expect("the lab's checks");
+    let sum = |counts: &Value| counts.as_object().unwrap().values().filter_map(Value::as_u64).sum();
+    assert!(checks.values().all(|counts| Some(sum(counts)) == result["seeds"].as_u64()));
+    assert!(checks.values().any(|counts| counts["fails"] != 0));
+    assert_ne!(checks["log_matching"]["holds"], 0);
+    assert!(checks.contains_key("linearizable_history"));
+}
+
+#[test]
 fn the_released_paths_of_stories_still_open() {
     for (released, name) in [
         ("scenario/gallery/leader-crash", "leader-crash"),

@@ -27,5 +27,5 @@ pub(crate) fn decode(arguments: Arguments) -> Result<ExitCode, Failure> {
 
 /// Reads the scenario without loading the JavaScript engine, which a conversion does not need.
 fn read(arguments: &Arguments) -> Result<Scenario, Failure> {
-    source::load(&arguments.source).map(|(scenario, _)| scenario).inspect(source::warn)
+    source::load(&arguments.source).map(|loaded| loaded.scenario).inspect(source::warn)
 }

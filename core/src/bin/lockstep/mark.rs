@@ -150,7 +150,7 @@ fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
         linked_scenario(&link)
             .map_err(|problem| Failure::Input(format!("{argument}: {problem}")))?
     } else if Path::new(argument).is_file() {
-        source::load(argument)?.0
+        source::load(argument)?.scenario
     } else {
         linked_scenario(argument).map_err(|problem| {
             let is_no_link = problem.wrong == Wrong::NotALink;

@@ -52,7 +52,7 @@ fn known_engine(text: &str) -> Result<Rules, Failure> {
 
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let Arguments { source, until, seed, engine, events, latency, text: is_text } = arguments;
-    let (mut scenario, mut origin) = source::read_with_origin(&source)?;
+    let source::Loaded { mut scenario, mut origin, file } = source::read_with_origin(&source)?;
     if let Some(seed) = seed {
         scenario.seed = seed;
         scenario.digest = None;
@@ -85,7 +85,8 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
         write_events(&session, &mut output)?;
     }
     // Compare first, so that two copies of a long history are never in memory at once.
-    let mismatches = Expectations::of(&scenario, origin).compare(&scenario.expect, &session);
+    let expectations = Expectations::of(&scenario, origin).with_file(file);
+    let mismatches = expectations.compare(&scenario.expect, &session);
     let mut result = RunResult::of(&session);
     result.set("replay", replay(&scenario, &session, end.moment).into());
     if let Some(awaited) = end.json() {
@@ -109,7 +110,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     let is_met = untrue.is_empty() && end.is_reached() && mismatches.real.is_empty();
     if is_text {
-        summary::write(&scenario, result, &mismatches.real, is_met, &mut output)?;
+        summary::write((&scenario, &session), result, &mismatches.real, is_met, &mut output)?;
     } else {
         serde_json::to_writer(&mut output, &result).map_err(io::Error::from)?;
         writeln!(output)?;

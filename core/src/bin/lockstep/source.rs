@@ -19,15 +19,23 @@ const MAX_NAME_BYTES: usize = 64;
 
 /// Reads a scenario and prepares it to run. Warns of invalid conditions and queries in it.
 pub(crate) fn read(argument: &str) -> Result<Scenario, Failure> {
-    read_with_origin(argument).map(|(scenario, _)| scenario)
+    read_with_origin(argument).map(|loaded| loaded.scenario)
 }
 
-/// Reads a scenario as [`read`] does, and also returns whether it names its engine.
-pub(crate) fn read_with_origin(argument: &str) -> Result<(Scenario, Origin), Failure> {
-    let (scenario, origin) = load(argument)?;
-    prepare(&scenario)?;
-    warn(&scenario);
-    Ok((scenario, origin))
+/// A scenario, and what shows its age.
+pub(crate) struct Loaded {
+    pub(crate) scenario: Scenario,
+    pub(crate) origin: Origin,
+    /// The contents of its file; empty for a link.
+    pub(crate) file: Vec<u8>,
+}
+
+/// Reads a scenario as [`read`] does, and also returns where it comes from.
+pub(crate) fn read_with_origin(argument: &str) -> Result<Loaded, Failure> {
+    let loaded = load(argument)?;
+    prepare(&loaded.scenario)?;
+    warn(&loaded.scenario);
+    Ok(loaded)
 }
 
 pub(crate) fn warn(scenario: &Scenario) {
@@ -46,19 +54,21 @@ pub(crate) fn load_engine() -> Result<(), Failure> {
 }
 
 /// Loads the file of that name if it exists, else the story of that name, else the link.
-pub(crate) fn load(argument: &str) -> Result<(Scenario, Origin), Failure> {
+pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
     let in_file = |problem: &dyn Display| Failure::Input(format!("{argument}: {problem}"));
+    let parse = |file: Vec<u8>| match Scenario::from_bytes_with_origin(file.clone()) {
+        Ok((scenario, origin)) => Ok(Loaded { scenario, origin, file }),
+        Err(problem) => Err(in_file(&problem)),
+    };
     let (path, story) = (Path::new(argument), story_named(argument));
     // A folder cannot be a scenario, so it does not hide a story.
     if path.exists() && !(path.is_dir() && story.is_some()) {
-        let bytes = read_file(argument).map_err(|error| in_file(&error))?;
-        return Scenario::from_bytes_with_origin(bytes).map_err(|problem| in_file(&problem));
+        return parse(read_file(argument).map_err(|error| in_file(&error))?);
     }
     if let Some(story) = story.or_else(|| moved_story(argument)) {
-        let bytes = story.json().into();
-        return Scenario::from_bytes_with_origin(bytes).map_err(|problem| in_file(&problem));
+        return parse(story.json().into());
     }
-    Ok((read_link(argument)?, Origin::Versioned))
+    Ok(Loaded { scenario: read_link(argument)?, origin: Origin::Versioned, file: Vec::new() })
 }
 
 fn story_named(name: &str) -> Option<Story> {

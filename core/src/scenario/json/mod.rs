@@ -10,6 +10,7 @@
 
 mod choice;
 mod exercise;
+mod names;
 mod place;
 pub(super) mod places;
 mod read;
@@ -21,6 +22,7 @@ use jsonc_parser::ast::Value;
 
 use super::{Origin, Problem, Scenario, Unit, Wrong};
 use crate::encoding::decode;
+pub(super) use names::names_in;
 pub(crate) use read::{in_languages, wording};
 pub use write::choice_value as write_choice;
 

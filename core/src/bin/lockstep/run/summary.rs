@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use lockstep_core::check::Check;
+use lockstep_core::lab::Session;
 use lockstep_core::scenario::{RunResult, Scenario, text};
 use serde_json::{Value, json};
 
 /// Writes the summary. `mismatches` are the checks whose verdicts the scenario does not expect, and
 /// `is_met` is true if the exit code is 0.
 pub(super) fn write(
-    scenario: &Scenario,
+    (scenario, session): (&Scenario, &Session),
     mut result: RunResult<'_>,
     mismatches: &[Check],
     is_met: bool,
@@ -47,9 +48,13 @@ pub(super) fn write(
             (true, _) => "not expected",
             (_, true) => "excused",
             _ if check["verdict"] == "fails" => "expected",
+            _ if check["first_failure"].is_object() => "broken, but not promised",
             _ => continue,
         };
         row("", &format!("{} ({remark})", finding(check)))?;
+    }
+    for operation in contradiction(session, &result["linearizable"]["window"]) {
+        row("history", &operation)?;
     }
     for untrue in list(&result["untrue"]) {
         let [query, said, found] = ["query", "said", "found"].map(|field| word(&untrue[field]));
@@ -78,9 +83,13 @@ fn verdict_counts(checks: &[Value]) -> String {
     Vec::from_iter(counts.iter().map(|(verdict, count)| format!("{verdict}: {count}"))).join(", ")
 }
 
-/// Describes a check's verdict, with the time and the nodes of its first failure.
+/// Describes a check's verdict, with its broken assumption, and the time and the nodes of its first
+/// failure.
 fn finding(check: &Value) -> String {
     let mut text = format!("{}: {}", word(&check["name"]), word(&check["verdict"]));
+    if let Some(assumption) = check["assumption"].as_str() {
+        text += &format!(" by {assumption}");
+    }
     let failure = &check["first_failure"];
     if failure.is_object() {
         text += &format!(" at {}", time(failure));
@@ -90,6 +99,38 @@ fn finding(check: &Value) -> String {
         text += &format!(" on {}", nodes.join(", "));
     }
     text
+}
+
+/// Describes the operations of the store's clients that no order explains, if there are any.
+fn contradiction(session: &Session, window: &Value) -> Vec<String> {
+    let places = list(&window["unorderable"]);
+    let operations = if places.is_empty() { Vec::new() } else { session.operations() };
+    let operation = |place: &Value| operations.get(usize::try_from(place.as_u64()?).ok()?);
+    places.iter().filter_map(operation).map(|it| described(&json!(it))).collect()
+}
+
+/// Describes an operation, such as `c2 get x at 400ms: A`.
+fn described(operation: &Value) -> String {
+    let began = text::duration(operation["invoked_us"].as_u64().unwrap_or_default());
+    let answer = match &operation["answer"] {
+        Value::Null => "no answer".to_owned(),
+        answer => words(answer.get("value").unwrap_or(answer)),
+    };
+    let (client, request) = (word(&operation["client"]), words(&operation["operation"]));
+    format!("{client} {request} at {began}: {answer}")
+}
+
+/// Formats a value as its fields and items in a row, without punctuation.
+fn words(value: &Value) -> String {
+    let parts: Vec<String> = match value {
+        Value::Null => return "nothing".to_owned(),
+        Value::Array(items) => items.iter().map(words).collect(),
+        Value::Object(fields) => {
+            fields.iter().map(|(name, it)| format!("{name} {}", words(it))).collect()
+        }
+        _ => return word(value),
+    };
+    parts.join(" ")
 }
 
 /// Formats the field `time_us` of an object.
