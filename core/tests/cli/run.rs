@@ -650,8 +650,8 @@ fn the_summary_names_a_lost_write_and_a_wrong_read_that_the_settings_allow() {
     for line in [
         "write_survives: assumption void by clocks_stray at 232.468ms on n2",
         "linearizable_history: assumption void by clock_versions at 437.523ms on c2",
-        "c2 put x B at 200ms: done",
-        "c2 get x at 400ms: A",
+        "c2 put x B at 200ms: done (lost write)",
+        "c2 get x at 400ms: A (stale read)",
     ] {
         assert!(said.contains(line), "{line} in {said}");
     }

@@ -292,7 +292,7 @@ fn the_tables_of_an_exercise_and_of_a_list_name_a_guessed_encoding() {
         let mut model = page();
         finish(&mut model, Action::Open(task));
         let file = [&b"Name,Link\n\xcd\xf5\xb5\xc2,#"[..], hand_in(1).as_bytes()].concat();
-        finish(&mut model, Action::AddFile("form.csv".into(), Some(file.into())));
+        finish(&mut model, Action::AddFile("form.csv".into(), Some(file)));
         let texts = Rendered::of(&model).texts(remarks);
         assert!(texts.concat().contains("It was read as Windows-1252"), "{texts:?}");
     }

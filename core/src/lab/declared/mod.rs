@@ -174,6 +174,11 @@ pub trait Checker<P: Protocol>: Clone + 'static {
         true
     }
 
+    /// Lists all wrong results of the store's clients, if the checker records them.
+    fn wrong_results(&self) -> Vec<crate::check::WrongResult> {
+        Vec::new()
+    }
+
     /// Returns the run's hidden costs, in a lab that [has a program](Lab::has_program).
     fn load(&self, _world: &Observed<'_, P>) -> Load {
         Load::default()

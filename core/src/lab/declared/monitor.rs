@@ -176,6 +176,10 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         self.checker.history_excuse(&self.observed(world))
     }
 
+    fn wrong_results(&self) -> Vec<crate::check::WrongResult> {
+        self.checker.wrong_results()
+    }
+
     fn load(&self, world: &World<Node>) -> Load {
         self.checker.load(&self.observed(world))
     }

@@ -7,7 +7,7 @@ use jsonc_parser::ast::Value;
 use super::read_text;
 
 /// The fields whose value is a name too, such as that of a setting.
-const NAMING_FIELDS: [&str; 3] = ["set", "to", "reads"];
+const NAMING_FIELDS: [&str; 4] = ["set", "to", "reads", "like"];
 
 /// Lists the fields of a file, each alone and as `parent.field`, and the values of the
 /// [`NAMING_FIELDS`]. Returns no names if the text is not JSON.

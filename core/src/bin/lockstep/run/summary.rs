@@ -53,7 +53,7 @@ pub(super) fn write(
         };
         row("", &format!("{} ({remark})", finding(check)))?;
     }
-    for operation in contradiction(session, &result["linearizable"]["window"]) {
+    for operation in wrong_operations(session, &result["linearizable"]["window"]) {
         row("history", &operation)?;
     }
     for untrue in list(&result["untrue"]) {
@@ -101,12 +101,23 @@ fn finding(check: &Value) -> String {
     text
 }
 
-/// Describes the operations of the store's clients that no order explains, if there are any.
-fn contradiction(session: &Session, window: &Value) -> Vec<String> {
+/// Describes the store's operations that have a wrong result, or are in the `window` that no order
+/// explains.
+fn wrong_operations(session: &Session, window: &Value) -> Vec<String> {
+    let name = |client| session.names().name(client).to_string();
+    let wrong = session.wrong_results().into_iter();
+    let kinds: BTreeMap<_, _> = wrong.map(|it| ((name(it.client), it.request), it.kind)).collect();
     let places = list(&window["unorderable"]);
-    let operations = if places.is_empty() { Vec::new() } else { session.operations() };
-    let operation = |place: &Value| operations.get(usize::try_from(place.as_u64()?).ok()?);
-    places.iter().filter_map(operation).map(|it| described(&json!(it))).collect()
+    if kinds.is_empty() && places.is_empty() {
+        return Vec::new();
+    }
+    let lines = (0_u64..).zip(session.operations()).filter_map(|(place, operation)| {
+        match kinds.get(&(operation.client.to_string(), operation.request)) {
+            Some(kind) => Some(format!("{} ({kind})", described(&json!(operation)))),
+            None => places.contains(&place.into()).then(|| described(&json!(operation))),
+        }
+    });
+    lines.collect()
 }
 
 /// Describes an operation, such as `c2 get x at 400ms: A`.

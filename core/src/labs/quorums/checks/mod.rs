@@ -17,12 +17,14 @@ use super::protocol::{
     Client, Cluster, Message, Object, Phase, RequestId, Server, Settings, Versions,
 };
 use super::{Check, cluster};
+use crate::check::WrongResult;
 use crate::lab::declared::{Assumption, Checker, Config, Names, Observed, ObservedNode, Report};
 use crate::lab::machine::Machine;
 use crate::raft::client::{self, Operated};
 use crate::raft::store::{self, Text};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::shared::SharedList;
 use crate::sim::shared_map::SharedMap;
 use disks::Watch;
 use ledger::Ledger;
@@ -44,6 +46,8 @@ pub struct Checks {
     pub operations: Vec<Operation>,
     /// The number of results with each [`Anomaly`].
     anomalies: [u64; 3],
+    /// Those results, in the order of their answers.
+    anomalous: SharedList<(RequestId, Anomaly)>,
     /// The demands on all operations so far.
     demands: Option<Demands>,
     /// Whether a server's clock has differed from true time.
@@ -228,7 +232,10 @@ impl Checks {
             }
         }
         self.results.insert(key, results);
-        anomaly.into_iter().for_each(|anomaly| self.anomalies[anomaly as usize] += 1);
+        if let Some(anomaly) = anomaly {
+            self.anomalies[anomaly as usize] += 1;
+            self.anomalous.push((request, anomaly));
+        }
         let operation = &mut self.operations[index];
         (operation.outcome, operation.anomaly) = (Outcome::Answered(answer), anomaly);
     }
@@ -242,6 +249,7 @@ impl Checker<Server> for Checks {
             settings: Settings::strictest(&cluster),
             operations: Vec::new(),
             anomalies: [0; 3],
+            anomalous: SharedList::default(),
             demands: None,
             has_skew: false,
             has_lost_disk: false,
@@ -299,6 +307,18 @@ impl Checker<Server> for Checks {
 
     fn applies(&self, check: usize) -> bool {
         check != usize::from(Check::SiblingsConcurrent) || self.cluster.versions == Versions::Vector
+    }
+
+    fn wrong_results(&self) -> Vec<WrongResult> {
+        let wrong = |&(RequestId { client, number }, anomaly): &(RequestId, Anomaly)| {
+            let kind = match anomaly {
+                Anomaly::Stale => "stale read",
+                Anomaly::Reversed => "read goes back in time",
+                Anomaly::Lost => "lost write",
+            };
+            WrongResult { client, request: number, kind }
+        };
+        self.anomalous.iter().map(wrong).collect()
     }
 
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Server>) -> Option<u64> {
