@@ -10,6 +10,7 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { minified } from "./minify.mjs";
+import { shortLoader, withOneImport } from "./shorten-loader.mjs";
 import { CODE, sections } from "./sections.mjs";
 import { fromStreams, toStreams } from "./streams.js";
 
@@ -22,9 +23,6 @@ const PACKED_BYTES = 8_000;
 const staged = process.env.TRUNK_STAGING_DIR;
 const run = (program, ...options) =>
   execFileSync(program, options, { stdio: ["ignore", "pipe", "inherit"], maxBuffer: 2 ** 28 });
-
-// The loader only loses its comments: `cargo xtask size` reads in it which part needs which file.
-const bare = (script) => script.replace(/^\s*\/\/.*\n/gm, "").replace(/^\s+/gm, "");
 
 // wasm-bindgen ends the name of each function between the program and its script with a hash, which no compression makes
 // smaller. A number of the same length does as well.
@@ -93,7 +91,7 @@ try {
   // The program asks for its loader by a fixed name. Only where a script imports from is renamed: the name is also a key.
   const loader = `${stem}_parts.js`;
   const renamed = glue.replaceAll('from "./__wasm_split.js"', `from "./${loader}"`);
-  writeFileSync(join(staged, script), minified(withRestoring(renamed), { format: "esm", treeShaking: true }));
+  writeFileSync(join(staged, script), withOneImport(minified(withRestoring(renamed), { format: "esm", treeShaking: true })));
 
   let parted = readFileSync(join(parts, "__wasm_split.js")).toString();
   const replace = (old, by) => {
@@ -131,7 +129,7 @@ try {
   parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));
-  writeFileSync(join(staged, loader), bare(parted + readFileSync(new URL("parts.js", import.meta.url))));
+  writeFileSync(join(staged, loader), shortLoader(parted + readFileSync(new URL("parts.js", import.meta.url))));
 
   // The loader is fetched with the program, not after it; its link comes last, because web/start.js takes the first one for
   // the program's.

@@ -126,7 +126,7 @@ fn a_tap_waits_until_its_timer_is_due_so_that_pre_votes_are_granted() {
 fn overdue_timers_start_again_instead_of_expiring_at_once() {
     let mut session = by_hand("raft", "");
     pass(&mut session, 20 * SECOND_US);
-    assert_eq!(verdict(&session, "liveness").assumption(), None);
+    assert_eq!(verdict(&session, "liveness").assumption(), Some(Assumption::Manual));
     session.make_move(&[Choice::Manual(false)]);
     let wait_us = session.next_time_us().unwrap() - session.moment().time_us;
     assert!(wait_us >= session.config().election_min_us, "{wait_us}");

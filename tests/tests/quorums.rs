@@ -418,7 +418,9 @@ fn a_long_time_without_a_quorum_is_overdue_although_no_client_asks() {
     let two_down = "{at: '3s', crash: 'n2'}, {at: '3s', crash: 'n3'},";
     for (fault, expected) in [
         ("{at: '3s', crash: 'n3'}", "holds"),
-        ("{at: '3s', network: {loss: 0.1}}", "holds"),
+        // The checks do not judge a lossy network, so only an answer shows that a quorum forms.
+        ("{at: '3s', network: {loss: 0.1}}", "network_lossy"),
+        ("{at: '3s', network: {loss: 0.1}}, {at: '4s', client: 'c1', get: 'x'}", "holds"),
         (two_down, "too_many_faults"),
         (&format!("{two_down} {{at: '19s', restart: 'n3'}}"), "holds"),
         ("{at: '3s', partition: [['n1'], ['n2'], ['n3']]}", "nodes_failed"),

@@ -6,7 +6,7 @@
 //! list of the latest release, and a new setting, choice or field of files one in its `added` list.
 
 use self::Change::{Relaxed, Stricter, VoidMoreOften, Widened};
-use self::Gap::{Bug, Detour, ShopSettings, StoppedServer};
+use self::Gap::{Bug, Detour, NoBug, ShopSettings, StoppedServer};
 use super::Lab;
 use super::numbered::AnyBug;
 use crate::check::outage::{all_nodes, hung, working};
@@ -45,6 +45,8 @@ pub(crate) enum Gap {
     Detour,
     /// The whole system has other settings than the default.
     ShopSettings,
+    /// No bug is planted, so the failure is a defect of an old rule that the check overlooked.
+    NoBug,
     /// The bug of this name is the only one planted.
     Bug(&'static str),
 }
@@ -65,6 +67,7 @@ impl Gap {
                 all.iter().any(|from| all.iter().any(|to| is_detour(from, to)))
             }
             ShopSettings => !has_default_settings(config),
+            NoBug => bugs.is_empty(),
             Bug(name) => !bugs.is_empty() && bugs.iter().all(|bug| bug.name() == name),
         }
     }
@@ -200,7 +203,7 @@ pub(crate) static RELEASES: [Release; 5] = [
             // The check used the later turn of a put that two owners had accepted.
             (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
             // The check also counts an incarnation that was sent and never written.
-            (Check::Detector(DetectorCheck::NumberKept), Stricter, None),
+            (Check::Detector(DetectorCheck::NumberKept), Widened(NoBug), None),
         ],
         changed_declared: &[],
         has_more_overdue: false,

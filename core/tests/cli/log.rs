@@ -2,10 +2,10 @@
 
 use std::process::Command;
 
-/// Runs a command on a file of `tests/cases`, and returns its standard output.
+/// Runs a command on a file of `tests/cases/answers`, and returns its standard output.
 fn printed(command: &str, case: &str, options: &[&str]) -> String {
     let mut program = Command::new(env!("CARGO_BIN_EXE_lockstep"));
-    program.args([command, &format!("../tests/cases/{case}.json")]).args(options);
+    program.args([command, &format!("../tests/cases/answers/{case}.json")]).args(options);
     let output = program.output().expect("the program runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("UTF-8")

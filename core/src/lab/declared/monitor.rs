@@ -56,7 +56,9 @@ impl<P: Protocol> Monitor<P> {
     /// Records whether the checks judge the run under its present faults.
     #[cold]
     fn survey(&mut self, world: &World<Node>) {
+        let is_slow = OVERDUE_TIMEOUTS * self.timing.max_delay_us > self.patience_us;
         let cause = self.checker.obstacle(&self.observed(world));
+        let cause = cause.or(is_slow.then_some(Assumption::NetworkSlow));
         // A disk that hangs stops its server only at the next write.
         let will_stall = !hung(world, all_nodes(world)).minus(self.timing.stopped).is_empty();
         let is_out = cause.is_some() || will_stall || self.timing.fault_free_since_us.is_none();

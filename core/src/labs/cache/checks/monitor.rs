@@ -11,7 +11,7 @@ use super::progress::Progress;
 use super::record::{CacheRecord, HomeRecord, LineRecord};
 use super::{CacheCheck, Findings};
 use crate::check::findings::Place;
-use crate::check::outage::Outage;
+use crate::check::outage::{Outage, first_broken};
 use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
 use crate::labs::cache::protocol::address::{Address, Line, Word, Words};
 use crate::labs::cache::protocol::assignment::Assignment;
@@ -24,6 +24,9 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::old::OldRule;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::world::{Stepped, World};
+
+/// The time after which a wait is overdue, even if a slow network gives it a later deadline.
+const MAX_PATIENCE_US: u64 = 10 * crate::sim::time::SECOND_US;
 
 /// A node after a step, as the checks see it.
 #[derive(Clone, Copy)]
@@ -150,7 +153,8 @@ impl CacheMonitor {
 
     /// Returns the oldest operation of a cache that is up, or else the outage, if it is overdue.
     pub(crate) fn overdue(&self, now_us: u64) -> Option<Overdue> {
-        let (oldest_us, bound_us) = (self.waits.iter().flatten().min(), self.progress.bound_us());
+        let oldest_us = self.waits.iter().flatten().min();
+        let bound_us = self.progress.bound_us().min(MAX_PATIENCE_US);
         let operation = oldest_us.and_then(|since_us| Overdue::after(*since_us, bound_us, now_us));
         operation.or_else(|| self.outage.overdue(bound_us, now_us))
     }
@@ -330,8 +334,12 @@ impl CacheMonitor {
             caches,
         );
         let is_judged = self.progress.is_fault_free() || self.progress_without.is_fault_free();
-        let cause = circumstances.hurries().then_some(Assumption::LeasesShort);
-        self.outage.record(!is_judged, cause, now_us);
+        let cause = first_broken(&[
+            (circumstances.breakable || circumstances.repeats_us > 0, Assumption::NetworkLossy),
+            (2 * circumstances.slowest_us > MAX_PATIENCE_US, Assumption::NetworkSlow),
+            (circumstances.hurries(), Assumption::LeasesShort),
+        ]);
+        self.outage.record(!is_judged || cause.is_some(), cause, now_us);
         self.changed = true;
     }
 

@@ -21,6 +21,8 @@ use crate::check::{Assumption, MAX_DRIFT_PPM, Overdue};
 /// The number of periods in which Lifeguard's score falls from 7 to 0 if all probes succeed. Each
 /// probe lowers it by 1 and lasts score + 1 periods: 8 + 7 + … + 1.
 const RECOVERY_PERIODS: u64 = 36;
+/// The number of message delays that a fault-free period allows for.
+const SPAN_DELAYS: u64 = 20;
 
 /// The guarantees that hold while the network, nodes and settings stay as they are.
 #[derive(Clone, Copy, Debug, Default)]
@@ -115,7 +117,8 @@ impl FaultFree {
             is_passable,
             due_us,
             changed_us: if last.due_us == u64::MAX { world.now_us() } else { last.changed_us },
-            span_us,
+            // A slow network is a fault, and earns no more time.
+            span_us: if is_slow { span_us - SPAN_DELAYS * delay_us } else { span_us },
             is_slow,
             stalls,
             features: Some(features),
@@ -158,5 +161,5 @@ fn span_us(features: &Features, nodes: u64, delay_us: u64) -> u64 {
     let objected_us = 7 * u64::from(suspicion) * period_us;
     let groups = features.swim || features.lifeguard;
     let by_groups_us = if groups { told_us + probed_us + objected_us } else { 0 };
-    by_groups_us.max(timeout_us + 4 * beat_us) + 20 * delay_us
+    by_groups_us.max(timeout_us + 4 * beat_us) + SPAN_DELAYS * delay_us
 }
