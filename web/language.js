@@ -67,7 +67,7 @@
   const isParsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
   const isTranslated = Promise.all([isShellReady, isParsed]).then(() => {
     for (const element of document.querySelectorAll("[data-text]")) element.textContent = translated(element.textContent);
-    // As in web/src/story/strip.rs, so that the sentence does not move when the program draws it.
+    // As in web/src/screens/story/strip.rs, so that the sentence does not move when the program draws it.
     const sentence = document.querySelector("#shell .sentence");
     sentence.classList.toggle("long", sentence.textContent.length > 125);
     delete root.dataset.translating;

@@ -32,7 +32,7 @@
   } catch {
     // A browser that stores nothing for this site: the system's theme.
   }
-  // As in web/src/run/embed.rs: the shell and the style sheet show less, from the first paint on.
+  // As in web/src/shared/run/embed.rs: the shell and the style sheet show less, from the first paint on.
   const asked = new URLSearchParams(location.search);
   if (asked.has("embed")) {
     root.dataset.embed = "";
@@ -46,7 +46,7 @@
     };
     addEventListener("lockstep", pass, { once: true });
   }
-  // As in web/src/root.rs: whoever comes without a run's address is told the first story, whose sentence stands in the shell.
+  // As in web/src/browser/root.rs: whoever comes without a run's address is told the first story, whose sentence stands in the shell.
   else if (location.hash.length < 2 && !asked.has("projector") && !history.state && !prefersLaboratory) root.dataset.home = "";
 
   // A host may have added links of its own.

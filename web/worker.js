@@ -1,4 +1,4 @@
-// Starts the program of web/src/worker.rs in its web worker. Requests that arrive before it has loaded are queued.
+// Starts the program of web/src/shared/worker/mod.rs in its web worker. Requests that arrive before it has loaded are queued.
 const waiting = [];
 const keep = ({ data }) => waiting.push(data);
 addEventListener("message", keep);

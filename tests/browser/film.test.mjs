@@ -1,4 +1,4 @@
-// Five seconds of a run as a film, made by the page: web/src/film, web/film.
+// Five seconds of a run as a film, made by the page: web/src/tools/film, web/film.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

@@ -411,7 +411,7 @@ test("a run is said to lose as many messages as it was set to", () =>
     assert.match(await page.locator(".about .facts").innerText(), /messages lost\s+15 %/);
   }));
 
-// How many steps the page takes at most before it lets the browser draw (web/src/playback/update.rs).
+// How many steps the page takes at most before it lets the browser draw (web/src/player/playback/update.rs).
 const STEPS_A_FRAME = 20_000;
 
 test("at a hundred times real time, nine servers under load, a frame's work is bounded", (t) =>

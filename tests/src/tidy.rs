@@ -45,50 +45,48 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 /// The enums that a declared lab's protocol may take from its lab's table.
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
-/// The folders and files of the page, from the top to the bottom: each may import what stands below
-/// it.
-pub const PAGE_ORDER: [&str; 41] = [
-    "root",
+/// The page's features, from the top to the bottom. Each may import those after it.
+pub const PAGE_ORDER: [&str; 40] = [
     "browser",
     "app",
-    "recording",
-    "comparison",
-    "tuning",
-    "marking",
-    "exercise_editor",
-    "practice",
-    "author",
-    "find",
-    "list",
-    "write",
-    "exercise",
-    "tour",
-    "paper",
-    "story",
-    "side_by_side",
+    "screens/recording",
+    "screens/comparison",
+    "screens/marking",
+    "screens/exercise_editor",
+    "screens/practice",
+    "screens/story_editor",
+    "screens/catalogue",
+    "screens/list",
+    "screens/code_editor",
+    "screens/exercise",
+    "screens/tour",
+    "screens/paper",
+    "screens/story",
+    "screens/side_by_side",
     "labs",
-    "map",
-    "inspect",
-    "branches",
-    "futures",
-    "search",
-    "metrics",
-    "saved",
-    "film",
-    "new_run",
-    "quiz",
-    "by_hand",
-    "moves",
-    "stage",
-    "interventions",
-    "timeline",
-    "playback",
-    "worker",
-    "ui",
-    "run",
-    "geometry",
-    "words",
-    "table",
+    "tools/tuning",
+    "tools/inspect",
+    "tools/branches",
+    "tools/futures",
+    "tools/search",
+    "tools/metrics",
+    "tools/saved",
+    "tools/film",
+    "tools/new_run",
+    "tools/quiz",
+    "tools/by_hand",
+    "tools/moves",
+    "player/map",
+    "player/stage",
+    "player/interventions",
+    "player/timeline",
+    "player/playback",
+    "shared/worker",
+    "shared/ui",
+    "shared/run",
+    "shared/geometry",
+    "shared/words",
+    "shared/table",
 ];
 
 /// What each lab but Raft's, on which labs may stand, is called: in its folders and in whatever is
@@ -115,7 +113,7 @@ pub const REGISTRIES: [&str; 10] = [
     "core/src/registry",
     "core/src/scenario/gallery/mod.rs",
     "core/src/bin/lockstep/bench.rs",
-    "web/src/find/register",
+    "web/src/screens/catalogue/register",
     "web/src/labs/mod.rs",
     "web/src/labs/register",
     "web/src/main.rs",
@@ -313,16 +311,31 @@ pub fn imports_between_protocols(place: &str, text: &str) -> Vec<Finding> {
     found
 }
 
-/// Imports of the page that go against [`PAGE_ORDER`]. `place` is the file's path below `web/src`.
-/// Its tests may use the whole page.
+/// Finds imports of the page that go against [`PAGE_ORDER`]. `place` is the file's path below
+/// `web/src`. Its tests may use the whole page.
 #[must_use]
 pub fn page_imports_upwards(place: &str, text: &str) -> Vec<Finding> {
-    let module = module_of(place);
-    let Some(at) = PAGE_ORDER.iter().position(|name| *name == module) else {
-        return vec![Finding::new(1, format!("`{module}` has no place in the order of imports"))];
+    let rank = |path: &str| {
+        let rest = |feature: &&str| path.strip_prefix(*feature);
+        let is_boundary = |letter: char| !letter.is_alphanumeric() && letter != '_';
+        PAGE_ORDER.iter().position(|feature| {
+            rest(feature).is_some_and(|rest| rest.chars().next().is_none_or(is_boundary))
+        })
+    };
+    // The `mod.rs` of a folder of features only lists them.
+    let lists_features = place.strip_suffix("mod.rs").is_some_and(|folder| {
+        PAGE_ORDER.iter().any(|feature| feature.starts_with(folder))
+            && numbered(text).all(|(_, line)| code(line).is_empty() || line.contains(" mod "))
+    });
+    let Some(at) = rank(place) else {
+        let problem = Finding::new(1, format!("`{place}` has no place in the order of imports"));
+        return if lists_features { Vec::new() } else { vec![problem] };
     };
     let text = text.find("\n#[cfg(test)]\nmod tests {").map_or(text, |end| &text[..end]);
-    imports_of_others(place, text, |name| PAGE_ORDER[at..].contains(&name))
+    let inner = &place[PAGE_ORDER[at].rfind('/').map_or(0, |slash| slash + 1)..];
+    forbidden_imports(inner, text, |path| {
+        rank(&path.replace("::", "/")).is_some_and(|other| other >= at)
+    })
 }
 
 /// The folder or file of a crate's root that a file belongs to.
@@ -330,8 +343,17 @@ fn module_of(place: &str) -> &str {
     place.split('/').next().unwrap_or(place).trim_end_matches(".rs")
 }
 
-/// Imports of other modules of the crate's root than those that are allowed.
+/// Finds imports of other modules of the crate's root than those that are allowed.
 fn imports_of_others(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool) -> Vec<Finding> {
+    forbidden_imports(place, text, |path| {
+        let name = path.split("::").next().unwrap_or(path);
+        name == module_of(place) || is_allowed(name)
+    })
+}
+
+/// Finds the paths after `crate::` that are not allowed, and each `super` that leaves the first
+/// folder of `place`.
+fn forbidden_imports(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool) -> Vec<Finding> {
     let module = module_of(place);
     let mut found = Vec::new();
     // How many modules enclose the line, the crate's root not counted.
@@ -346,10 +368,10 @@ fn imports_of_others(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool)
             content.match_indices("crate::").filter(|(at, _)| !content[..*at].ends_with('$'));
         for (at, _) in paths {
             let rest = &content[at + "crate::".len()..];
-            let is_name = |letter: char| letter.is_alphanumeric() || letter == '_';
-            let name = &rest[..rest.find(|letter| !is_name(letter)).unwrap_or(rest.len())];
-            if name != module && !is_allowed(name) {
-                found.push(Finding::new(line, format!("`{module}` imports `{name}`")));
+            let is_path = |letter: char| letter.is_alphanumeric() || "_:".contains(letter);
+            let path = &rest[..rest.find(|letter| !is_path(letter)).unwrap_or(rest.len())];
+            if !is_allowed(path) {
+                found.push(Finding::new(line, format!("`{module}` imports `{path}`")));
             }
         }
         if content.contains(&"super::".repeat(depth)) {
@@ -506,6 +528,50 @@ mod tests {
         assert_eq!(check("bench.rs", "use crate::scenario::Scenario;\n"), [0; 0]);
         assert_eq!(check("test_support/lab.rs", "use crate::bench::config;\n"), [0; 0]);
         assert_eq!(check("bench.rs", "use crate::test_support::lab::Rng;\n"), [1]);
+        assert_eq!(check("nowhere/mod.rs", ""), [1]);
+    }
+
+    #[test]
+    fn the_protocols_of_the_crate_import_only_what_they_stand_on() {
+        let check = |place, text| lines(&imports_between_protocols(place, text));
+        let text = "use crate::cache::home;\nuse crate::brokers::ring;\nuse lockstep_raft::log;\n";
+        assert_eq!(check("cache/node.rs", text), [2, 3]);
+        assert_eq!(check("locks/table.rs", text), [1, 2]);
+        assert_eq!(check("system/till.rs", text), [3]);
+    }
+
+    #[test]
+    fn a_protocol_imports_the_kernel_and_what_it_stands_on() {
+        let check = |place, text| lines(&protocol_imports(place, text));
+        let text = "use crate::sim::time::Moment;\nuse crate::raft::log::Log;\n";
+        assert_eq!(check("paxos/protocol/leader.rs", text), [0; 0]);
+        assert_eq!(check("commit/protocol/client.rs", text), [2]);
+        assert_eq!(check("commit/checks/mod.rs", text), [0; 0]);
+        let text =
+            "use crate::labs::paxos::protocol::synod;\nuse crate::labs::paxos::checks::Checks;\n";
+        assert_eq!(check("paxos/protocol/mod.rs", text), [2]);
+        assert_eq!(check("commit/protocol/client.rs", text), [2]);
+        assert_eq!(check("pbft/protocol/mod.rs", text), [1, 2]);
+        let text = "use super::{Bug, Timer};\nuse super::checks::Checks;\n";
+        assert_eq!(check("example/protocol.rs", text), [2]);
+        assert_eq!(check("example/protocol/server.rs", text), [0; 0]);
+    }
+
+    #[test]
+    fn folders_of_the_page_import_what_stands_below_them() {
+        let check = |place, text| lines(&page_imports_upwards(place, text));
+        let quiz = "tools/quiz/view.rs";
+        let below = "use crate::shared::run::Run;\nuse crate::tools::quiz::Quiz;\n";
+        assert_eq!(check(quiz, below), [0; 0]);
+        assert_eq!(check(quiz, "use crate::app::model::Model;\n"), [1]);
+        assert_eq!(check(quiz, "use crate::tools::{metrics, moves};\n"), [1]);
+        assert_eq!(check(quiz, "use super::super::metrics;\n"), [1]);
+        assert_eq!(check("shared/run/mod.rs", "let page = crate::shared::ui::Page;\n"), [1]);
+        assert_eq!(check("screens/exercise/mod.rs", "use crate::screens::exercise_editor;\n"), [1]);
+        let tests = "use a;\n#[cfg(test)]\nmod tests {\n    use crate::app::update;\n}\n";
+        assert_eq!(check("tools/quiz/mod.rs", tests), [0; 0], "they may use the whole page");
+        assert_eq!(check("tools/mod.rs", "//! Tools.\n\npub mod quiz;\n"), [0; 0]);
+        assert_eq!(check("tools/mod.rs", "use crate::app;\n"), [1]);
         assert_eq!(check("nowhere/mod.rs", ""), [1]);
     }
 

@@ -1,4 +1,4 @@
-// Defines <code-editor>, the CodeMirror editor of web/src/write. The page loads this script on first use.
+// Defines <code-editor>, the CodeMirror editor of web/src/screens/code_editor. The page loads this script on first use.
 //
 // The element begins with its own text content, which is also what a reader sees until this script has loaded. After each edit it
 // fires `change`, and `value` has the text. Its attributes are:

@@ -8,44 +8,44 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::languages;
 use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
-use crate::author;
-use crate::branches;
-use crate::by_hand;
-use crate::comparison;
-use crate::exercise;
-use crate::exercise_editor;
-use crate::film;
-use crate::find;
-use crate::futures;
-use crate::geometry::Form;
-use crate::inspect;
-use crate::inspect::Tab;
-use crate::interventions;
-use crate::interventions::Command;
 use crate::labs;
-use crate::list;
-use crate::map;
-use crate::marking;
-use crate::metrics;
-use crate::moves;
-use crate::new_run;
-use crate::practice;
-use crate::quiz;
-use crate::recording;
-use crate::run;
-use crate::run::embed::{Control, Embed};
-use crate::run::history::Picked;
-use crate::run::{Play, Selection};
-use crate::saved;
-use crate::saved::trail;
-use crate::search;
-use crate::side_by_side;
-use crate::story;
-use crate::timeline;
-use crate::tour;
-use crate::tuning;
-use crate::worker::Answer;
-use crate::write;
+use crate::player::interventions;
+use crate::player::interventions::Command;
+use crate::player::map;
+use crate::player::timeline;
+use crate::screens::catalogue;
+use crate::screens::code_editor;
+use crate::screens::comparison;
+use crate::screens::exercise;
+use crate::screens::exercise_editor;
+use crate::screens::list;
+use crate::screens::marking;
+use crate::screens::practice;
+use crate::screens::recording;
+use crate::screens::side_by_side;
+use crate::screens::story;
+use crate::screens::story_editor;
+use crate::screens::tour;
+use crate::shared::geometry::Form;
+use crate::shared::run;
+use crate::shared::run::embed::{Control, Embed};
+use crate::shared::run::history::Picked;
+use crate::shared::run::{Play, Selection};
+use crate::shared::worker::Answer;
+use crate::tools::branches;
+use crate::tools::by_hand;
+use crate::tools::film;
+use crate::tools::futures;
+use crate::tools::inspect;
+use crate::tools::inspect::Tab;
+use crate::tools::metrics;
+use crate::tools::moves;
+use crate::tools::new_run;
+use crate::tools::quiz;
+use crate::tools::saved;
+use crate::tools::saved::trail;
+use crate::tools::search;
+use crate::tools::tuning;
 
 /// Something that happened.
 #[derive(Clone, Debug, PartialEq)]
@@ -133,11 +133,11 @@ pub enum Action {
     /// An input to "My list", or to the list that is followed.
     List(list::Action),
     /// A story is looked for.
-    Find(find::Action),
+    Find(catalogue::Action),
     /// A part of the tour leads into the laboratory.
     Tour(tour::Action),
     /// Something about what is written.
-    Author(author::Action),
+    Author(story_editor::Action),
     /// An input of the exercise editor.
     ExerciseEditor(exercise_editor::Action),
     /// Something about the film.
@@ -147,7 +147,7 @@ pub enum Action {
     /// An input to the runs side by side.
     SideBySide(side_by_side::Action),
     /// An input to the editor of the user's code.
-    Write(write::Action),
+    Write(code_editor::Action),
     /// A part of the program has come.
     Arrived(Part),
     /// A part of the program could not be had.

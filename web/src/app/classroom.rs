@@ -14,10 +14,10 @@ use crate::app::parts::{Part, classroom};
 use crate::app::update::arrival;
 use crate::app::view::Context;
 use crate::app::{features, view};
-use crate::exercise;
-use crate::find::Shown;
-use crate::interventions::Verb;
-use crate::interventions::node_menu::Entry;
+use crate::player::interventions::Verb;
+use crate::player::interventions::node_menu::Entry;
+use crate::screens::catalogue::Shown;
+use crate::screens::exercise;
 
 /// The interface through which the lazy UI calls the classroom chunk.
 pub trait Classroom: Sync {

@@ -13,8 +13,8 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, comparing, is_here};
 use crate::app::update::arrival;
 use crate::app::view::{Context, notice};
-use crate::comparison::{self, Board};
-use crate::find::Shown;
+use crate::screens::catalogue::Shown;
+use crate::screens::comparison::{self, Board};
 
 /// The parts that a comparison needs. The list is computed at compile time, because reading
 /// [`CONTENDERS`] at run time would pull their code into the lazy UI chunk.

@@ -6,14 +6,14 @@
 
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Part;
-use crate::film::Shot;
-use crate::list::{Stored, work};
-use crate::practice::Selection;
-use crate::saved::Memory;
-use crate::saved::trail::Step;
-use crate::words::Language;
-use crate::worker::Errand;
-use crate::write;
+use crate::screens::code_editor;
+use crate::screens::list::{Stored, work};
+use crate::screens::practice::Selection;
+use crate::shared::words::Language;
+use crate::shared::worker::Errand;
+use crate::tools::film::Shot;
+use crate::tools::saved::Memory;
+use crate::tools::saved::trail::Step;
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
 
@@ -88,7 +88,7 @@ pub enum Effect {
         text: String,
     },
     /// Do a task for the editor of the user's code.
-    Write(Box<write::Task>),
+    Write(Box<code_editor::Task>),
     /// Have the camera do something.
     Film(Shot),
     /// Have the browser print the page, once it is drawn.

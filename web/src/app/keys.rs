@@ -5,20 +5,20 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Page};
 use crate::app::languages;
 use crate::app::model::Dialog;
-use crate::branches;
-use crate::by_hand;
-use crate::futures;
-use crate::interventions;
-use crate::interventions::Command;
-use crate::metrics;
-use crate::moves;
-use crate::quiz;
-use crate::run::Play;
-use crate::saved;
-use crate::search;
-use crate::story;
-use crate::timeline;
-use crate::ui::{ENTER, ESCAPE};
+use crate::player::interventions;
+use crate::player::interventions::Command;
+use crate::player::timeline;
+use crate::screens::story;
+use crate::shared::run::Play;
+use crate::shared::ui::{ENTER, ESCAPE};
+use crate::tools::branches;
+use crate::tools::by_hand;
+use crate::tools::futures;
+use crate::tools::metrics;
+use crate::tools::moves;
+use crate::tools::quiz;
+use crate::tools::saved;
+use crate::tools::search;
 
 /// Where a key was pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

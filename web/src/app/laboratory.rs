@@ -9,7 +9,7 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::app::{features, view};
-use crate::timeline;
+use crate::player::timeline;
 
 /// The interface through which the first chunk and the viewer call the laboratory chunk.
 pub trait Laboratory: Sync {

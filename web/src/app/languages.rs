@@ -7,8 +7,8 @@ use web_sys::File;
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::words::{Language, append_sentence, sentences, tr};
-use crate::worker::{Answer, Errand, catalogue};
+use crate::shared::words::{Language, append_sentence, sentences, tr};
+use crate::shared::worker::{Answer, Errand, catalogue};
 
 /// An input about languages.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -190,8 +190,8 @@ fn add_draft(model: &mut Model, answer: &str) -> Vec<Effect> {
 mod tests {
     use super::*;
     use crate::app::update::tests::page;
-    use crate::words::Word;
-    use crate::worker::carry_out;
+    use crate::shared::words::Word;
+    use crate::shared::worker::carry_out;
 
     fn with_indonesian() -> Model {
         Model { languages: Languages::of([("id", "Bahasa Indonesia")].into_iter()), ..page() }

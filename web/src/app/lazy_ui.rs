@@ -21,18 +21,18 @@ use crate::app::parts::{Part, is_here};
 use crate::app::update::Before;
 use crate::app::view::Context;
 use crate::app::{features, update, view, writing};
-use crate::author;
-use crate::find::PRACTISED;
-use crate::find::practised::Practised;
-use crate::interventions;
-use crate::map;
-use crate::new_run;
-use crate::run::Run;
-use crate::saved;
-use crate::saved::trail::Held;
-use crate::search::{Finding, Search};
-use crate::story::Telling;
-use crate::words::{Language, sentences};
+use crate::player::interventions;
+use crate::player::map;
+use crate::screens::catalogue::PRACTISED;
+use crate::screens::catalogue::practised::Practised;
+use crate::screens::story::Telling;
+use crate::screens::story_editor;
+use crate::shared::run::Run;
+use crate::shared::words::{Language, sentences};
+use crate::tools::new_run;
+use crate::tools::saved;
+use crate::tools::saved::trail::Held;
+use crate::tools::search::{Finding, Search};
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
@@ -165,10 +165,10 @@ pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
 
 /// The lab of a link's run. What cannot be opened opens no lab.
 fn in_link(link: &str) -> Option<Lab> {
-    if crate::write::list::name_in(link).is_some() {
+    if crate::screens::code_editor::list::name_in(link).is_some() {
         return Some(writing::LAB);
     }
-    if let Some(name) = crate::exercise::list::name_in(link) {
+    if let Some(name) = crate::screens::exercise::list::name_in(link) {
         return BuiltIn::named(name).map(|exercise| exercise.lab);
     }
     match ShortLink::story_in(link) {
@@ -220,7 +220,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn compare(&self, model: &mut Model) {
-        crate::branches::update::go_on_comparing(&mut model.branches, &mut model.run);
+        crate::tools::branches::update::go_on_comparing(&mut model.branches, &mut model.run);
     }
 
     fn work(&self, model: &mut Model) -> Vec<Effect> {
@@ -228,7 +228,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>) {
-        crate::search::update::goal(run, search, to_us)
+        crate::tools::search::update::goal(run, search, to_us)
     }
 
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect> {
@@ -244,13 +244,14 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn page_tools(&self, model: &Model, page: &Context) -> Html {
-        let is_editing = model.author.stage != author::Stage::Closed && model.find.shown.is_none();
+        let is_editing =
+            model.author.stage != story_editor::Stage::Closed && model.find.shown.is_none();
         html! {
             <>
                 { view::language_menu::menu(model, page) }
                 { features::list::bar(model, page) }
                 if is_editing {
-                    { author::panel::pencil(&model.author, &page.of(Action::Author)) }
+                    { story_editor::panel::pencil(&model.author, &page.of(Action::Author)) }
                 }
                 { view::page_menu::menu(model, page) }
             </>
@@ -267,7 +268,9 @@ impl LazyUi for WholeLazyUi {
 
     fn shares(&self, model: &Model) -> Option<Html> {
         let (asked, is_revealed) = features::futures::here(model)?;
-        asked.query().map(|_| crate::futures::shares::in_nodes(asked, is_revealed, &model.run))
+        asked
+            .query()
+            .map(|_| crate::tools::futures::shares::in_nodes(asked, is_revealed, &model.run))
     }
 
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
@@ -284,13 +287,14 @@ impl LazyUi for WholeLazyUi {
         let say = |choice: &Choice| Some(language.choice_label(names, choice));
         let asking = author.asking.as_ref();
         let command = page.dispatch.reform(Action::from);
-        let selected = || crate::story::what_if::selected(run, &page.of(Action::Story), &command);
+        let selected =
+            || crate::screens::story::what_if::selected(run, &page.of(Action::Story), &command);
         let faults = self.tool(model, page).or_else(selected);
         Some(Form {
-            strip: author::view::strip(author, run, &own),
-            panel: asking.map(|asking| author::panel::panel(author, asking, run, &own)),
-            foot: author::view::foot(author, run, &own, faults),
-            course: author::course::course(author, run, &own, &say),
+            strip: story_editor::view::strip(author, run, &own),
+            panel: asking.map(|asking| story_editor::panel::panel(author, asking, run, &own)),
+            foot: story_editor::view::foot(author, run, &own, faults),
+            course: story_editor::course::course(author, run, &own, &say),
         })
     }
 
@@ -307,7 +311,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn right(&self, model: &Model, page: &Context) -> Option<Html> {
-        author::panel::mark(&model.author, &model.run, &page.of(Action::Author))
+        story_editor::panel::mark(&model.author, &model.run, &page.of(Action::Author))
     }
 
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
@@ -334,7 +338,7 @@ impl LazyUi for WholeLazyUi {
 
     fn move_marks(&self, model: &Model, page: &Context) -> Html {
         let frame = features::timeline::frame(model);
-        crate::moves::view::marks(&model.moves, &model.run, &page.of(Action::Moves), frame)
+        crate::tools::moves::view::marks(&model.moves, &model.run, &page.of(Action::Moves), frame)
     }
 
     fn menu(&self, model: &Model, page: &Context) -> Html {
@@ -358,6 +362,12 @@ impl LazyUi for WholeLazyUi {
             view::stage_card::picture(&shown, page)
         };
         let own = page.of(Action::SideBySide);
-        crate::side_by_side::view::columns(&model.side_by_side, &model.run, &own, room, &draw)
+        crate::screens::side_by_side::view::columns(
+            &model.side_by_side,
+            &model.run,
+            &own,
+            room,
+            &draw,
+        )
     }
 }

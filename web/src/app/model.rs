@@ -13,43 +13,43 @@ use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
 use crate::app::update::{Arrivals, Opening, is_looking};
-use crate::author::Author;
-use crate::branches::Branches;
-use crate::by_hand::Tray;
-use crate::comparison::Board;
-use crate::exercise::Solving;
-use crate::exercise_editor::Editor;
-use crate::film::Film;
-use crate::find::Find;
-use crate::futures::Futures;
-use crate::geometry::Form;
-use crate::inspect::Tab;
-use crate::interventions::Interventions;
 use crate::labs::{self, Labs};
-use crate::list::Lists;
-use crate::marking::Marking;
-use crate::metrics::Metrics;
-use crate::moves::Moves;
-use crate::new_run::NewRun;
-use crate::paper::answers::Answers;
-use crate::practice::Practice;
-use crate::quiz::Quiz;
-use crate::recording::Viewer;
-use crate::run::embed::{Control, shows};
-use crate::run::focus::Focus;
-use crate::run::history::Watch;
-use crate::run::stories;
-use crate::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
-use crate::saved::trail::Trail;
-use crate::saved::{Said, Saved};
-use crate::search::{Finding, Search};
-use crate::side_by_side::SideBySide;
-use crate::story::Telling;
-use crate::timeline::Timeline;
-use crate::tour::Tour;
-use crate::tuning::{self, Tuning};
-use crate::words::Language;
-use crate::write::Writing;
+use crate::player::interventions::Interventions;
+use crate::player::timeline::Timeline;
+use crate::screens::catalogue::Find;
+use crate::screens::code_editor::Writing;
+use crate::screens::comparison::Board;
+use crate::screens::exercise::Solving;
+use crate::screens::exercise_editor::Editor;
+use crate::screens::list::Lists;
+use crate::screens::marking::Marking;
+use crate::screens::paper::answers::Answers;
+use crate::screens::practice::Practice;
+use crate::screens::recording::Viewer;
+use crate::screens::side_by_side::SideBySide;
+use crate::screens::story::Telling;
+use crate::screens::story_editor::Author;
+use crate::screens::tour::Tour;
+use crate::shared::geometry::Form;
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::run::focus::Focus;
+use crate::shared::run::history::Watch;
+use crate::shared::run::stories;
+use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
+use crate::shared::words::Language;
+use crate::tools::branches::Branches;
+use crate::tools::by_hand::Tray;
+use crate::tools::film::Film;
+use crate::tools::futures::Futures;
+use crate::tools::inspect::Tab;
+use crate::tools::metrics::Metrics;
+use crate::tools::moves::Moves;
+use crate::tools::new_run::NewRun;
+use crate::tools::quiz::Quiz;
+use crate::tools::saved::trail::Trail;
+use crate::tools::saved::{Said, Saved};
+use crate::tools::search::{Finding, Search};
+use crate::tools::tuning::{self, Tuning};
 
 /// The page.
 #[derive(Debug)]
@@ -472,7 +472,7 @@ impl Model {
     #[must_use]
     pub fn takes_taps(&self) -> bool {
         let may_act = shows(self.run.window.embed, Control::Act);
-        self.story.is_none() && may_act && crate::by_hand::awaits_tap(&self.run)
+        self.story.is_none() && may_act && crate::tools::by_hand::awaits_tap(&self.run)
     }
 
     /// Tells whether a request is still to be carried out: a file to be read, a part to be loaded,

@@ -31,15 +31,15 @@ use crate::app::practising::Practising;
 use crate::app::recordings::Recordings;
 use crate::app::viewer::Viewer;
 use crate::app::writing::Workshop;
-use crate::geometry::STAGES;
 use crate::labs::{LabPage, PAGES};
-use crate::new_run;
-use crate::new_run::lab::LabForm;
-use crate::quiz;
-use crate::quiz::LabQuiz;
-use crate::run::stories::STORIES;
-use crate::run::truth;
-use crate::words::{LabWords, WORDS};
+use crate::shared::geometry::STAGES;
+use crate::shared::run::stories::STORIES;
+use crate::shared::run::truth;
+use crate::shared::words::{LabWords, WORDS};
+use crate::tools::new_run;
+use crate::tools::new_run::lab::LabForm;
+use crate::tools::quiz;
+use crate::tools::quiz::LabQuiz;
 
 /// A part that is loaded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

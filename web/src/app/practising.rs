@@ -11,8 +11,8 @@ use crate::app::parts::{Part, practising};
 use crate::app::update::arrival;
 use crate::app::view::Context;
 use crate::app::{features, view};
-use crate::find::Shown;
-use crate::practice;
+use crate::screens::catalogue::Shown;
+use crate::screens::practice;
 
 /// The interface through which the lazy UI calls the practice chunk.
 pub trait Practising: Sync {

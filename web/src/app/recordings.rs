@@ -13,8 +13,8 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, recordings};
 use crate::app::update::{arrival, update};
 use crate::app::view::{Context, notice};
-use crate::find::{self, Shown};
-use crate::recording;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::recording;
 
 /// Texts of which a log or a history has one near its start.
 const SIGNS: [&str; 10] = [
@@ -95,7 +95,7 @@ pub(crate) fn are_logs(model: &Model, names: &[String], start: &[u8]) -> bool {
 /// Shows the view of recordings, and reads files in it.
 pub(crate) fn open(model: &mut Model, files: Vec<File>) -> Vec<Effect> {
     model.dialog = None;
-    let mut effects = features::find::update(model, find::Action::Show(Shown::Logs));
+    let mut effects = features::catalogue::update(model, catalogue::Action::Show(Shown::Logs));
     effects.extend(update(model, Action::Recording(recording::Action::Open(files))));
     effects
 }

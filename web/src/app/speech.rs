@@ -14,8 +14,8 @@ use lockstep_core::lab::{Names, NodeName};
 
 use crate::app::words::stated;
 use crate::labs::page;
-use crate::run::Scene;
-use crate::words::{Language, say, sentences};
+use crate::shared::run::Scene;
+use crate::shared::words::{Language, say, sentences};
 
 /// The least time between two announcements while the run is played, in milliseconds.
 const PAUSE_MS: f64 = 2_000.0;
@@ -61,8 +61,12 @@ impl Told {
         let failing = scene.checks.iter().filter_map(|report| match &report.verdict {
             Verdict::Fails(failure) => {
                 let check = report.check;
-                let found =
-                    crate::words::words(scene.lab).finding(language, names, &scene.view, check);
+                let found = crate::shared::words::words(scene.lab).finding(
+                    language,
+                    names,
+                    &scene.view,
+                    check,
+                );
                 let failed = || language.failed(check, failure, names);
                 Some((
                     check,
@@ -183,7 +187,7 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::Form;
+    use crate::shared::geometry::Form;
     use lockstep_core::lab::{Choice, Session};
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::NodeId;

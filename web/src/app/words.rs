@@ -5,13 +5,13 @@ use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Notice, SAFE_LINK};
-use crate::branches::words::BranchWord;
-use crate::futures::words::FutureWord;
-use crate::metrics::words::MetricWord;
-use crate::paper::words::PaperWord;
-use crate::quiz::QuizWord;
-use crate::timeline::words::TimelineWord;
-use crate::words::{Language, Word, append_sentence, say, sentences, tr};
+use crate::player::timeline::words::TimelineWord;
+use crate::screens::paper::words::PaperWord;
+use crate::shared::words::{Language, Word, append_sentence, say, sentences, tr};
+use crate::tools::branches::words::BranchWord;
+use crate::tools::futures::words::FutureWord;
+use crate::tools::metrics::words::MetricWord;
+use crate::tools::quiz::QuizWord;
 
 /// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
 pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
@@ -26,7 +26,7 @@ impl Language {
     #[must_use]
     pub fn notice(self, lab: Lab, names: Names, notice: &Notice) -> String {
         match notice {
-            Notice::Tuning(opened) => crate::tuning::words::opened(self, names, *opened),
+            Notice::Tuning(opened) => crate::tools::tuning::words::opened(self, names, *opened),
             Notice::LinkCopied { characters } if *characters > SAFE_LINK => say!(
                 self,
                 "Link copied. Some apps truncate links of {characters} characters; a file is \

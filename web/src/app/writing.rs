@@ -15,8 +15,8 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, workshop};
 use crate::app::update::{arrival, say};
 use crate::app::view::{self, Context};
-use crate::find::{self, Shown};
-use crate::write::{Action, list};
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::code_editor::{Action, list};
 
 /// The interface through which earlier chunks call this one.
 pub trait Workshop: Sync {
@@ -36,15 +36,15 @@ pub struct WholeWorkshop;
 
 impl Workshop for WholeWorkshop {
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
-        features::write::update(model, action)
+        features::code_editor::update(model, action)
     }
 
     fn settle(&self, model: &mut Model) -> Vec<Effect> {
-        features::write::keep_up(model)
+        features::code_editor::keep_up(model)
     }
 
     fn view(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::write::page(model, page)
+        view::code_editor::page(model, page)
     }
 }
 
@@ -80,7 +80,7 @@ pub(crate) fn open(model: &mut Model, name: &str) -> Vec<Effect> {
     if challenge.is_some() || name.is_empty() {
         return act(model, Action::Choose(challenge.unwrap_or(Challenge::Blank)));
     }
-    let mut effects = features::find::update(model, find::Action::Show(Shown::Exercises));
+    let mut effects = features::catalogue::update(model, catalogue::Action::Show(Shown::Exercises));
     let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
     effects.extend(say(model, Notice::BadLink(Problem::new(list::ADDRESS, wrong))));
     effects

@@ -1,13 +1,13 @@
-//! The web worker's program: waits for requests and answers each (see [`lockstep_web::worker`]).
-//! Each message it sends is a list: a number from [`lockstep_web::worker::sent`], a text, and its
-//! progress.
+//! The web worker's program: waits for requests and answers each (see
+//! [`lockstep_web::shared::worker`]). Each message it sends is a list: a number from
+//! [`lockstep_web::shared::worker::sent`], a text, and its progress.
 
 use std::io::{self, Cursor, Read};
 
 use lockstep_core::recording::read::Input;
-use lockstep_web::words::Language;
-use lockstep_web::words::number::microseconds as whole;
-use lockstep_web::worker::{SAME_LANGUAGE, carry_out, recording, sent};
+use lockstep_web::shared::words::Language;
+use lockstep_web::shared::words::number::microseconds as whole;
+use lockstep_web::shared::worker::{SAME_LANGUAGE, carry_out, recording, sent};
 use wasm_bindgen::prelude::{Closure, JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, File, FileReaderSync, MessageEvent};
 

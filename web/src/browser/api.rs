@@ -32,9 +32,9 @@ use crate::app::model::Model;
 use crate::app::recordings;
 use crate::browser::calls::{Argument, COMMANDS};
 use crate::browser::{embedder, surroundings};
-use crate::run::Replay;
-use crate::run::history::Judged;
-use crate::words::number::{digest, microseconds};
+use crate::shared::run::Replay;
+use crate::shared::run::history::Judged;
+use crate::shared::words::number::{digest, microseconds};
 
 /// What `state()` gives.
 #[derive(Debug, Serialize)]

@@ -4,10 +4,10 @@
 use wasm_bindgen::JsValue;
 
 use crate::app::action::{Action, Open};
-use crate::run::Play;
-use crate::run::embed::Control;
-use crate::run::speed::Speed;
-use crate::words::number::{microseconds, whole};
+use crate::shared::run::Play;
+use crate::shared::run::embed::Control;
+use crate::shared::run::speed::Speed;
+use crate::shared::words::number::{microseconds, whole};
 
 /// What a call is given.
 #[derive(Clone, Debug, PartialEq)]

@@ -7,8 +7,8 @@ use yew::Callback;
 
 use crate::app::action::Action;
 use crate::browser::script;
-use crate::film;
-use crate::film::Shot;
+use crate::tools::film;
+use crate::tools::film::Shot;
 
 /// The function that the camera leaves in the window.
 const CAMERA: &str = "lockstepCamera";

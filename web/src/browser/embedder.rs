@@ -20,8 +20,8 @@ use crate::app::action::{Action, Page};
 use crate::app::model::{Model, Theme};
 use crate::browser::api::{QUESTIONS, answer, order};
 use crate::browser::calls::{Argument, COMMANDS};
-use crate::run::embed::Embed;
-use crate::words::number::whole;
+use crate::shared::run::embed::Embed;
+use crate::shared::words::number::whole;
 
 /// The version of the protocol, which every message names.
 const VERSION: f64 = 1.0;
@@ -172,7 +172,7 @@ fn wished_px() -> Option<i32> {
 mod tests {
     use super::*;
     use crate::app::action::Open;
-    use crate::run::Play;
+    use crate::shared::run::Play;
 
     fn ask(query: &str, call: &str, argument: Argument) -> Result<Asked, String> {
         read(VERSION, call, &argument, Embed::of_query(query).expect("it is embedded"))

@@ -9,8 +9,8 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::browser::chores;
-use crate::saved;
-use crate::ui::file::read_first;
+use crate::shared::ui::file::read_first;
+use crate::tools::saved;
 
 /// Listens for files that are dropped anywhere on the page.
 pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventListener> {

@@ -4,7 +4,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, KeyboardEvent};
 
-use crate::find::FIELD;
+use crate::screens::catalogue::FIELD;
 
 /// The hits that are not folded away.
 const HITS: &str = ".hit-list > div .found-story, .hit-list > [open] .found-story";

@@ -6,9 +6,9 @@ use web_sys::{Element, ResizeObserver};
 use yew::Callback;
 
 use crate::app::action::{Action, Page, Window};
-use crate::timeline;
-use crate::ui::scale::text_scale;
-use crate::words::number::whole;
+use crate::player::timeline;
+use crate::shared::ui::scale::text_scale;
+use crate::shared::words::number::whole;
 
 /// The lanes with their messages, or the thin lines of a story: never both are there.
 const TIMELINE: &str = ".scrubber, .thin";

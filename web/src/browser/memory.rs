@@ -20,10 +20,10 @@ use web_sys::Storage;
 
 use crate::app::model::{Preferences, Theme};
 use crate::browser::texts;
-use crate::find::progress::Progress;
 use crate::labs::page;
-use crate::saved::trail::{Last, MAX_LAST, Place, Step};
-use crate::saved::{Kept, Memory};
+use crate::screens::catalogue::progress::Progress;
+use crate::tools::saved::trail::{Last, MAX_LAST, Place, Step};
+use crate::tools::saved::{Kept, Memory};
 
 /// What keys begin with, and what they began with once.
 const PREFIXES: [&str; 2] = ["lockstep/", ""];

@@ -13,6 +13,7 @@ pub(crate) mod hidden_run;
 pub mod measure;
 pub mod memory;
 mod probe;
+pub(crate) mod root;
 pub mod runner;
 pub(crate) mod script;
 pub mod surroundings;
@@ -73,7 +74,7 @@ impl Chores for AllChores {
     }
 
     fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool {
-        crate::marking::files::take_dropped(dropped, dispatch.reform(Action::Marking))
+        crate::screens::marking::files::take_dropped(dropped, dispatch.reform(Action::Marking))
     }
 
     fn publish(

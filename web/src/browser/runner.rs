@@ -17,14 +17,14 @@ use crate::browser::worker::WebWorker;
 use crate::browser::{
     camera, chores, files, memory, surroundings, texts, visits, work, worker, writing,
 };
-use crate::marking;
-use crate::new_run;
-use crate::practice;
-use crate::quiz;
-use crate::saved;
-use crate::saved::trail;
-use crate::words::Language;
-use crate::worker::Errand;
+use crate::screens::marking;
+use crate::screens::practice;
+use crate::shared::words::Language;
+use crate::shared::worker::Errand;
+use crate::tools::new_run;
+use crate::tools::quiz;
+use crate::tools::saved;
+use crate::tools::saved::trail;
 
 /// How long a notice stays, in milliseconds.
 const NOTICE_MS: u32 = 5_000;

@@ -12,10 +12,10 @@ use crate::app::action::{Action, Page, Window};
 use crate::app::keys;
 use crate::app::keys::{Focus, Keyboard};
 use crate::browser::chores;
-use crate::geometry::Form;
-use crate::run::Surroundings;
-use crate::run::embed::Embed;
-use crate::saved::link::is_local;
+use crate::shared::geometry::Form;
+use crate::shared::run::Surroundings;
+use crate::shared::run::embed::Embed;
+use crate::tools::saved::link::is_local;
 
 /// Where the stage takes its narrow form. The same sizes as in `web/style/windows.css`: a phone,
 /// either way up. They are ems, so that a window with large text counts as a small one.

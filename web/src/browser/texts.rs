@@ -9,8 +9,8 @@ use yew::Callback;
 use crate::app::action::{Action, Page};
 use crate::app::languages::{self, Languages};
 use crate::app::parts::Part;
-use crate::ui::file;
-use crate::words::Language;
+use crate::shared::ui::file;
+use crate::shared::words::Language;
 
 #[wasm_bindgen]
 extern "C" {

@@ -12,10 +12,10 @@ use yew::Callback;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::{parts, recordings};
-use crate::timeline;
-use crate::timeline::update::wheel_factor;
-use crate::timeline::view::SURFACE;
-use crate::ui::scale::text_scale;
+use crate::player::timeline;
+use crate::player::timeline::update::wheel_factor;
+use crate::player::timeline::view::SURFACE;
+use crate::shared::ui::scale::text_scale;
 
 /// Turns the wheel over the timeline into zooming, and its sideways way into panning. Where there
 /// is nothing to zoom or pan, the page scrolls.

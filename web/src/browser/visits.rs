@@ -1,5 +1,5 @@
 //! The browser's history, and the address bar: which run is at which entry (see
-//! [`crate::saved::trail`]).
+//! [`crate::tools::saved::trail`]).
 //!
 //! An entry's state is its run and its view, as a text. Its address is what was opened or shared
 //! there, so that it can still be copied; the state, which is newer, comes first.
@@ -12,7 +12,7 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::browser::surroundings;
-use crate::saved::trail::{Entry, Step};
+use crate::tools::saved::trail::{Entry, Step};
 
 fn history() -> Option<History> {
     web_sys::window()?.history().ok()

@@ -12,11 +12,11 @@ use yew::Callback;
 use crate::app::action::Action;
 use crate::app::effect::Slot;
 use crate::browser::memory;
-use crate::exercise;
-use crate::list::work::Key;
-use crate::list::{self, Stored};
-use crate::practice;
-use crate::write::drafts;
+use crate::screens::code_editor::drafts;
+use crate::screens::exercise;
+use crate::screens::list::work::Key;
+use crate::screens::list::{self, Stored};
+use crate::screens::practice;
 
 const ATTEMPT: &str = "attempt:";
 const ROUND: &str = "round";

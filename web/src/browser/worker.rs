@@ -1,4 +1,5 @@
-//! The connection to the web worker, which is loaded on the first request (see [`crate::worker`]).
+//! The connection to the web worker, which is loaded on the first request (see
+//! [`crate::shared::worker`]).
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -14,19 +15,19 @@ use yew::Callback;
 use crate::app::action::{Action, Open, Page};
 use crate::app::languages;
 use crate::browser::files;
-use crate::comparison;
-use crate::exercise_editor;
-use crate::futures;
 use crate::labs;
 use crate::labs::sweep::SweepAction;
-use crate::marking;
-use crate::recording;
-use crate::saved;
-use crate::tuning;
-use crate::words::Language;
-use crate::worker::futures::unpack;
-use crate::worker::{Answer, Errand, SAME_LANGUAGE, recording::FILE_NAME, sent};
-use crate::write;
+use crate::screens::code_editor;
+use crate::screens::comparison;
+use crate::screens::exercise_editor;
+use crate::screens::marking;
+use crate::screens::recording;
+use crate::shared::words::Language;
+use crate::shared::worker::futures::unpack;
+use crate::shared::worker::{Answer, Errand, SAME_LANGUAGE, recording::FILE_NAME, sent};
+use crate::tools::futures;
+use crate::tools::saved;
+use crate::tools::tuning;
 
 /// Errands that are not answered yet, oldest first, each with the pieces that have come.
 type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
@@ -143,7 +144,7 @@ impl WebWorker {
 fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
     let [kind, percent] = [said.get(0), said.get(2)].map(|part| part.as_f64().unwrap_or(0.0));
     if kind == f64::from(sent::PIECE) {
-        let percent = crate::words::number::microseconds(percent);
+        let percent = crate::shared::words::number::microseconds(percent);
         let text = || said.get(1).as_string().unwrap_or_default();
         let action = match errands.borrow().front() {
             Some((_, Errand::Sweep { .. }, _)) => {
@@ -217,7 +218,7 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
         }
         (Errand::Test(job), answer) => {
             if let Some(job) = unpack(&job) {
-                page.emit(Action::Write(write::Action::Done(job, answer)));
+                page.emit(Action::Write(code_editor::Action::Done(job, answer)));
             }
         }
         (Errand::Marking(job), answer) => {

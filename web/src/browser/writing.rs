@@ -9,12 +9,12 @@ use yew::Callback;
 use crate::app;
 use crate::browser::worker::{self, WebWorker};
 use crate::browser::{memory, script};
-use crate::words::Language;
-use crate::words::number::whole;
-use crate::worker::Errand;
-use crate::worker::futures::pack;
-use crate::write::drafts::{PREFIX, Shelf, Store};
-use crate::write::{Action, Task};
+use crate::screens::code_editor::drafts::{PREFIX, Shelf, Store};
+use crate::screens::code_editor::{Action, Task};
+use crate::shared::words::Language;
+use crate::shared::words::number::whole;
+use crate::shared::worker::Errand;
+use crate::shared::worker::futures::pack;
 
 /// The most web workers of a test.
 const MAX_WORKERS: usize = 4;

@@ -1,7 +1,7 @@
 //! The words of the example lab of `docs/adding-a-lab.md`.
 
 use crate::labs::declared::dictionary::{Dictionary, entry, event, question, statement};
-use crate::words::text;
+use crate::shared::words::text;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {

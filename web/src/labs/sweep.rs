@@ -1,7 +1,8 @@
 //! Sweeps: a lab tries many settings, one run after the other, while one watches.
 //!
-//! The web worker runs the sweep ([`Errand::Sweep`](crate::worker::Errand)), so that the page stays
-//! responsive and the sweep can be stopped. Only the lab's own page interprets the partial results.
+//! The web worker runs the sweep ([`Errand::Sweep`](crate::shared::worker::Errand)), so that the
+//! page stays responsive and the sweep can be stopped. Only the lab's own page interprets the
+//! partial results.
 
 use crate::labs::Request;
 

@@ -7,7 +7,7 @@ use proc_macro2::{Group, TokenStream, TokenTree};
 use std::collections::BTreeMap;
 use std::fs;
 
-/// The macros of `web/src/words/macros.rs`.
+/// The macros of `web/src/shared/words/macros.rs`.
 const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
 /// The start of a comment that is meant for translators.
 const HINT: &str = "Translators:";

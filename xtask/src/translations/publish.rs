@@ -33,13 +33,13 @@ const REST: &str = "rest";
 
 /// The folders whose texts neither a story nor a shared run shows before the lazy UI has loaded.
 const LATER: [&str; 18] = [
-    "author",
+    "catalogue",
+    "code_editor",
     "comparison",
     "exercise",
     "exercise_editor",
     "exercises",
     "film",
-    "find",
     "futures",
     "list",
     "marking",
@@ -49,8 +49,8 @@ const LATER: [&str; 18] = [
     "quiz",
     "recording",
     "search",
+    "story_editor",
     "tuning",
-    "write",
 ];
 
 /// Writes the folder `texts` into a staged page: a subfolder for each language, and `index.json`
@@ -128,7 +128,7 @@ fn part_of<'a>(
     let part_of_path = |path: &String| {
         let folders = Vec::from_iter(path.split('/'));
         match folders[..] {
-            [_, "src", "labs", _, folder, ..] | [_, "src", folder, ..]
+            [_, "src", "labs", _, folder, ..] | [_, "src", "screens" | "tools", folder, ..]
                 if LATER.contains(&folder) =>
             {
                 REST
@@ -155,12 +155,12 @@ mod tests {
             part_of(&message, Some(b"\0ShareNext\0"), &labs)
         };
         let (queue, locks) = ("web/src/labs/brokers/words/mod.rs", "web/src/labs/locks/said.rs");
-        let marking = "web/src/marking/words/mod.rs";
+        let marking = "web/src/screens/marking/words/mod.rs";
         assert_eq!(part("Next", &[marking]), FIRST);
         assert_eq!(part("Put", &[queue, marking]), "queue");
         assert_eq!(part("Put", &["core/src/labs/brokers/stories/a.json"]), "queue");
         assert_eq!(part("Put", &[queue, locks]), VIEWER);
-        assert_eq!(part("Put", &["web/src/words/notes.rs"]), VIEWER);
+        assert_eq!(part("Put", &["web/src/shared/words/notes.rs"]), VIEWER);
         assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);
     }
 }

@@ -4,10 +4,10 @@ use crate::app::effect::Effect;
 use crate::app::features::author as writing;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{playing, say};
-use crate::author;
-use crate::branches;
-use crate::branches::{Action, ENTRY_FIELD, Request};
-use crate::run::Play;
+use crate::screens::story_editor;
+use crate::shared::run::Play;
+use crate::tools::branches;
+use crate::tools::branches::{Action, ENTRY_FIELD, Request};
 
 /// Something about names, notes and comparisons.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -35,8 +35,8 @@ pub(crate) fn reveal(model: &mut Model) -> Vec<Effect> {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Focus => vec![Effect::Focus(ENTRY_FIELD)],
-        Request::Write => writing::update(model, author::Action::Write(true)),
-        Request::Drop(nth) => writing::update(model, author::Action::Drop(nth)),
+        Request::Write => writing::update(model, story_editor::Action::Write(true)),
+        Request::Drop(nth) => writing::update(model, story_editor::Action::Drop(nth)),
         Request::CannotDo(reason) => say(model, Notice::CannotDo(reason)),
         Request::Seek(time_us) => playing::play(model, Play::Seek(time_us)),
         Request::CloseDialog => {

@@ -5,8 +5,8 @@ use crate::app::effect::Effect;
 use crate::app::features::{interventions, story};
 use crate::app::model::{Model, Notice};
 use crate::app::update::{playing, say};
-use crate::by_hand::{self, Action};
-use crate::run::Play;
+use crate::shared::run::Play;
+use crate::tools::by_hand::{self, Action};
 
 /// Applies an input to the tray or the switch.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -6,11 +6,11 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
-use crate::comparison::{self, Action, Board, Request};
-use crate::film::still;
-use crate::find::Shown;
-use crate::run::Origin;
-use crate::worker::Errand;
+use crate::screens::catalogue::Shown;
+use crate::screens::comparison::{self, Action, Board, Request};
+use crate::shared::run::Origin;
+use crate::shared::worker::Errand;
+use crate::tools::film::still;
 
 /// The name under which a script is saved.
 const FILE_NAME: &str = "lockstep-comparison.json";

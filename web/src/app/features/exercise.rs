@@ -11,13 +11,13 @@ use crate::app::effect::{Effect, Slot};
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update;
-use crate::exercise::{self, Action, Request, Solving};
-use crate::interventions;
-use crate::list;
-use crate::playback::update as playback;
-use crate::quiz;
-use crate::run::history::Watch;
-use crate::run::{Replay, Selection};
+use crate::player::interventions;
+use crate::player::playback::update as playback;
+use crate::screens::exercise::{self, Action, Request, Solving};
+use crate::screens::list;
+use crate::shared::run::history::Watch;
+use crate::shared::run::{Replay, Selection};
+use crate::tools::quiz;
 
 /// Opens the student's page if the scenario is an exercise, and closes it otherwise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
@@ -86,7 +86,7 @@ fn replay(model: &mut Model, cursor: Moment) {
     (run.session, run.until_us) = (scenario.open(), scenario.until_us);
     (run.player.playing, run.replay, run.selection) = (false, Replay::Unclaimed, None);
     run.watch = Watch::default();
-    crate::map::update::forget_write(run);
+    crate::player::map::update::forget_write(run);
     run.session.seek(Goal::Moment(Moment::after(run.until_us)));
     run.session.work(MAX_JUDGED_STEPS);
     run.draw(true);

@@ -12,13 +12,13 @@ use crate::app::features::saved;
 use crate::app::model::Model;
 use crate::app::update::open::{decoded, install};
 use crate::app::update::page::page;
-use crate::author::update::look_ahead;
-use crate::exercise_editor::{Action, Draft, Editor, Request, update as editor};
 use crate::labs::first_run;
-use crate::marking;
-use crate::playback::update as playback;
-use crate::run::{Origin, Selection};
-use crate::worker::Errand;
+use crate::player::playback::update as playback;
+use crate::screens::exercise_editor::{Action, Draft, Editor, Request, update as editor};
+use crate::screens::marking;
+use crate::screens::story_editor::update::look_ahead;
+use crate::shared::run::{Origin, Selection};
+use crate::shared::worker::Errand;
 
 /// Returns the editor if the page shows it. It waits behind a story that is told.
 pub(crate) fn shown(model: &Model) -> Option<&Editor> {

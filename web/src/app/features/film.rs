@@ -3,8 +3,8 @@
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::said;
-use crate::film;
-use crate::film::{Action, Request, Shot};
+use crate::tools::film;
+use crate::tools::film::{Action, Request, Shot};
 
 /// Something about the film.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -11,18 +11,18 @@ use crate::app::features::paper;
 use crate::app::model::Model;
 use crate::app::update::open::install;
 use crate::app::update::{page, share};
-use crate::author::notes::worded;
-use crate::futures;
-use crate::futures::shares::candidates;
-use crate::futures::update::actions_for;
-use crate::futures::{Action, Asked, Request};
-use crate::inspect::Tab;
-use crate::playback::update as playback;
-use crate::run::{Origin, Selection};
-use crate::story;
-use crate::story::Detour;
-use crate::worker::Errand;
-use crate::worker::futures::pack;
+use crate::player::playback::update as playback;
+use crate::screens::story;
+use crate::screens::story::Detour;
+use crate::screens::story_editor::notes::worded;
+use crate::shared::run::{Origin, Selection};
+use crate::shared::worker::Errand;
+use crate::shared::worker::futures::pack;
+use crate::tools::futures;
+use crate::tools::futures::shares::candidates;
+use crate::tools::futures::update::actions_for;
+use crate::tools::futures::{Action, Asked, Request};
+use crate::tools::inspect::Tab;
 
 /// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

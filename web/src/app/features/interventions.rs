@@ -9,21 +9,21 @@ use crate::app::features;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{page, say, select};
 use crate::app::view::lab_page;
-use crate::branches;
-use crate::exercise;
-use crate::interventions;
-use crate::interventions::view::Offer;
-use crate::interventions::{Action, Command, Deed, Request, Verb, condition, lie, verb};
 use crate::labs;
-use crate::run::{Reason, Run, Selection};
-use crate::story;
-use crate::words::Language;
+use crate::player::interventions;
+use crate::player::interventions::view::Offer;
+use crate::player::interventions::{Action, Command, Deed, Request, Verb, condition, lie, verb};
+use crate::screens::exercise;
+use crate::screens::story;
+use crate::shared::run::{Reason, Run, Selection};
+use crate::shared::words::Language;
+use crate::tools::branches;
 
 /// A person does something to the run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let own = if let Action::Do(command) = &action { own_deed(model, *command) } else { None };
     if matches!(action, Action::Press(_) | Action::Do(_)) {
-        crate::map::update::close_menu(&mut model.run);
+        crate::player::map::update::close_menu(&mut model.run);
     }
     let interventions = &mut model.interventions;
     let asked = interventions::update::update(interventions, &mut model.run, own, action);
@@ -88,7 +88,7 @@ pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> 
     }
     if is_scripting(model) {
         let add = match model.author.writes() {
-            true => features::author::inject,
+            true => features::story_editor::inject,
             false => features::exercise_editor::add_move,
         };
         return choices.into_iter().flat_map(|choice| add(model, choice)).collect();

@@ -8,12 +8,12 @@ use crate::app::effect::Effect;
 use crate::app::features::{interventions, story};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
-use crate::inspect::Tab;
 use crate::labs;
 use crate::labs::{Action, Changed, Request, Shown, page};
-use crate::run::{Origin, Selection};
-use crate::story::Telling;
-use crate::worker::Errand;
+use crate::screens::story::Telling;
+use crate::shared::run::{Origin, Selection};
+use crate::shared::worker::Errand;
+use crate::tools::inspect::Tab;
 
 impl From<Action> for PageAction {
     /// What labs share with the rest of the page is the same wherever it was done.

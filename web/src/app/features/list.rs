@@ -11,14 +11,14 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{self, arrival, say};
 use crate::app::view::{Context, notice};
-use crate::exercise;
-use crate::find::{self, Shown};
-use crate::list::view::Picker;
-use crate::list::work::{self, Gathering};
-use crate::list::{self, Action, Following, Request, Stored};
-use crate::marking;
-use crate::run::Origin;
-use crate::write;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::code_editor;
+use crate::screens::exercise;
+use crate::screens::list::view::Picker;
+use crate::screens::list::work::{self, Gathering};
+use crate::screens::list::{self, Action, Following, Request, Stored};
+use crate::screens::marking;
+use crate::shared::run::Origin;
 
 /// Applies an action of a list.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -49,7 +49,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 }
 
 fn show(model: &mut Model, shown: Shown) -> Vec<Effect> {
-    features::find::update(model, find::Action::Show(shown))
+    features::catalogue::update(model, catalogue::Action::Show(shown))
 }
 
 /// Shows the list that a link leads to, or a list's hand-in as a list of its parts. Returns `None`
@@ -210,7 +210,7 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
     let is_recorded = |index: usize| match &following.list.items[index].target {
         Target::Story(story) => progress.score([*story]).seen > 0,
         Target::Exercise(exercise) => progress.is_solved(exercise.name),
-        Target::Challenge(challenge) => progress.is_solved(&write::list::record(*challenge)),
+        Target::Challenge(challenge) => progress.is_solved(&code_editor::list::record(*challenge)),
         _ => progress.is_solved(&following.record(index)),
     };
     let (picker, notice) = (picker(model, page), notice::shown(model, page));

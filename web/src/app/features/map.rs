@@ -3,8 +3,8 @@
 use crate::app::effect::Effect;
 use crate::app::features::interventions;
 use crate::app::model::Model;
-use crate::map::{self, Action, Request};
-use crate::run::embed::{Control, shows};
+use crate::player::map::{self, Action, Request};
+use crate::shared::run::embed::{Control, shows};
 
 /// Applies an input to the map.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

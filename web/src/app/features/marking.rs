@@ -7,9 +7,9 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{Context, notice};
-use crate::find::{self, Shown};
-use crate::marking::{self, Action, Marking, Request};
-use crate::worker::Errand;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::marking::{self, Action, Marking, Request};
+use crate::shared::worker::Errand;
 
 /// Applies an action of marking.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -20,7 +20,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
-        Request::Show => features::find::update(model, find::Action::Show(Shown::Marking)),
+        Request::Show => {
+            features::catalogue::update(model, catalogue::Action::Show(Shown::Marking))
+        }
         Request::Work(job) => vec![Effect::Ask(Errand::Marking(job), model.preferences.language)],
         Request::Choose(link) => {
             app::update::update(model, app::action::Action::Marking(Action::Choose(link)))

@@ -3,9 +3,9 @@
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::playing;
-use crate::metrics;
-use crate::metrics::{Action, Request};
-use crate::run::Play;
+use crate::shared::run::Play;
+use crate::tools::metrics;
+use crate::tools::metrics::{Action, Request};
 
 /// Something about the charts.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -4,14 +4,14 @@
 //! Here is a file for each feature: it hands an action on to the feature, and carries out what that
 //! asks of the others and of the browser.
 
-pub(crate) mod author;
 pub(crate) mod branches;
 pub(crate) mod by_hand;
+pub(crate) mod catalogue;
+pub(crate) mod code_editor;
 pub(crate) mod comparison;
 pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod film;
-pub(crate) mod find;
 pub(crate) mod futures;
 pub(crate) mod history;
 pub(crate) mod interventions;
@@ -31,8 +31,8 @@ pub(crate) mod search;
 pub(crate) mod side_by_side;
 pub(crate) mod still;
 pub(crate) mod story;
+pub(crate) mod story_editor;
 pub(crate) mod timeline;
 pub(crate) mod tour;
 pub(crate) mod trail;
 pub(crate) mod tuning;
-pub(crate) mod write;

@@ -4,10 +4,10 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::author;
-use crate::exercise;
-use crate::moves::{self, Action, Request};
-use crate::run::Reason;
+use crate::screens::exercise;
+use crate::screens::story_editor;
+use crate::shared::run::Reason;
+use crate::tools::moves::{self, Action, Request};
 
 /// Applies an input to the user's moves.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -20,7 +20,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
                 features::exercise::send(model, exercise::Action::Undo)
             }
             Action::Undo if model.author.writes() => {
-                features::author::update(model, author::Action::Undo)
+                features::story_editor::update(model, story_editor::Action::Undo)
             }
             _ => Vec::new(),
         };

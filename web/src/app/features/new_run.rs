@@ -4,10 +4,10 @@ use crate::app::effect::Effect;
 use crate::app::features::{exercise_editor, side_by_side};
 use crate::app::model::{Dialog, Model};
 use crate::app::update::open;
-use crate::new_run;
-use crate::new_run::{Action, Request};
-use crate::run::Origin;
-use crate::side_by_side::Action::Add;
+use crate::screens::side_by_side::Action::Add;
+use crate::shared::run::Origin;
+use crate::tools::new_run;
+use crate::tools::new_run::{Action, Request};
 
 /// Something about the form of a new run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

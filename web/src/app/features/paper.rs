@@ -5,13 +5,13 @@ use lockstep_core::scenario::{Cursor, Scenario};
 
 use crate::app::effect::Effect;
 use crate::app::features;
-use crate::app::features::author::from_its_beginning;
+use crate::app::features::story_editor::from_its_beginning;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, say, short_link};
-use crate::futures::{self, Progress};
-use crate::run::stories;
-use crate::saved::trail::is_only_told;
-use crate::story::Telling;
+use crate::screens::story::Telling;
+use crate::shared::run::stories;
+use crate::tools::futures::{self, Progress};
+use crate::tools::saved::trail::is_only_told;
 
 /// The link of this moment is shown as a code.
 pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {

@@ -7,11 +7,11 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui};
 use crate::app::update::{arrival, open};
-use crate::find::Shown;
-use crate::playback::update as playback;
-use crate::practice::{self, Action, Practice, Request, Stage};
-use crate::run::Origin;
-use crate::story;
+use crate::player::playback::update as playback;
+use crate::screens::catalogue::Shown;
+use crate::screens::practice::{self, Action, Practice, Request, Stage};
+use crate::screens::story;
+use crate::shared::run::Origin;
 
 /// Applies an action of practice.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -55,7 +55,8 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     if let Some(link) = practice.awaited() {
         let part = Part::Lab(link.story.section().lab());
         if is_here(part) {
-            let Model { run, story, .. } = features::find::told_at(model, link, model.run.window);
+            let Model { run, story, .. } =
+                features::catalogue::told_at(model, link, model.run.window);
             practice.stage = story.map(|telling| Stage { run, telling });
         } else if model.arrivals.missed.is_none() {
             effects.extend(arrival::fetch(model, part));

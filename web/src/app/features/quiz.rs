@@ -4,10 +4,10 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, page};
-use crate::inspect::Tab;
-use crate::quiz;
-use crate::quiz::{Action, Request};
-use crate::run::Origin;
+use crate::shared::run::Origin;
+use crate::tools::inspect::Tab;
+use crate::tools::quiz;
+use crate::tools::quiz::{Action, Request};
 
 /// Something about the bug that is to be found.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

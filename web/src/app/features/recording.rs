@@ -2,9 +2,9 @@
 
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::recording::{self, Action, Request};
-use crate::worker::Errand;
-use crate::worker::futures::pack;
+use crate::screens::recording::{self, Action, Request};
+use crate::shared::worker::Errand;
+use crate::shared::worker::futures::pack;
 
 /// The width of the lanes before they have been measured, in pixels.
 const UNMEASURED: u32 = 1_000;

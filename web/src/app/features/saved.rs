@@ -6,11 +6,11 @@ use crate::app::effect::Effect;
 use crate::app::features::timeline;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say, share};
-use crate::author::Answers;
 use crate::labs;
-use crate::saved;
-use crate::saved::{Action, Memory, Request, Said, export, received};
-use crate::timeline::picture;
+use crate::player::timeline::picture;
+use crate::screens::story_editor::Answers;
+use crate::tools::saved;
+use crate::tools::saved::{Action, Memory, Request, Said, export, received};
 
 /// Something about saved runs.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -3,9 +3,9 @@
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::inspect::Tab;
-use crate::search;
-use crate::search::{Action, List, Request, SEARCH_FIELD};
+use crate::tools::inspect::Tab;
+use crate::tools::search;
+use crate::tools::search::{Action, List, Request, SEARCH_FIELD};
 
 /// Something is looked for.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

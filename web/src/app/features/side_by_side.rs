@@ -4,7 +4,7 @@ use crate::app::action::Page;
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::page;
-use crate::side_by_side::{self, Action, Request};
+use crate::screens::side_by_side::{self, Action, Request};
 
 /// Applies an input to the runs side by side.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

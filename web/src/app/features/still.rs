@@ -4,8 +4,8 @@ use crate::app::comparing;
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::said;
-use crate::film::Shot;
-use crate::film::still::{Action, Still, Subject};
+use crate::tools::film::Shot;
+use crate::tools::film::still::{Action, Still, Subject};
 
 /// Applies an input to the dialog.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -8,13 +8,13 @@ use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::branches;
-use crate::find;
-use crate::futures;
-use crate::inspect::Tab;
-use crate::list;
-use crate::story;
-use crate::story::{Action, Request};
+use crate::screens::catalogue;
+use crate::screens::list;
+use crate::screens::story;
+use crate::screens::story::{Action, Request};
+use crate::tools::branches;
+use crate::tools::futures;
+use crate::tools::inspect::Tab;
 
 /// Something about how the run is told.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -83,9 +83,10 @@ pub(crate) fn look_inside(model: &mut Model) -> Vec<Effect> {
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
-        Request::OpenNext(story) => {
-            app::update::update(model, app::action::Action::Find(find::Action::PlayNext(story)))
-        }
+        Request::OpenNext(story) => app::update::update(
+            model,
+            app::action::Action::Find(catalogue::Action::PlayNext(story)),
+        ),
         Request::OpenNextItem => {
             app::update::update(model, app::action::Action::List(list::Action::Next))
         }

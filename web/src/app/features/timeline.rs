@@ -3,9 +3,9 @@
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::{playing, select};
-use crate::run::Play;
-use crate::timeline;
-use crate::timeline::{Action, Frame, Input, Request};
+use crate::player::timeline;
+use crate::player::timeline::{Action, Frame, Input, Request};
+use crate::shared::run::Play;
 
 /// Something that happens to the timeline.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

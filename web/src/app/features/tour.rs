@@ -4,10 +4,10 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::update::page;
-use crate::inspect::Tab;
-use crate::quiz;
-use crate::search::{self, Filter};
-use crate::tour::{Action, FAILED_OR_RECOVERED};
+use crate::screens::tour::{Action, FAILED_OR_RECOVERED};
+use crate::tools::inspect::Tab;
+use crate::tools::quiz;
+use crate::tools::search::{self, Filter};
 
 /// Opens the laboratory with what a part is about.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -1,4 +1,4 @@
-//! When the browser is told of the run and the view: see [`crate::saved::trail`].
+//! When the browser is told of the run and the view: see [`crate::tools::saved::trail`].
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
@@ -6,12 +6,12 @@ use lockstep_core::scenario::gallery::ShortLink;
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, say};
-use crate::find::Shown;
-use crate::geometry::Form;
 use crate::labs::first_run;
-use crate::run::Origin;
-use crate::saved::Said;
-use crate::saved::trail::{Action, Entry, Held, Opened, Place, Step, View, is_only_told};
+use crate::screens::catalogue::Shown;
+use crate::shared::geometry::Form;
+use crate::shared::run::Origin;
+use crate::tools::saved::Said;
+use crate::tools::saved::trail::{Action, Entry, Held, Opened, Place, Step, View, is_only_told};
 
 /// For so long the browser is left alone when it was told where the run is, in milliseconds.
 /// Browsers take some tens of such words in a row, and then no more.
@@ -235,10 +235,10 @@ mod tests {
     use crate::app::action::{Action, Open};
     use crate::app::update::tests::{act, page, seek, settle};
     use crate::app::update::update;
-    use crate::interventions::Command;
-    use crate::run::embed::Embed;
-    use crate::run::{Origin, Selection};
-    use crate::saved::trail;
+    use crate::player::interventions::Command;
+    use crate::shared::run::embed::Embed;
+    use crate::shared::run::{Origin, Selection};
+    use crate::tools::saved::trail;
 
     /// What the browser is told after an action.
     fn told(model: &mut Model, action: Action) -> Vec<Step> {
@@ -272,15 +272,15 @@ mod tests {
     #[test]
     fn the_browser_hears_of_deeds_at_once_and_of_moments_now_and_then() {
         let mut model = page();
-        let [step] = told(&mut model, Action::Play(crate::run::Play::Seek(300_000)))
+        let [step] = told(&mut model, Action::Play(crate::shared::run::Play::Seek(300_000)))
             .try_into()
             .expect("it is told where the run is");
         assert_eq!((step.entry, step.before), (Entry::Stays, None));
-        assert_eq!(told(&mut model, Action::Play(crate::run::Play::Seek(400_000))), []);
+        assert_eq!(told(&mut model, Action::Play(crate::shared::run::Play::Seek(400_000))), []);
         let crashed = crash(&mut model);
         assert_eq!(crashed.len(), 1);
         assert_eq!(crashed[0].before.as_ref(), Some(&step.place));
-        assert_eq!(told(&mut model, Action::Play(crate::run::Play::Seek(500_000))), []);
+        assert_eq!(told(&mut model, Action::Play(crate::shared::run::Play::Seek(500_000))), []);
         let rested = told(&mut model, Action::Trail(trail::Action::Wake));
         assert_eq!(rested.len(), 1, "what was held back");
         assert_eq!(

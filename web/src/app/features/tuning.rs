@@ -9,9 +9,9 @@ use crate::app::features;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say};
 use crate::app::view::Context;
-use crate::run::Origin;
-use crate::story::Telling;
-use crate::tuning::{self, Action, Request};
+use crate::screens::story::Telling;
+use crate::shared::run::Origin;
+use crate::tools::tuning::{self, Action, Request};
 
 /// Applies an action of the search.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

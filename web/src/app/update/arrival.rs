@@ -6,12 +6,12 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui, viewer};
 use crate::app::update::{Before, settle_loaded, update};
-use crate::exercise;
-use crate::interventions::Action::{Drop, Press};
-use crate::new_run;
-use crate::saved;
-use crate::story::Action::{Back, Next, RunTimers, To};
-use crate::timeline;
+use crate::player::interventions::Action::{Drop, Press};
+use crate::player::timeline;
+use crate::screens::exercise;
+use crate::screens::story::Action::{Back, Next, RunTimers, To};
+use crate::tools::new_run;
+use crate::tools::saved;
 
 /// Parts that were asked for, and what waits for them.
 #[derive(Clone, Debug, Default)]
@@ -180,7 +180,7 @@ mod tests {
 
     use super::*;
     use crate::app::update::tests::page;
-    use crate::run::{Origin, Play};
+    use crate::shared::run::{Origin, Play};
 
     #[test]
     fn the_first_program_plays_and_all_else_needs_the_lazy_ui() {

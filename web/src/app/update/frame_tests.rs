@@ -7,13 +7,13 @@ use crate::app::action::{Action, Open, Page, Window};
 use crate::app::features::timeline::frame;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek, settle};
-use crate::branches;
-use crate::geometry::Form;
-use crate::inspect::Tab;
-use crate::interventions::Command;
-use crate::run::Surroundings;
-use crate::story;
-use crate::timeline;
+use crate::player::interventions::Command;
+use crate::player::timeline;
+use crate::screens::story;
+use crate::shared::geometry::Form;
+use crate::shared::run::Surroundings;
+use crate::tools::branches;
+use crate::tools::inspect::Tab;
 
 #[test]
 fn a_selection_leaves_the_details_closed_and_their_key_opens_them() {

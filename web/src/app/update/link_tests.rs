@@ -7,8 +7,8 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Open};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, fragment, page, seek, settle};
-use crate::run::Origin;
-use crate::story;
+use crate::screens::story;
+use crate::shared::run::Origin;
 
 fn visited(link: &str) -> Model {
     let mut model = page();
@@ -45,7 +45,10 @@ fn a_full_link_of_an_unchanged_story_is_passed_on_as_a_short_one() {
 #[test]
 fn a_changed_story_and_a_moment_between_steps_get_a_full_link() {
     let mut changed = visited("story=minority-leader&step=2");
-    act(&mut changed, [Action::Interventions(crate::interventions::Action::CutOff(NodeId(2)))]);
+    act(
+        &mut changed,
+        [Action::Interventions(crate::player::interventions::Action::CutOff(NodeId(2)))],
+    );
     settle(&mut changed);
     let mut between = visited("story=minority-leader&step=2");
     let later_us = between.run.scene.moment.time_us + 1;

@@ -35,19 +35,19 @@ use crate::app::practising;
 use crate::app::recordings;
 use crate::app::speech::Pace;
 use crate::app::writing;
-use crate::branches;
-use crate::by_hand;
-use crate::exercise_editor;
-use crate::inspect::Tab;
-use crate::metrics;
-use crate::playback::update as playback;
-use crate::run::{Play, Selection, stories};
-use crate::saved::link::Inside;
-use crate::saved::trail::is_only_told;
-use crate::side_by_side;
-use crate::story;
-use crate::timeline;
-use crate::worker::Errand;
+use crate::player::playback::update as playback;
+use crate::player::timeline;
+use crate::screens::exercise_editor;
+use crate::screens::side_by_side;
+use crate::screens::story;
+use crate::shared::run::{Play, Selection, stories};
+use crate::shared::worker::Errand;
+use crate::tools::branches;
+use crate::tools::by_hand;
+use crate::tools::inspect::Tab;
+use crate::tools::metrics;
+use crate::tools::saved::link::Inside;
+use crate::tools::saved::trail::is_only_told;
 
 /// What was so before an action.
 #[derive(Clone, Copy, Debug)]
@@ -140,7 +140,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::futures::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
-    effects.extend(features::find::keep_up(model));
+    effects.extend(features::catalogue::keep_up(model));
     if model.run.player.playing && !before.playing {
         // The menu would hide part of what the user wants to watch.
         model.interventions.node_menu = None;
@@ -312,10 +312,10 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
-        Action::Find(action) => features::find::update(model, action),
+        Action::Find(action) => features::catalogue::update(model, action),
         Action::List(action) => features::list::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
-        Action::Author(action) => features::author::update(model, action),
+        Action::Author(action) => features::story_editor::update(model, action),
         Action::Exercise(_) | Action::ExerciseEditor(_) | Action::Marking(_) => {
             parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
         }
@@ -343,7 +343,7 @@ pub(crate) fn linkable(model: &Model) -> Result<Scenario, Notice> {
 pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
     match linkable(model) {
         Ok(scenario) => {
-            let scenario = features::author::from_its_beginning(model, scenario);
+            let scenario = features::story_editor::from_its_beginning(model, scenario);
             model.saved.inside = Inside::of(&scenario);
             let short = short_link(model).map(|short| short.to_string());
             vec![Effect::ShareLink(short.unwrap_or_else(|| scenario.encode()))]
@@ -367,7 +367,7 @@ pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
 
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) -> Vec<Effect> {
     (model.interventions.menu, model.interventions.node_menu) = (None, None);
-    crate::map::update::close_menu(&mut model.run);
+    crate::player::map::update::close_menu(&mut model.run);
     model.run.selection = selection;
     if selection.is_some() {
         model.tab = Tab::Inspect;

@@ -17,24 +17,24 @@ use crate::app::recordings;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
 use crate::app::writing;
-use crate::author::Author;
-use crate::branches::Branches;
-use crate::exercise;
-use crate::film::Film;
-use crate::find::{self, Shown};
-use crate::inspect::Tab;
-use crate::interventions::Interventions;
 use crate::labs::first_run;
 use crate::labs::sweep::Sweep;
-use crate::playback::update as playback;
-use crate::quiz::Quiz;
-use crate::run::focus::Focus;
-use crate::run::history::Watch;
-use crate::run::{Origin, Play, Player, Replay, stories};
-use crate::side_by_side::SideBySide;
-use crate::story::{self, Telling};
-use crate::worker::{Answer, Errand};
-use crate::write;
+use crate::player::interventions::Interventions;
+use crate::player::playback::update as playback;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::code_editor;
+use crate::screens::exercise;
+use crate::screens::side_by_side::SideBySide;
+use crate::screens::story::{self, Telling};
+use crate::screens::story_editor::Author;
+use crate::shared::run::focus::Focus;
+use crate::shared::run::history::Watch;
+use crate::shared::run::{Origin, Play, Player, Replay, stories};
+use crate::shared::worker::{Answer, Errand};
+use crate::tools::branches::Branches;
+use crate::tools::film::Film;
+use crate::tools::inspect::Tab;
+use crate::tools::quiz::Quiz;
 
 /// What was asked for and has not begun.
 #[derive(Debug, Default)]
@@ -150,7 +150,9 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     if let Some(effects) = features::list::open_link(model, link) {
         return Some(effects);
     }
-    if let Some(name) = write::list::name_in(link).filter(|_| model.run.window.embed.is_none()) {
+    if let Some(name) =
+        code_editor::list::name_in(link).filter(|_| model.run.window.embed.is_none())
+    {
         return Some(writing::open(model, name));
     }
     if let Some(name) = exercise::list::name_in(link) {
@@ -158,7 +160,7 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
             Some(exercise) => install(model, &exercise.in_english(), Origin::Link),
             None => {
                 let mut effects =
-                    features::find::update(model, find::Action::Show(Shown::Exercises));
+                    features::catalogue::update(model, catalogue::Action::Show(Shown::Exercises));
                 let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
                 effects.extend(say(model, Notice::BadLink(Problem::new("exercise", wrong))));
                 effects
@@ -187,12 +189,12 @@ fn of_comparison(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     let is_shown = matches!(shown, Shown::Comparison(_)) && model.run.window.embed.is_none();
     is_shown.then(|| {
         model.dialog = None;
-        features::find::update(model, find::Action::Show(shown))
+        features::catalogue::update(model, catalogue::Action::Show(shown))
     })
 }
 
 fn search(model: &mut Model, text: &str) -> Vec<Effect> {
-    features::find::update(model, find::Action::Show(Shown::search(text)))
+    features::catalogue::update(model, catalogue::Action::Show(Shown::search(text)))
 }
 
 /// Tells a story of the gallery from one of its steps on.

@@ -6,13 +6,13 @@ use crate::app::features;
 use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{say, update};
-use crate::branches;
-use crate::find::{self, Shown};
-use crate::futures;
-use crate::inspect::Tab;
-use crate::interventions::Tool;
-use crate::new_run::NewRun;
-use crate::saved::link::LONGEST_LINK;
+use crate::player::interventions::Tool;
+use crate::screens::catalogue::{self, Shown};
+use crate::tools::branches;
+use crate::tools::futures;
+use crate::tools::inspect::Tab;
+use crate::tools::new_run::NewRun;
+use crate::tools::saved::link::LONGEST_LINK;
 
 pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
     match page {
@@ -45,7 +45,9 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
             }
         }
         Page::Home => return leave(model, Action::Open(Open::Welcome)),
-        Page::Stories => return leave(model, Action::Find(find::Action::Show(Shown::Overview))),
+        Page::Stories => {
+            return leave(model, Action::Find(catalogue::Action::Show(Shown::Overview)));
+        }
         Page::Dialog(dialog) => return open_dialog(model, dialog),
         Page::ShowCode => return features::paper::show_code(model),
         Page::Print => return features::paper::print(model),
@@ -118,10 +120,10 @@ fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
 fn escape(model: &mut Model) -> Vec<Effect> {
     if model.find.shown.is_some() && model.dialog.is_none() {
         model.notice = None;
-        return features::find::update(model, find::Action::Leave);
+        return features::catalogue::update(model, catalogue::Action::Leave);
     }
     if model.dialog.is_none()
-        && let Some(place) = crate::map::update::close_menu(&mut model.run)
+        && let Some(place) = crate::player::map::update::close_menu(&mut model.run)
     {
         return vec![Effect::Focus(place)];
     }

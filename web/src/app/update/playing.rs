@@ -8,10 +8,10 @@ use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::lazy_ui;
 use crate::app::update::say;
-use crate::playback::update as playback;
-use crate::run::{Play, Run};
-use crate::search::Finding;
-use crate::story::{Telling, update as story};
+use crate::player::playback::update as playback;
+use crate::screens::story::{Telling, update as story};
+use crate::shared::run::{Play, Run};
+use crate::tools::search::Finding;
 
 /// The browser is about to draw.
 pub(crate) fn frame(model: &mut Model, now_ms: f64) {

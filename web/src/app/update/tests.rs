@@ -12,16 +12,16 @@ use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model, Notice, Preferences, Theme};
 use crate::app::update::update;
-use crate::branches;
-use crate::inspect::Tab;
-use crate::interventions::{Action as Act, Command, Tool};
 use crate::labs;
-use crate::new_run;
-use crate::run::speed::Speed;
-use crate::run::{Origin, Play, Reason, Replay, Selection, Surroundings};
-use crate::timeline::ruler::horizon_us;
-use crate::words::Language;
-use crate::worker::carry_out;
+use crate::player::interventions::{Action as Act, Command, Tool};
+use crate::player::timeline::ruler::horizon_us;
+use crate::shared::run::speed::Speed;
+use crate::shared::run::{Origin, Play, Reason, Replay, Selection, Surroundings};
+use crate::shared::words::Language;
+use crate::shared::worker::carry_out;
+use crate::tools::branches;
+use crate::tools::inspect::Tab;
+use crate::tools::new_run;
 
 pub(crate) fn page() -> Model {
     Model::new(Preferences::default(), Surroundings::default())

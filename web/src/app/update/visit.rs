@@ -10,11 +10,11 @@ use crate::app::features::trail;
 use crate::app::model::Model;
 use crate::app::parts::Part;
 use crate::app::update::open::{decoded, of_short, open, show, tell};
-use crate::exercise;
-use crate::find::{self, Shown};
-use crate::run::{Origin, stories};
-use crate::saved::trail::{Held, View, with_edited_story};
-use crate::story::{Telling, begins_at_a_step, is_story};
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::exercise;
+use crate::screens::story::{Telling, begins_at_a_step, is_story};
+use crate::shared::run::{Origin, stories};
+use crate::tools::saved::trail::{Held, View, with_edited_story};
 
 /// Shows the run and the view that the entry's state holds, else what its address says.
 pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> Vec<Effect> {
@@ -37,7 +37,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
         None => of_short(model, fragment).unwrap_or_else(|| shared(model, fragment)),
     };
     if let Some(list) = list {
-        effects.extend(features::find::update(model, find::Action::Show(list)));
+        effects.extend(features::catalogue::update(model, catalogue::Action::Show(list)));
     }
     let is_back = held.is_some() || fragment.is_empty();
     // The next visit begins where this one has ended.

@@ -6,14 +6,14 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::film;
-use crate::film::FilmWord;
-use crate::quiz;
-use crate::run::Origin;
-use crate::ui::file::read_first;
-use crate::ui::form::as_set;
-use crate::words::number::digest;
-use crate::words::{Word, words};
+use crate::shared::run::Origin;
+use crate::shared::ui::file::read_first;
+use crate::shared::ui::form::as_set;
+use crate::shared::words::number::digest;
+use crate::shared::words::{Word, words};
+use crate::tools::film;
+use crate::tools::film::FilmWord;
+use crate::tools::quiz;
 
 /// What the run is about, and how the lab is set up.
 pub(crate) fn run(model: &Model, page: &Context) -> Html {

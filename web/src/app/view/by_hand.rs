@@ -6,9 +6,9 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::{Context, lab_page};
-use crate::by_hand;
-use crate::moves;
-use crate::run::embed::{Control, shows};
+use crate::shared::run::embed::{Control, shows};
+use crate::tools::by_hand;
+use crate::tools::moves;
 
 /// Draws the tray, if the run is led by hand and the user may act.
 pub(crate) fn tray(model: &Model, page: &Context) -> Option<Html> {

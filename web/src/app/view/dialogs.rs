@@ -7,14 +7,14 @@ use crate::app::action::{Action, Page};
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Dialog, Model};
 use crate::app::view::{Context, about, lab_page, notice, paper, use_page};
-use crate::film;
-use crate::interventions::settings;
-use crate::new_run::view as new_run;
-use crate::saved;
-use crate::side_by_side;
-use crate::tuning;
-use crate::ui::icons::{icon, paths};
-use crate::words::Word;
+use crate::player::interventions::settings;
+use crate::screens::side_by_side;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::Word;
+use crate::tools::film;
+use crate::tools::new_run::view as new_run;
+use crate::tools::saved;
+use crate::tools::tuning;
 
 /// The dialog that is open, if one is.
 pub(crate) fn open(model: &Model, page: &Context) -> Html {

@@ -7,13 +7,13 @@ use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::app::writing;
-use crate::exercise;
-use crate::find::{self, Shown};
 use crate::labs::register::doors::{Family, emblem, opening, subject};
-use crate::tour::view::{Entry, entry};
-use crate::ui::icons::{icon, paths};
-use crate::words::{Language, tr};
-use crate::write;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::code_editor;
+use crate::screens::exercise;
+use crate::screens::tour::view::{Entry, entry};
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{Language, tr};
 
 const TARGET: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 2a6 6 0 1 1 0 12 6 6 0 0 1 0-12z\
                       m0 3a3 3 0 1 0 0 6 3 3 0 0 0 0-6z";
@@ -60,10 +60,11 @@ fn Doors(props: &Props) -> Html {
     let about_exercises = tr!(language, "Homework and practice");
     let stories = tr!(language, "All stories");
     let about_stories = tr!(language, "Search, or follow the course");
-    let show = |shown| Action::Find(find::Action::Show(shown));
+    let show = |shown| Action::Find(catalogue::Action::Show(shown));
     let start_tour = Action::Open(Open::Story(tour.story));
-    let (outages, exercises) = (find::outages(language), exercise::list::heading(language));
-    let [own, about_own] = write::list::door(language);
+    let (outages, exercises) = (catalogue::outages(language), exercise::list::heading(language));
+    let [own, about_own] = code_editor::list::door(language);
+    let open_own = Action::Open(Open::Lab(writing::LAB));
     html! {
         <>
             { families(language, lab) }
@@ -71,7 +72,7 @@ fn Doors(props: &Props) -> Html {
                 { door(paths::TOUR, &tour.title, about_tour, start_tour) }
                 { door(paths::OUTAGE, outages, about_outages, show(Shown::search(outages))) }
                 { door(TARGET, exercises, about_exercises, show(Shown::Exercises)) }
-                { door(write::list::ICON, own, about_own, Action::Open(Open::Lab(writing::LAB))) }
+                { door(code_editor::list::ICON, own, about_own, open_own) }
                 { door(paths::LIST, stories, about_stories, show(Shown::Overview)) }
             </div>
         </>
@@ -94,13 +95,14 @@ pub(crate) fn choices(page: &Context, current: Lab) -> Html {
             </button>
         }
     };
-    let [own, about_own] = write::list::door(language);
+    let [own, about_own] = code_editor::list::door(language);
+    let open_own = Action::Open(Open::Lab(writing::LAB));
     let onclick = page.on::<MouseEvent>(Action::Open(Open::Lab(writing::LAB)));
     html! {
         <>
             { families(language, lab) }
             <button class="door" {onclick}>
-                { icon(write::list::ICON) }
+                { icon(code_editor::list::ICON) }
                 <b>{ own }</b>
                 <small>{ about_own }</small>
             </button>

@@ -5,10 +5,10 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::{Context, by_hand, dialogs, header, notice, spoken, stage_card};
-use crate::exercise::Solving;
-use crate::exercise::view::{self, Additions};
-use crate::find::{self, Shown};
-use crate::words::tr;
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::exercise::Solving;
+use crate::screens::exercise::view::{self, Additions};
+use crate::shared::words::tr;
 
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
@@ -19,7 +19,7 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     };
     let step = step.map(|step| step.sentence);
     let tray = by_hand::tray(model, page).filter(|_| solving.takes_taps(run.scene.moment));
-    let deliver_all = crate::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
+    let deliver_all = crate::tools::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
     let added = Additions {
         tray: tray.map(|tray| html! { <>{ deliver_all }{ tray }</> }),
         way_back: way_back(model, page),
@@ -40,7 +40,7 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
 /// Draws the button that returns to marking, if a hand-in has been opened from there.
 pub(super) fn way_back(model: &Model, page: &Context) -> Html {
     let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
-    let onclick = page.click(|| Action::Find(find::Action::Show(Shown::Marking)));
+    let onclick = page.click(|| Action::Find(catalogue::Action::Show(Shown::Marking)));
     let label = tr!(page.language, "Back to marking");
     html! { if is_watching { <button class="button" {onclick}>{ label }</button> } }
 }

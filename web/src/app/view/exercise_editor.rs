@@ -9,7 +9,7 @@ use crate::app::model::Model;
 use crate::app::view::{
     Context, dialogs, header, language_menu, spoken, stage_card, timeline_card,
 };
-use crate::exercise_editor::{self, Editor, view, words};
+use crate::screens::exercise_editor::{self, Editor, view, words};
 
 /// Draws the page.
 pub(crate) fn page(model: &Model, editor: &Editor, page: &Context) -> Html {

@@ -10,20 +10,20 @@ use crate::app::model::Model;
 use crate::app::practising;
 use crate::app::recordings;
 use crate::app::view::{Context, dialogs, notice, stage_card};
-use crate::find;
-use crate::find::view::Additions;
-use crate::tour;
+use crate::screens::catalogue;
+use crate::screens::catalogue::view::Additions;
+use crate::screens::tour;
 
 /// All below the bar; `None` where nothing is looked for.
 pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
     let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
-    if *shown == find::Shown::Practice {
+    if *shown == catalogue::Shown::Practice {
         return Some(practising::view(model, page));
     }
-    if *shown == find::Shown::Marking {
+    if *shown == catalogue::Shown::Marking {
         return Some(classroom::view(model, page));
     }
-    if matches!(shown, find::Shown::List(_)) {
+    if matches!(shown, catalogue::Shown::List(_)) {
         return features::list::view(model, page);
     }
     if comparing::address(model).is_some() {
@@ -39,5 +39,5 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
         notice: notice::shown(model, page),
         address: model.saved.address.clone(),
     };
-    Some(find::view::finder(&model.find, shown, &own, added))
+    Some(catalogue::view::finder(&model.find, shown, &own, added))
 }

@@ -7,13 +7,13 @@ use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, language_menu};
-use crate::exercise;
-use crate::find::{self, Shown};
-use crate::story;
-use crate::story::strip;
-use crate::story::words::TellWord;
-use crate::ui::icons::{icon, paths};
-use crate::words::{Language, Word, plural};
+use crate::screens::catalogue::{self, Shown};
+use crate::screens::exercise;
+use crate::screens::story;
+use crate::screens::story::strip;
+use crate::screens::story::words::TellWord;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{Language, Word, plural};
 
 /// The part of the page that is shown below the bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     };
     let in_stories = matches!(place, Place::Stories | Place::Story | Place::Comparison);
     let to_stories = || Action::Page(Page::Stories);
-    let to_exercises = || Action::Find(find::Action::Show(Shown::Exercises));
+    let to_exercises = || Action::Find(catalogue::Action::Show(Shown::Exercises));
     let to_laboratory = || Action::Story(story::Action::Tell(false));
     let (stories, laboratory) =
         (page.language.telling(TellWord::All), page.language.telling(TellWord::Laboratory));

@@ -8,9 +8,9 @@ use crate::app::action::{Action, Page};
 use crate::app::languages::{self, Offer};
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::ui::dropdown::Dropdown;
-use crate::ui::icons::{icon, paths};
-use crate::words::{Language, say, tr};
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{Language, say, tr};
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {

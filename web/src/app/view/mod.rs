@@ -7,6 +7,7 @@
 
 pub(crate) mod about;
 pub(crate) mod by_hand;
+pub(crate) mod code_editor;
 pub(crate) mod dialogs;
 pub(crate) mod doors;
 pub(crate) mod exercise;
@@ -30,7 +31,6 @@ pub(crate) mod story;
 pub(crate) mod story_futures;
 pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;
-pub(crate) mod write;
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnyBug;
@@ -41,10 +41,10 @@ use crate::app::classroom;
 use crate::app::model::Model;
 use crate::app::parts::{self, lazy_ui, viewer};
 use crate::labs::{LabPage, page as page_of};
-use crate::run::Run;
-use crate::stage::space_time::Diagram;
-use crate::ui::Page;
-use crate::words::{Language, Word, words};
+use crate::player::stage::space_time::Diagram;
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, Word, words};
 
 /// What every component may need.
 pub type Context = Page<Action>;

@@ -10,17 +10,17 @@ use crate::app::features::interventions::{offer, verbs};
 use crate::app::model::Model;
 use crate::app::parts::classroom;
 use crate::app::view::{Context, stage_card};
-use crate::geometry::Form;
-use crate::inspect::Tab;
-use crate::interventions::node_menu::{self, Entry};
-use crate::interventions::update::cut_off;
-use crate::interventions::view::offered;
-use crate::interventions::{self, Command, Tool, Verb, condition, leads};
-use crate::run::Selection;
-use crate::run::embed::{Control, shows};
-use crate::story;
-use crate::story::words::TellWord;
-use crate::words::{Language, say};
+use crate::player::interventions::node_menu::{self, Entry};
+use crate::player::interventions::update::cut_off;
+use crate::player::interventions::view::offered;
+use crate::player::interventions::{self, Command, Tool, Verb, condition, leads};
+use crate::screens::story;
+use crate::screens::story::words::TellWord;
+use crate::shared::geometry::Form;
+use crate::shared::run::Selection;
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::words::{Language, say};
+use crate::tools::inspect::Tab;
 
 /// Draws the open menu beside its node, in a wide picture.
 pub(crate) fn in_drawing(model: &Model, page: &Context) -> Option<Html> {

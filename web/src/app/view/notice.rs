@@ -6,16 +6,16 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Model, Notice, SAFE_LINK};
 use crate::app::parts::viewer;
 use crate::app::view::{Context, about, paper};
-use crate::quiz;
-use crate::quiz::QuizWord;
-use crate::saved;
-use crate::saved::SavedWord;
-use crate::search;
-use crate::search::Finding;
-use crate::search::words::SearchWord;
-use crate::tuning;
-use crate::ui::icons::{icon, paths};
-use crate::words::Word;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::Word;
+use crate::tools::quiz;
+use crate::tools::quiz::QuizWord;
+use crate::tools::saved;
+use crate::tools::saved::SavedWord;
+use crate::tools::search;
+use crate::tools::search::Finding;
+use crate::tools::search::words::SearchWord;
+use crate::tools::tuning;
 
 /// What the page has to say. That something is missing to say it, is said here.
 pub(crate) fn shown(model: &Model, page: &Context) -> Html {

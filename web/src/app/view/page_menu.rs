@@ -9,13 +9,13 @@ use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
 use crate::app::view::header::{Place, place};
 use crate::app::view::{Context, language_menu};
-use crate::author;
-use crate::exercise_editor;
-use crate::paper::words::PaperWord;
-use crate::ui::dropdown::Dropdown;
-use crate::ui::icons::{icon, paths};
-use crate::ui::licenses;
-use crate::words::{Word, tr};
+use crate::screens::exercise_editor;
+use crate::screens::paper::words::PaperWord;
+use crate::screens::story_editor;
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::licenses;
+use crate::shared::words::{Word, tr};
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
@@ -54,7 +54,8 @@ fn Menu(props: &Props) -> Html {
     let can_project = has_run || *place == Place::Comparison;
     let print = if *place == Place::Story { PaperWord::PrintHandout } else { PaperWord::Print };
     let (projector, editor) = (page.word(Word::Projector), tr!(page.language, "Story editor"));
-    let (write, key) = (Action::Author(author::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
+    let (write, key) =
+        (Action::Author(story_editor::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
     let make_exercise = Action::ExerciseEditor(exercise_editor::Action::Begin);
     let make = page.language.translate(exercise_editor::words::MAKE);
     let name = tr!(page.language, "More");

@@ -9,17 +9,17 @@ use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, lab_page};
-use crate::branches::{compare, figures, notes};
-use crate::futures;
-use crate::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
-use crate::interventions::lie;
-use crate::quiz;
-use crate::run::Selection;
-use crate::run::history::Judged;
-use crate::search::{events, view as breakpoints};
-use crate::ui::icons::{icon_button, paths};
-use crate::words::Word;
-use crate::words::liars::failure_by_liars;
+use crate::player::interventions::lie;
+use crate::shared::run::Selection;
+use crate::shared::run::history::Judged;
+use crate::shared::ui::icons::{icon_button, paths};
+use crate::shared::words::Word;
+use crate::shared::words::liars::failure_by_liars;
+use crate::tools::branches::{compare, figures, notes};
+use crate::tools::futures;
+use crate::tools::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
+use crate::tools::quiz;
+use crate::tools::search::{events, view as breakpoints};
 
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {

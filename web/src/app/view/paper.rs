@@ -7,16 +7,16 @@ use crate::app::action::{Action, Page};
 use crate::app::features::paper::link_of_story;
 use crate::app::model::Model;
 use crate::app::view::{Context, signs, stage_card, story};
-use crate::interventions::Interventions;
 use crate::labs;
 use crate::labs::Shown;
-use crate::paper::handout::{Hands, steps};
-use crate::paper::view::Head;
-use crate::paper::words::PaperWord;
-use crate::paper::{code, view};
-use crate::run::Run;
-use crate::story::Telling;
-use crate::words::Word;
+use crate::player::interventions::Interventions;
+use crate::screens::paper::handout::{Hands, steps};
+use crate::screens::paper::view::Head;
+use crate::screens::paper::words::PaperWord;
+use crate::screens::paper::{code, view};
+use crate::screens::story::Telling;
+use crate::shared::run::Run;
+use crate::shared::words::Word;
 
 /// The story that is told, as a handout; `None` if it has no steps.
 pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
 use crate::app::view::Context;
-use crate::quiz;
-use crate::quiz::QuizWord;
-use crate::run::Origin;
-use crate::words::Word;
+use crate::shared::run::Origin;
+use crate::shared::words::Word;
+use crate::tools::quiz;
+use crate::tools::quiz::QuizWord;
 
 /// The stories of the gallery that play in this lab. A run that is not of the gallery is listed
 /// first.

@@ -7,10 +7,10 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::lab_page;
 use crate::app::words::stated;
-use crate::interventions::lie;
-use crate::run::narration::Narrated;
-use crate::stage;
-use crate::words::{Language, tr};
+use crate::player::interventions::lie;
+use crate::player::stage;
+use crate::shared::run::narration::Narrated;
+use crate::shared::words::{Language, tr};
 
 /// The texts above and below the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -98,9 +98,9 @@ mod tests {
     use crate::app::features::interventions::verbs;
     use crate::app::update::tests::{act, open_file, page, seek};
     use crate::app::view::node_menu::invitation;
-    use crate::by_hand;
-    use crate::by_hand::Action::{DeliverAll, Tap};
-    use crate::interventions;
+    use crate::player::interventions;
+    use crate::tools::by_hand;
+    use crate::tools::by_hand::Action::{DeliverAll, Tap};
 
     fn by_hand(file: &str, taps: &[by_hand::Action]) -> Sentence {
         let mut model = page();

@@ -10,14 +10,14 @@ use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::{Context, header, notice, stage_card};
 use crate::app::words::stated;
-use crate::find::Shown;
 use crate::labs;
-use crate::run::{Origin, Run};
-use crate::story::course::Drawn;
-use crate::story::strip::Texts;
-use crate::story::words::TellWord;
-use crate::story::{Telling, answers, course, strip};
-use crate::words::{Language, Word};
+use crate::screens::catalogue::Shown;
+use crate::screens::story::course::Drawn;
+use crate::screens::story::strip::Texts;
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Telling, answers, course, strip};
+use crate::shared::run::{Origin, Run};
+use crate::shared::words::{Language, Word};
 
 /// The page.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {

@@ -9,14 +9,14 @@ use crate::app::features::futures::here;
 use crate::app::lazy_ui::Instead;
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::futures::form::{from_when, when_decided};
-use crate::futures::told::{self, Lines};
-use crate::futures::update::failure;
-use crate::search::compose::fact;
-use crate::story::course::{self, Extent};
-use crate::story::{Detour, Telling};
-use crate::words::sentences;
-use crate::worker::futures::Question;
+use crate::screens::story::course::{self, Extent};
+use crate::screens::story::{Detour, Telling};
+use crate::shared::words::sentences;
+use crate::shared::worker::futures::Question;
+use crate::tools::futures::form::{from_when, when_decided};
+use crate::tools::futures::told::{self, Lines};
+use crate::tools::futures::update::failure;
+use crate::tools::search::compose::fact;
 
 /// From one node's line to the next, in pixels: there is room for their names.
 const PITCH: f64 = 13.0;

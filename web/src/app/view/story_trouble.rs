@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use crate::app::model::Model;
 use crate::app::view::{header, named_bugs};
-use crate::interventions::lie;
-use crate::run::Run;
-use crate::story::Telling;
-use crate::words::Language;
+use crate::player::interventions::lie;
+use crate::screens::story::Telling;
+use crate::shared::run::Run;
+use crate::shared::words::Language;
 
 /// Tells whether a check has failed, and the story has no sentence from that moment or later.
 fn has_untold_failure(run: &Run, telling: &Telling, language: Language) -> bool {
@@ -61,7 +61,7 @@ mod tests {
     use crate::app::action::{Action, Open};
     use crate::app::update::tests::{act, page, seek, settle};
     use crate::app::view::said;
-    use crate::story;
+    use crate::screens::story;
 
     fn fails(scenario: &Scenario) -> bool {
         let mut session = scenario.open();

@@ -8,20 +8,20 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page};
-use crate::branches::{compare, notes, view as tree};
-use crate::by_hand;
-use crate::futures;
-use crate::inspect::Tab;
-use crate::metrics::view as metrics;
-use crate::moves;
-use crate::playback::view as playback;
-use crate::run::embed::{Control, shows};
-use crate::search::view as search;
-use crate::search::words::SearchWord;
-use crate::timeline::view::Over;
-use crate::timeline::{controls, moments, view as timeline};
-use crate::ui::dropdown::Dropdown;
-use crate::words::Word;
+use crate::player::playback::view as playback;
+use crate::player::timeline::view::Over;
+use crate::player::timeline::{controls, moments, view as timeline};
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::words::Word;
+use crate::tools::branches::{compare, notes, view as tree};
+use crate::tools::by_hand;
+use crate::tools::futures;
+use crate::tools::inspect::Tab;
+use crate::tools::metrics::view as metrics;
+use crate::tools::moves;
+use crate::tools::search::view as search;
+use crate::tools::search::words::SearchWord;
 
 /// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {

@@ -17,17 +17,17 @@ use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
 use crate::app::view::Context;
 use crate::app::{features, view};
-use crate::futures::words::FutureWord;
-use crate::interventions::lie;
 use crate::labs::Shown;
-use crate::map;
-use crate::run::{Origin, Run};
-use crate::stage::resting;
-use crate::stage::space_time::Diagram;
-use crate::stage::view::Details;
-use crate::story::{self, Telling};
-use crate::tour;
-use crate::words::{Language, Word};
+use crate::player::interventions::lie;
+use crate::player::map;
+use crate::player::stage::resting;
+use crate::player::stage::space_time::Diagram;
+use crate::player::stage::view::Details;
+use crate::screens::story::{self, Telling};
+use crate::screens::tour;
+use crate::shared::run::{Origin, Run};
+use crate::shared::words::{Language, Word};
+use crate::tools::futures::words::FutureWord;
 
 /// The interface through which the first chunk calls the viewer chunk.
 pub trait Viewer: Sync {
@@ -174,7 +174,7 @@ impl Viewer for WholeViewer {
         let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
         let Shown { run, interventions, .. } = *shown;
         let mut details =
-            crate::stage::details::details(run, &page.of(Action::Interventions), is_asking);
+            crate::player::stage::details::details(run, &page.of(Action::Interventions), is_asking);
         let asks_later = |step: &Caption| {
             let mut later = run.captions.iter().filter(|it| it.branch == step.branch);
             later.any(|caption| caption.at >= step.at && caption.ask.is_some())
@@ -211,7 +211,7 @@ impl Viewer for WholeViewer {
         let row = story::what_if::row(telling, &model.run, &own, &command, signs, offer);
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
         let of_tour = view::practice::way_back(model, page).or(of_tour);
-        let result = crate::find::view::progress::tour_result(
+        let result = crate::screens::catalogue::view::progress::tour_result(
             &model.find,
             telling,
             &model.run,
@@ -228,7 +228,7 @@ impl Viewer for WholeViewer {
     }
 
     fn lane_legend(&self, model: &Model, language: Language) -> Html {
-        crate::timeline::legend::legend(&model.run, language)
+        crate::player::timeline::legend::legend(&model.run, language)
     }
 
     fn notice(&self, model: &Model, page: &Context) -> Html {

@@ -17,13 +17,13 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;
 
-use crate::interventions::numbers;
-use crate::new_run::NewRun;
-use crate::new_run::lab::{self, LabForm, Parts, Value};
-use crate::quiz::LabQuiz;
-use crate::table::Own;
-use crate::ui::form::{Blank, Fault, Measure, Measured};
-use crate::words::Language;
+use crate::player::interventions::numbers;
+use crate::shared::table::Own;
+use crate::shared::ui::form::{Blank, Fault, Measure, Measured};
+use crate::shared::words::Language;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::{self, LabForm, Parts, Value};
+use crate::tools::quiz::LabQuiz;
 use lockstep_core::lab::Session;
 
 /// The form of a new run of the queue.

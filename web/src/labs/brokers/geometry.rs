@@ -5,9 +5,9 @@
 
 use lockstep_core::lab::{Lab, Names};
 
-use crate::geometry::rows::{in_a_row, rows};
-use crate::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
-use crate::table::Own;
+use crate::shared::geometry::rows::{in_a_row, rows};
+use crate::shared::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
+use crate::shared::table::Own;
 
 /// What stands on the stage of a queue lab besides nodes.
 #[derive(Clone, Debug, PartialEq)]
@@ -184,7 +184,7 @@ impl Layout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::area::assert_apart;
+    use crate::shared::geometry::area::assert_apart;
 
     #[test]
     fn no_two_cards_overlap_and_none_leaves_the_stage() {

@@ -19,18 +19,18 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{LabStage, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, Verb};
 use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
-use crate::run::{Reason, Run};
-use crate::table::Own;
-use crate::ui::Page;
-use crate::ui::kinds::Group;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Tool, Verb};
+use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::table::Own;
+use crate::shared::ui::Page;
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
+use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::brokers::form::FORM;
 pub(crate) use crate::labs::brokers::said::WORDS;

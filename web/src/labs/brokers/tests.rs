@@ -11,16 +11,16 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
-use crate::inspect::Tab;
-use crate::interventions::{Action as Act, Command, Deed, Tool};
 use crate::labs::brokers::form::{PutForm, QueueForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::{named, own};
-use crate::new_run::NewRun;
-use crate::new_run::lab::form;
-use crate::run::{Reason, Selection};
-use crate::table::Own;
-use crate::words::Language;
+use crate::player::interventions::{Action as Act, Command, Deed, Tool};
+use crate::shared::run::{Reason, Selection};
+use crate::shared::table::Own;
+use crate::shared::words::Language;
+use crate::tools::inspect::Tab;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::form;
 
 /// A message is put, and the consumer crashes over it: it comes back.
 const COMES_BACK: &str = r#"{ "lockstep": 1, "lab": "queue", "until": "2s",

@@ -6,11 +6,11 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::interventions::{Deed, Tool, fire, selected_node};
 use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::own;
 use crate::labs::{Changed, Request};
-use crate::run::{Reason, Run};
+use crate::player::interventions::{Deed, Tool, fire, selected_node};
+use crate::shared::run::{Reason, Run};
 
 /// Something that a person does in the queue lab.
 #[derive(Clone, Debug, PartialEq, Eq)]

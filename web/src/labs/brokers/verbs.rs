@@ -3,12 +3,12 @@
 use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::{Tool, Verb};
 use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::own;
 use crate::labs::brokers::words::QueueWord;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::{Tool, Verb};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a node. A broker's Send goes to the first producer that runs.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

@@ -5,10 +5,10 @@ use lockstep_core::labs::cache::protocol::table::Interconnect;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use yew::prelude::*;
 
-use crate::interventions::numbers;
 use crate::labs::cache::form::{CacheBlank, CacheForm};
-use crate::new_run::lab::Parts;
-use crate::new_run::view::choice;
+use crate::player::interventions::numbers;
+use crate::tools::new_run::lab::Parts;
+use crate::tools::new_run::view::choice;
 
 impl Parts<'_> {
     /// What only cache labs have.

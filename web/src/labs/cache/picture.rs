@@ -4,11 +4,11 @@ use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::{Caption, Question};
 
-use crate::geometry::Layout;
 use crate::labs::cache::geometry::CachePlaces;
 use crate::labs::cache::{Lately, lately};
-use crate::run::{Origin, Run};
-use crate::table::Own;
+use crate::shared::geometry::Layout;
+use crate::shared::run::{Origin, Run};
+use crate::shared::table::Own;
 
 /// The number of steps before a story's step that are searched for its last operation. The whole
 /// system takes this many in about half a second.

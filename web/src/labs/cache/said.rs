@@ -11,8 +11,8 @@ use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::{StageWord, cell_name};
-use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, say, tr};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::{LabWords, Language, say, tr};
 
 /// The cache lab's words.
 pub(crate) struct CacheWords;

@@ -19,8 +19,6 @@ use crate::app::features::interventions::deed;
 use crate::app::features::timeline::input;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
-use crate::geometry::Form;
-use crate::interventions::{Command, Deed, condition};
 use crate::labs::cache::coherence::{LineState, Look};
 use crate::labs::cache::picture::Picture;
 use crate::labs::cache::seen::Seen;
@@ -28,10 +26,12 @@ use crate::labs::cache::transitions::{Cause, Transition};
 use crate::labs::cache::view::mesi::{plan, tokens};
 use crate::labs::cache::view::{home, lease, node};
 use crate::labs::cache::{activity_of, moves_of};
-use crate::run::{Origin, Selection};
-use crate::search;
-use crate::timeline::picture;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, condition};
+use crate::player::timeline::picture;
+use crate::shared::geometry::Form;
+use crate::shared::run::{Origin, Selection};
+use crate::shared::words::Language;
+use crate::tools::search;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
 const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",

@@ -7,14 +7,14 @@ use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, Scenario};
 
-use crate::interventions::Tool;
 use crate::labs::cache::coherence::{Look, variant};
 use crate::labs::cache::form::{AccessForm, LONGEST_VALUE};
 use crate::labs::cache::seen::Seen;
 use crate::labs::{Changed, Labs, Request};
-use crate::run::Run;
-use crate::run::focus::Focus;
-use crate::run::stories;
+use crate::player::interventions::Tool;
+use crate::shared::run::Run;
+use crate::shared::run::focus::Focus;
+use crate::shared::run::stories;
 
 pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
     let lines = changed.run.session.config().cache().map_or(0, |cache| cache.lines);

@@ -4,11 +4,11 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Word;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::{Tool, Verb};
 use crate::labs::cache::form::{AccessForm, AccessKind};
 use crate::labs::cache::own;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::{Tool, Verb};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a processor, for the line in focus. Homes and the bus have none.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

@@ -3,14 +3,14 @@
 use lockstep_core::labs::code::{Change, ServerPicture};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::Shown;
 use crate::labs::code::geometry::{CALLOUT_LINES, LINE};
 use crate::labs::code::sentences::trigger;
 use crate::labs::declared::shapes::{packed, rounded, wrapped};
-use crate::stage::drawn::{fitted, letters, shortened};
-use crate::words::number::real;
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::{fitted, letters, shortened};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::real;
+use crate::shared::words::{Language, say, tr};
 
 /// The distance from the callout's edge to its text.
 const INSET: f64 = 9.0;

@@ -1,7 +1,7 @@
 //! The lab's words. The names and values of a user's program are never looked up here.
 
 use crate::labs::declared::dictionary::{Dictionary, Entry, brief, entry, event};
-use crate::words::text;
+use crate::shared::words::text;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {

@@ -2,9 +2,9 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::rows::{in_a_row, rows};
-use crate::geometry::{Area, Form, LOWEST, Layout, Point, RING_GAP, Room};
-use crate::table::Own;
+use crate::shared::geometry::rows::{in_a_row, rows};
+use crate::shared::geometry::{Area, Form, LOWEST, Layout, Point, RING_GAP, Room};
+use crate::shared::table::Own;
 
 /// The height of a line of text.
 pub(super) const LINE: f64 = 16.0;
@@ -107,7 +107,7 @@ fn above_each_other(names: Names, width: f64) -> Arranged {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::area::assert_apart;
+    use crate::shared::geometry::area::assert_apart;
 
     #[test]
     fn nothing_overlaps_and_nothing_leaves_the_stage() {

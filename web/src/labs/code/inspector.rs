@@ -5,7 +5,7 @@ use lockstep_core::labs::code::{Entry, ServerPicture};
 use yew::prelude::*;
 
 use crate::labs::code::sentences::stopped;
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The most rows of a list that is unfolded at first. A longer one would hide the timers.
 const MAX_UNFOLDED: usize = 6;

@@ -23,16 +23,16 @@ use yew::prelude::*;
 pub use crate::labs::code::dictionary::WORDS;
 pub use crate::labs::code::sentences::CodeSentences;
 
-use crate::geometry::{Layout, Room};
 use crate::labs::code::geometry::Places;
 use crate::labs::code::sentences::plain;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
-use crate::run::Run;
-use crate::stage::drawn::shortened;
-use crate::stage::links::line;
-use crate::ui::Page;
-use crate::words::{Language, columns, words};
+use crate::player::stage::drawn::shortened;
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Layout, Room};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, columns, words};
 
 /// The most letters of a message's text in a list.
 const LISTED_LETTERS: usize = 48;

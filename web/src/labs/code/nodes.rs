@@ -6,19 +6,19 @@ use lockstep_core::lab::declared::{NodeView, Value};
 use lockstep_core::labs::code::{Picture, ServerPicture};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::code::geometry::{HALO, LINE, LINES, Places};
 use crate::labs::code::sentences::plain;
 use crate::labs::declared::shapes::rounded;
 use crate::labs::declared::{selectable, state};
 use crate::labs::{Action, Shown};
-use crate::run::{self, Selection};
-use crate::stage::drawn::{fitted, letters, word};
-use crate::stage::server::{Share, ring, term_class};
-use crate::ui::Page;
-use crate::ui::icons::state_class;
-use crate::words::number::{fraction, real, tenths};
-use crate::words::{Language, columns, say, tr};
+use crate::player::stage::drawn::{fitted, letters, word};
+use crate::player::stage::server::{Share, ring, term_class};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::run::{self, Selection};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_class;
+use crate::shared::words::number::{fraction, real, tenths};
+use crate::shared::words::{Language, columns, say, tr};
 
 /// The distance from one cell of a log to the next, for terms of one digit and of two.
 const PITCHES: [f64; 2] = [17.0, 23.0];

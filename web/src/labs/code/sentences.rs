@@ -6,7 +6,7 @@ use lockstep_core::lab::{LabView, Names, NodeName};
 use lockstep_core::labs::code::{Picture, Trigger};
 
 use crate::labs::declared::Sentences;
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The sentences of the lab.
 #[derive(Debug)]

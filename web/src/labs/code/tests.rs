@@ -7,9 +7,10 @@ use super::*;
 use crate::app::action::{Action as Any, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek};
-use crate::new_run::NewRun;
-use crate::words::Language;
-use crate::{labs, quiz};
+use crate::labs;
+use crate::shared::words::Language;
+use crate::tools::new_run::NewRun;
+use crate::tools::quiz;
 
 /// Its names and values are also words of the lab's dictionary, or look like placeholders.
 const SOURCE: &str = r#"let waiting = "stopped";

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Layout, Point};
 use crate::labs::commit::geometry::places;
 use crate::labs::commit::situation::{Explanation, Situation};
 use crate::labs::declared::shapes::wrapped;
-use crate::stage::drawn::{fitted, letters, pressed, width, word};
-use crate::stage::links::line;
+use crate::player::stage::drawn::{fitted, letters, pressed, width, word};
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Area, Form, Layout, Point};
 
 /// The distance between the lines of an explanation.
 const LINE: f64 = 14.5;

@@ -10,16 +10,16 @@ use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{decision, participant, term};
 use crate::labs::declared::selectable;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::{fitted, width, word};
-use crate::ui::Page;
-use crate::ui::icons::state_class;
-use crate::words::number::tenths;
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::{fitted, width, word};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_class;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, say, tr};
 
 /// The distance from a card's edge to its text.
 pub(super) const INSET: f64 = 7.0;

@@ -4,7 +4,7 @@ use crate::labs::commit::checks::CHECKS;
 use crate::labs::commit::rules::RULES;
 use crate::labs::commit::sentences::SENTENCES;
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
-use crate::words::text;
+use crate::shared::words::text;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {

@@ -5,9 +5,9 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::lane::shifted;
-use crate::geometry::{Area, Form, LANE_GAP, LANE_OFFSET, Lane, Layout, Point, Room};
-use crate::table::Own;
+use crate::shared::geometry::lane::shifted;
+use crate::shared::geometry::{Area, Form, LANE_GAP, LANE_OFFSET, Lane, Layout, Point, Room};
+use crate::shared::table::Own;
 
 /// The least height of a participant's card. Its lines are placed for this height, and spread in a
 /// higher one.

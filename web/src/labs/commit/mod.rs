@@ -31,17 +31,17 @@ use yew::prelude::*;
 
 pub use crate::labs::commit::dictionary::WORDS;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{Form, Lane, Layout, Room};
-use crate::interventions::Verb;
 use crate::labs::commit::situation::Situation;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
-use crate::run::Run;
-use crate::stage::drawn::facts;
-use crate::timeline::moments::KeyMoment;
-use crate::ui::Page;
-use crate::words::{Language, say, tr, words};
+use crate::player::interventions::Verb;
+use crate::player::stage::drawn::facts;
+use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::{Form, Lane, Layout, Room};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, say, tr, words};
+use crate::tools::branches::figures::Figure;
 
 /// The picture of the commit lab.
 #[derive(Debug)]

@@ -6,15 +6,15 @@ use lockstep_core::labs::commit::protocol::termination::Step;
 use lockstep_core::labs::commit::{State, ballot_text};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::commit::cards::{INSET, frame, snug};
 use crate::labs::commit::geometry::{CARD_HEIGHT, WIDE_CARD};
 use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{decision, term};
-use crate::stage::drawn::{fitted, letters, width, word};
-use crate::stage::message::translate;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::{fitted, letters, width, word};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, say, tr};
 
 /// The height of the coloured head of a card.
 const HEAD: f64 = 26.0;

@@ -8,9 +8,9 @@ use lockstep_core::labs::commit::protocol::{Outcome, Variant};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::branches::figures::Figure;
 use crate::labs::commit::{decision, term};
-use crate::words::{Language, plural, say, tr};
+use crate::shared::words::{Language, plural, say, tr};
+use crate::tools::branches::figures::Figure;
 
 /// The number of nodes from which a sentence counts them instead of naming them.
 const MANY: u32 = 4;

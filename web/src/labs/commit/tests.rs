@@ -6,12 +6,12 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
-use crate::geometry::Room;
-use crate::geometry::area::{assert_apart, assert_clear};
 use crate::labs::commit::geometry::{lane, layout, places};
 use crate::labs::commit::situation::Situation;
 use crate::labs::{self, come, first_story};
-use crate::words::Language;
+use crate::shared::geometry::Room;
+use crate::shared::geometry::area::{assert_apart, assert_clear};
+use crate::shared::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
     come();

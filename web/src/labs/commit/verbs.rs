@@ -3,10 +3,10 @@
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::Verb;
 use crate::labs::declared::RequestForm;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::Verb;
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// The indexes of `spread` and `read` among the lab's requests.
 const SPREAD: u8 = 0;

@@ -6,15 +6,15 @@ use lockstep_core::lab::declared::{Manifest, NodeView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
 use crate::labs::declared::geometry::{LINE, MAX_FIELDS, TITLE};
 use crate::labs::{Action, Shown, timers};
-use crate::run::{self, Selection};
-use crate::stage::drawn::shortened;
-use crate::ui::Page;
-use crate::ui::icons::{message_icon, state_class, state_icon};
-use crate::words::number::{tenths, whole};
-use crate::words::{Language, Word, say, words};
+use crate::player::stage::drawn::shortened;
+use crate::shared::run::{self, Selection};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{message_icon, state_class, state_icon};
+use crate::shared::words::number::{tenths, whole};
+use crate::shared::words::{Language, Word, say, words};
+use crate::tools::inspect::view as inspect;
 
 /// The average width of a letter on a card.
 const LETTER: f64 = 6.4;

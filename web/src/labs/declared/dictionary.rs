@@ -1,6 +1,6 @@
 //! The words of a declared lab.
 
-use crate::words::{Language, Text};
+use crate::shared::words::{Language, Text};
 
 /// The words of a declared lab. A name without an entry is shown as it is.
 #[derive(Clone, Copy, Debug)]

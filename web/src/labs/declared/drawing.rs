@@ -8,16 +8,16 @@ use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{Lane, Layout, Room};
-use crate::interventions::Verb;
 use crate::labs::declared::{cards, geometry, request};
 use crate::labs::{Action, Shown};
-use crate::run::Run;
-use crate::timeline::moments::KeyMoment;
-use crate::ui::Page;
-use crate::ui::kinds::is_routine;
-use crate::words::{Language, words};
+use crate::player::interventions::Verb;
+use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::{Lane, Layout, Room};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::kinds::is_routine;
+use crate::shared::words::{Language, words};
+use crate::tools::branches::figures::Figure;
 
 /// The most messages in flight that all carry a label. Above it, one of each kind does.
 const MAX_LABELLED: usize = 4;
@@ -32,7 +32,7 @@ pub trait Drawing: Debug + Sync {
     }
 
     /// Returns the line between two nodes if it is not the straight one, as
-    /// [`LabStage::lane`](crate::geometry::LabStage::lane) does.
+    /// [`LabStage::lane`](crate::shared::geometry::LabStage::lane) does.
     fn lane(&self, _: &Layout, _from: usize, _to: usize, _beside: f64) -> Option<Lane> {
         None
     }

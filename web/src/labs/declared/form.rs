@@ -7,15 +7,15 @@ use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
-use crate::interventions::numbers;
 use crate::labs::declared::{DeclaredUi, manifest};
-use crate::new_run::NewRun;
-use crate::new_run::lab::{self, LabForm, Parts, Value};
-use crate::new_run::view::{choice, switch};
-use crate::quiz::LabQuiz;
-use crate::table::Own;
-use crate::ui::form::{Blank, Measure, Measured};
-use crate::words::{LabWords, Language, capitalised, tr};
+use crate::player::interventions::numbers;
+use crate::shared::table::Own;
+use crate::shared::ui::form::{Blank, Measure, Measured};
+use crate::shared::words::{LabWords, Language, capitalised, tr};
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::{self, LabForm, Parts, Value};
+use crate::tools::new_run::view::{choice, switch};
+use crate::tools::quiz::LabQuiz;
 
 /// The text typed for the servers, for the clients, and then for each parameter.
 type Typed = Vec<String>;

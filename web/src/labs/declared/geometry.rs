@@ -2,8 +2,8 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::rows::{in_a_row, rows};
-use crate::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
+use crate::shared::geometry::rows::{in_a_row, rows};
+use crate::shared::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
 
 /// The height of a card's title.
 pub(super) const TITLE: f64 = 27.0;
@@ -92,7 +92,7 @@ fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::area::assert_apart;
+    use crate::shared::geometry::area::assert_apart;
 
     #[test]
     fn on_a_phone_the_first_server_comes_first_in_reading_order() {

@@ -28,18 +28,18 @@ pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 
-use crate::branches::figures::Figure;
-use crate::geometry::{LabStage, Lane, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
-use crate::run::{Reason, Run};
-use crate::table::Own;
-use crate::timeline::moments::KeyMoment;
-use crate::ui::Page;
-use crate::ui::icons::message_icon;
-use crate::ui::kinds::Group;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
+use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::table::Own;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::message_icon;
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
+use crate::tools::inspect::Tab;
 
 /// The stage and the inspector of a declared lab.
 #[derive(Debug)]

@@ -6,13 +6,13 @@ use lockstep_core::lab::{Choice, Lab, Names};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::interventions::{Deed, Tool, Verb, asking, numbers, selected_node};
 use crate::labs::declared::form::{blank, parse};
 use crate::labs::declared::{Drawing, manifest};
 use crate::labs::{Action, Shown};
-use crate::run::{Reason, Run};
-use crate::ui::Page;
-use crate::words::{Language, Word, capitalised, tr, words};
+use crate::player::interventions::{Deed, Tool, Verb, asking, numbers, selected_node};
+use crate::shared::run::{Reason, Run};
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, Word, capitalised, tr, words};
 
 /// A request as far as it has been typed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,10 +4,10 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
-use crate::stage::drawn::{BOLD, fitted, width};
-use crate::words::number::tenths;
-use crate::words::{columns, is_wide};
+use crate::player::stage::drawn::{BOLD, fitted, width};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::tenths;
+use crate::shared::words::{columns, is_wide};
 
 /// The smallest font size on the stage.
 pub(crate) const SMALL: f64 = 12.0;

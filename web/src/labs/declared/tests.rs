@@ -13,14 +13,14 @@ use lockstep_core::sim::run::Goal;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
-use crate::interventions::{Command, Deed, Tool};
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{RequestForm, cards, manifest};
 use crate::labs::register::dictionary;
 use crate::labs::{self, Request, first_story};
-use crate::new_run::NewRun;
-use crate::run::{Reason, Selection};
-use crate::words::{Language, Text, words};
+use crate::player::interventions::{Command, Deed, Tool};
+use crate::shared::run::{Reason, Selection};
+use crate::shared::words::{Language, Text, words};
+use crate::tools::new_run::NewRun;
 
 const CLIENT: NodeId = NodeId(3);
 

@@ -16,8 +16,8 @@ use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{Dictionary, manifest};
-use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, say, tr};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::{LabWords, Language, say, tr};
 
 /// The words, the form and the quiz of a declared lab. The words also load with the lab.
 #[derive(Debug)]

@@ -3,9 +3,9 @@
 
 use lockstep_core::lab::{Lab, Names};
 
-use crate::geometry::rows::{in_a_row, rows};
-use crate::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
-use crate::table::Own;
+use crate::shared::geometry::rows::{in_a_row, rows};
+use crate::shared::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
+use crate::shared::table::Own;
 
 /// The most nodes whose cards have a line for each other one.
 pub(super) const FEW: u8 = 4;
@@ -114,7 +114,7 @@ fn two_in_a_column(area: Area, size: (f64, f64)) -> Vec<Area> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::area::assert_apart;
+    use crate::shared::geometry::area::assert_apart;
 
     #[test]
     fn no_two_cards_overlap_and_none_leaves_the_stage() {

@@ -23,16 +23,16 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{LabStage, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Verb};
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
-use crate::run::{Reason, Run};
-use crate::ui::Page;
-use crate::ui::kinds::Group;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Verb};
+use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::ui::Page;
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
+use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::detectors::form::FORM;
 pub(crate) use crate::labs::detectors::said::WORDS;

@@ -12,7 +12,7 @@ use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::Shown;
 use crate::labs::detectors::geometry::FEW;
-use crate::run::Selection;
+use crate::shared::run::Selection;
 
 fn queries(caption: &Caption) -> impl Iterator<Item = &str> {
     let expected = caption.expect.iter().map(|(query, _)| query.as_str());

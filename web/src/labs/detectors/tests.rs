@@ -12,19 +12,19 @@ use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek, settle};
 use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
-use crate::interventions::{Command, Deed};
 use crate::labs;
 use crate::labs::detectors::own;
 use crate::labs::detectors::subject::{chosen, of_step, shows_incarnations};
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::cards::tile_text;
 use crate::labs::sweep::SweepAction;
-use crate::new_run::NewRun;
-use crate::new_run::lab::form;
-use crate::run::Selection;
-use crate::table::Own;
-use crate::words::Language;
-use crate::worker::Errand;
+use crate::player::interventions::{Command, Deed};
+use crate::shared::run::Selection;
+use crate::shared::table::Own;
+use crate::shared::words::Language;
+use crate::shared::worker::Errand;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::form;
 
 /// A node crashes, and is found out by one detector after the other.
 const CRASH: &str = r#"{ "lockstep": 1, "lab": "detectors", "until": "6s",

@@ -6,10 +6,10 @@ use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use crate::interventions::{Deed, fire, selected_node};
 use crate::labs::Request;
 use crate::labs::detectors::own;
-use crate::run::{Reason, Run};
+use crate::player::interventions::{Deed, fire, selected_node};
+use crate::shared::run::{Reason, Run};
 
 /// Something that a person does in this lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

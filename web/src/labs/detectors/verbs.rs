@@ -3,11 +3,11 @@
 use lockstep_core::labs::detectors::protocol::message::Order;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::Verb;
 use crate::labs::detectors::own;
 use crate::labs::detectors::words::DetectorWord;
-use crate::run::Run;
-use crate::words::Language;
+use crate::player::interventions::Verb;
+use crate::shared::run::Run;
+use crate::shared::words::Language;
 
 /// Lists the verbs of a node.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

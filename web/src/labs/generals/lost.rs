@@ -6,13 +6,13 @@ use lockstep_core::raft::message::Message;
 use lockstep_core::sim::network::MessageId;
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::generals::own;
-use crate::run::Run;
-use crate::stage::drawn::word;
-use crate::stage::links::line;
-use crate::stage::message::translate;
-use crate::words::Language;
+use crate::player::stage::drawn::word;
+use crate::player::stage::links::line;
+use crate::player::stage::message::translate;
+use crate::shared::geometry::Point;
+use crate::shared::run::Run;
+use crate::shared::words::Language;
 
 /// A message that was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -18,16 +18,16 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, LOWEST, LabStage, Lane, Layout, Point, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, fire, selected_node};
 use crate::labs::{Action, LabPage, Shown};
-use crate::run::{Reason, Run};
-use crate::table::Own;
-use crate::ui::Page;
-use crate::ui::icons::state_icon;
-use crate::ui::kinds::Group;
-use crate::words::{Language, Word};
+use crate::player::interventions::{Command, Deed, fire, selected_node};
+use crate::shared::geometry::{Area, Form, LOWEST, LabStage, Lane, Layout, Point, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::table::Own;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_icon;
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::{Language, Word};
+use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::generals::form::FORM;
 pub(crate) use crate::labs::generals::words::WORDS;

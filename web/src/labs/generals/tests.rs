@@ -7,14 +7,14 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
-use crate::interventions::{Command, Deed};
 use crate::labs::generals::{lost, own};
-use crate::new_run::NewRun;
-use crate::new_run::lab::form;
-use crate::run::{Reason, Selection};
-use crate::stage::message::half_width;
-use crate::table::Own;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed};
+use crate::player::stage::message::half_width;
+use crate::shared::run::{Reason, Selection};
+use crate::shared::table::Own;
+use crate::shared::words::Language;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::form;
 
 const LAST_LOST: &str = r#"{ "lockstep": 1, "lab": "generals", "until": "1.2s",
     "config": { "network": { "delay": ["80ms", "80ms"] } },

@@ -4,15 +4,15 @@ use lockstep_core::check::LaneState;
 use lockstep_core::labs::generals::GeneralView;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
 use crate::labs::generals::own;
 use crate::labs::{Action, Shown, timers};
-use crate::run;
-use crate::run::Selection;
-use crate::ui::Page;
-use crate::ui::icons::{state_class, state_icon};
-use crate::words::number::tenths;
-use crate::words::{Language, say};
+use crate::shared::run;
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{state_class, state_icon};
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, say};
+use crate::tools::inspect::view as inspect;
 
 /// What a general's lane is painted with.
 const fn state(general: &GeneralView) -> LaneState {

@@ -19,17 +19,17 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{LabStage, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, Verb, selected_node};
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::locks::geometry::Cast;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
-use crate::run::{Reason, Run};
-use crate::table::Own;
-use crate::ui::Page;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
+use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::table::Own;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
+use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::locks::form::FORM;
 pub(crate) use crate::labs::locks::said::WORDS;

@@ -7,11 +7,11 @@ use lockstep_core::labs::locks::protocol::Resource;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::interventions::numbers;
 use crate::labs::locks::form::{BACK_OFF, COLLECT_EVERY, LONGEST_NAMES, LockForm};
 use crate::labs::locks::view::script::Editor;
-use crate::new_run::lab::Parts;
-use crate::ui::form::Blank;
+use crate::player::interventions::numbers;
+use crate::shared::ui::form::Blank;
+use crate::tools::new_run::lab::Parts;
 use lockstep_core::lab::Session;
 
 impl Parts<'_> {

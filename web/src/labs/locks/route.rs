@@ -3,7 +3,7 @@
 //! Clients stand in at most two straight rows. An arrow between neighbours in a row runs from side
 //! to side. Every other arrow stays in the corridor between the rows, so none passes behind a card.
 
-use crate::geometry::{Layout, Point};
+use crate::shared::geometry::{Layout, Point};
 
 /// The space between an arrow and a card.
 const CLEARANCE: f64 = 2.0;
@@ -49,8 +49,8 @@ pub(crate) fn route(layout: &Layout, from: Point, to: Point, aside: f64) -> [Poi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::Room;
     use crate::labs::locks::geometry::Cast;
+    use crate::shared::geometry::Room;
 
     fn assert_clear(layout: &Layout, [start, control, end]: [Point; 3]) {
         for share in (0..=50).map(|nth| f64::from(nth) / 50.0) {

@@ -21,18 +21,18 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::features::interventions::deed;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::tests::{act, fragment, of_lab, page, seek, settle};
-use crate::branches;
-use crate::interventions::{Action as Act, Command, Deed, Tool};
 use crate::labs::locks::form::{LockForm, ScriptForm};
 use crate::labs::locks::update::Ordered;
 use crate::labs::locks::view::{badge, card, graph, table, vault};
-use crate::new_run;
-use crate::new_run::NewRun;
-use crate::new_run::lab::form;
-use crate::run::speed::Speed;
-use crate::run::{Play, Reason, Selection};
-use crate::search;
-use crate::words::Language;
+use crate::player::interventions::{Action as Act, Command, Deed, Tool};
+use crate::shared::run::speed::Speed;
+use crate::shared::run::{Play, Reason, Selection};
+use crate::shared::words::Language;
+use crate::tools::branches;
+use crate::tools::new_run;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::form;
+use crate::tools::search;
 
 const CLIENT: NodeId = NodeId(3);
 

@@ -4,10 +4,10 @@ use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::Tool;
 use crate::labs::Request;
 use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm};
-use crate::run::{Reason, Run};
+use crate::player::interventions::Tool;
+use crate::shared::run::{Reason, Run};
 
 /// Something that a person does about a script.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::{Tool, Verb};
 use crate::labs::locks::form::{ScriptForm, Snippet, resources};
 use crate::labs::locks::own;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::{Tool, Verb};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a client. Those of a server go to a client, an idle one if there is any.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

@@ -6,13 +6,13 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Layout, Point};
 use crate::labs::declared::shapes::{SMALL, centre, centred, inset, outlines, rounded, text};
 use crate::labs::paxos::geometry::Grid;
 use crate::labs::paxos::notes::{self, Note};
-use crate::stage::drawn::{arrow, width};
-use crate::words::number::{real, tenths};
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::{arrow, width};
+use crate::shared::geometry::{Area, Form, Layout, Point};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, say, tr};
 
 /// The least height of a ballot's row, and the most.
 const ROW_HEIGHTS: (f64, f64) = (34.0, 64.0);

@@ -4,7 +4,7 @@ use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 use crate::labs::paxos::checks::CHECKS;
 use crate::labs::paxos::rules::RULES;
 use crate::labs::paxos::sentences::SENTENCES;
-use crate::words::text;
+use crate::shared::words::text;
 
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {

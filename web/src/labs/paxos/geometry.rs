@@ -5,8 +5,8 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
-use crate::table::Own;
+use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
+use crate::shared::table::Own;
 
 /// The height of a client's card.
 const CLIENT_HEIGHT: f64 = 58.0;

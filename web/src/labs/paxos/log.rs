@@ -4,12 +4,12 @@ use lockstep_core::labs::paxos::picture::{Cell, Log, SlotColumn};
 use lockstep_core::labs::paxos::protocol::{Command, Slot};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Layout};
 use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines};
 use crate::labs::paxos::geometry::{SLOT_NUMBERS, Table};
-use crate::stage::server::short_operation;
-use crate::words::number::real;
-use crate::words::{Language, tr};
+use crate::player::stage::server::short_operation;
+use crate::shared::geometry::{Area, Layout};
+use crate::shared::words::number::real;
+use crate::shared::words::{Language, tr};
 
 /// Draws everything but the servers and the clients.
 pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log) -> Html {

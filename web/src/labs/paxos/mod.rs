@@ -23,19 +23,19 @@ use yew::prelude::*;
 
 pub use crate::labs::paxos::dictionary::WORDS;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{Area, Lane, Layout, Room};
-use crate::interventions::Verb;
 use crate::labs::declared::shapes::{rounded, two_lines};
 use crate::labs::declared::{Drawing, fact_figures, selectable, state};
 use crate::labs::{Action, Shown};
-use crate::run::Run;
-use crate::stage::links::line;
-use crate::timeline::moments::KeyMoment;
-use crate::ui::Page;
-use crate::ui::icons::state_class;
-use crate::ui::kinds::is_routine;
-use crate::words::{Language, say, tr};
+use crate::player::interventions::Verb;
+use crate::player::stage::links::line;
+use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_class;
+use crate::shared::ui::kinds::is_routine;
+use crate::shared::words::{Language, say, tr};
+use crate::tools::branches::figures::Figure;
 
 /// The most messages in flight that carry a label.
 const MAX_LABELS: usize = 2;

@@ -6,7 +6,7 @@ use lockstep_core::labs::paxos::picture::{BallotRow, Decree, Log};
 use lockstep_core::labs::paxos::protocol::{Command, Letter};
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, plural, say, tr};
+use crate::shared::words::{Language, plural, say, tr};
 
 /// The most servers that a note names. More are counted.
 const MAX_NAMED: usize = 2;

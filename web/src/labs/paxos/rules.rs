@@ -1,7 +1,7 @@
 //! The rules of Paxos, in our own words.
 
 use crate::labs::declared::dictionary::{Entry, event, heading, rule};
-use crate::words::text;
+use crate::shared::words::text;
 
 pub(super) const RULES: &[Entry] = &[
     heading("proposer", text!("Proposer")),

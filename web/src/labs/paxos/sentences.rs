@@ -1,7 +1,7 @@
 //! The sentences for the queries, requests and trace events of the Paxos lab.
 
 use crate::labs::declared::dictionary::{Entry, brief, event, question, statement};
-use crate::words::text;
+use crate::shared::words::text;
 
 pub(super) const SENTENCES: &[Entry] = &[
     // Requests and trace events.

@@ -9,15 +9,15 @@ use crate::app::action::{Action, Page};
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek};
-use crate::geometry::area::{assert_apart, assert_clear};
-use crate::geometry::{Area, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool};
 use crate::labs;
 use crate::labs::declared::RequestForm;
 use crate::labs::paxos::geometry::{self, Grid, Table};
 use crate::labs::paxos::notes;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Tool};
+use crate::shared::geometry::area::{assert_apart, assert_clear};
+use crate::shared::geometry::{Area, Layout, Room};
+use crate::shared::words::Language;
+use crate::tools::inspect::Tab;
 
 fn at(story: &str, time_ms: u64) -> Model {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");

@@ -6,10 +6,10 @@ use lockstep_core::labs::paxos::State;
 use lockstep_core::labs::paxos::protocol::Letter;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::Verb;
 use crate::labs::declared::RequestForm;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::Verb;
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a server. It proposes its own last value again, or else the first value that
 /// no server has been asked to propose.

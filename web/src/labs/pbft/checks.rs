@@ -1,7 +1,7 @@
 //! The words for the checks and the planted bugs of the PBFT lab.
 
 use crate::labs::declared::dictionary::{Entry, entry};
-use crate::words::{Text, text};
+use crate::shared::words::{Text, text};
 
 // The areas of the bugs.
 const VOTES: Text = text!("Votes and quorums");

@@ -5,12 +5,12 @@ use lockstep_core::labs::pbft::picture::ClientCard;
 use lockstep_core::raft::store::Answer;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::declared::shapes::{SMALL, centred, rounded, text};
 use crate::labs::pbft::request::chip;
 use crate::labs::pbft::situation::Situation;
-use crate::stage::drawn::{shortened, width};
-use crate::words::{Word, say};
+use crate::player::stage::drawn::{shortened, width};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::{Word, say};
 
 const INSET: f64 = 7.0;
 /// The most replicas that a group of replies names. More are counted.

@@ -5,9 +5,11 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::lane::shifted;
-use crate::geometry::{Area, Form, LANE_GAP, LANE_OFFSET, LOWEST, Lane, Layout, Point, Room};
-use crate::table::Own;
+use crate::shared::geometry::lane::shifted;
+use crate::shared::geometry::{
+    Area, Form, LANE_GAP, LANE_OFFSET, LOWEST, Lane, Layout, Point, Room,
+};
+use crate::shared::table::Own;
 
 /// The space around the drawing, which a partition's fence needs.
 const MARGIN: f64 = 3.0;

@@ -8,8 +8,8 @@ use lockstep_core::registry::messages::OwnMessageView;
 use yew::prelude::*;
 
 use crate::labs::pbft::situation::Situation;
-use crate::stage::drawn::shortened;
-use crate::ui::kinds::is_routine;
+use crate::player::stage::drawn::shortened;
+use crate::shared::ui::kinds::is_routine;
 
 /// The most messages that carry a label.
 const MAX_LABELS: usize = 3;

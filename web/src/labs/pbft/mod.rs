@@ -31,16 +31,16 @@ use yew::prelude::*;
 
 pub use crate::labs::pbft::dictionary::WORDS;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{Area, Lane, Layout, Room};
 use crate::labs::declared::shapes::{SMALL, centred, rounded};
 use crate::labs::declared::{Drawing, fact_figures, selectable_node};
 use crate::labs::pbft::geometry::SUMMARY_LINE;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::{Action, Shown};
-use crate::timeline::moments::KeyMoment;
-use crate::ui::Page;
-use crate::words::{Language, tr, words};
+use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, tr, words};
+use crate::tools::branches::figures::Figure;
 
 /// The picture of the PBFT lab.
 #[derive(Debug)]

@@ -6,16 +6,16 @@ use lockstep_core::lab::view::LiarView;
 use lockstep_core::labs::pbft::picture::{ReplicaCard, ReplicaState, Round, Tag};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::declared::shapes::{SMALL, centre, centred, inset, rounded, text};
 use crate::labs::declared::state;
 use crate::labs::pbft::geometry::CARD_HEIGHT;
 use crate::labs::pbft::request::chip;
 use crate::labs::pbft::situation::{Situation, executed};
 use crate::labs::pbft::twin;
-use crate::ui::icons::state_class;
-use crate::words::number::real;
-use crate::words::{say, tr};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::icons::state_class;
+use crate::shared::words::number::real;
+use crate::shared::words::{say, tr};
 
 /// The distance from a card's edge to its contents.
 const INSET: f64 = 6.0;

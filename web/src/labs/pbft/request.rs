@@ -3,9 +3,9 @@
 use lockstep_core::labs::pbft::picture::Tag;
 use yew::prelude::*;
 
-use crate::geometry::Area;
 use crate::labs::declared::shapes::{centre, rounded, text};
-use crate::words::{Language, tr};
+use crate::shared::geometry::Area;
+use crate::shared::words::{Language, tr};
 
 const COLOURS: [&str; 4] = ["request-a", "request-b", "request-c", "request-d"];
 

@@ -1,7 +1,7 @@
 //! The sentences for the trace events and the queries of the PBFT lab.
 
 use crate::labs::declared::dictionary::{Entry, event, question, statement};
-use crate::words::text;
+use crate::shared::words::text;
 
 pub(super) const SENTENCES: &[Entry] = &[
     // Trace events.

@@ -5,7 +5,7 @@ use lockstep_core::labs::pbft::picture::{Board, ReplicaCard, ReplicaState, Round
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::pbft::request::name;
-use crate::words::{Language, plural, say, tr};
+use crate::shared::words::{Language, plural, say, tr};
 
 /// A run at one moment, and the sequence number that the picture shows.
 #[derive(Clone, Copy)]

@@ -4,12 +4,12 @@ use lockstep_core::lab::{Lab, LabView, Names};
 use lockstep_core::scenario::gallery::Story;
 
 use crate::app::update::tests::{open_file, page, seek};
-use crate::geometry::Room;
-use crate::geometry::area::assert_apart;
 use crate::labs;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::pbft::{client, geometry, labels};
-use crate::words::Language;
+use crate::shared::geometry::Room;
+use crate::shared::geometry::area::assert_apart;
+use crate::shared::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");

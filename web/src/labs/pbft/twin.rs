@@ -5,15 +5,15 @@ use lockstep_core::labs::pbft::picture::{ReplicaState, Tag};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Layout, Point};
 use crate::labs::declared::shapes::{SMALL, text};
 use crate::labs::pbft::geometry::lane_between;
 use crate::labs::pbft::request::{chip, colour};
 use crate::labs::pbft::situation::Situation;
-use crate::stage::drawn::{arrow, letters};
-use crate::words::liars::copy_name;
-use crate::words::number::tenths;
-use crate::words::{say, tr};
+use crate::player::stage::drawn::{arrow, letters};
+use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::words::liars::copy_name;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{say, tr};
 
 /// The number of teeth in the crack between the halves, and their width.
 const TEETH: u8 = 6;

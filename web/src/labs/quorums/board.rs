@@ -5,14 +5,14 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Layout, Point};
 use crate::labs::declared::shapes::{SMALL, centre, centred, inset, outlines, rounded, text};
 use crate::labs::quorums::geometry::{Grid, HEADING};
 use crate::labs::quorums::notes::{self, Note};
 use crate::labs::quorums::values;
-use crate::stage::drawn::width;
-use crate::words::number::real;
-use crate::words::{Language, tr};
+use crate::player::stage::drawn::width;
+use crate::shared::geometry::{Area, Form, Layout, Point};
+use crate::shared::words::number::real;
+use crate::shared::words::{Language, tr};
 
 /// The height of the line of text above each row of a narrow picture.
 const CAPTION: f64 = 18.0;

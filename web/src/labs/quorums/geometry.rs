@@ -3,9 +3,9 @@
 
 use lockstep_core::lab::Names;
 
-use crate::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 use crate::labs::declared::shapes::inset;
-use crate::table::Own;
+use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
+use crate::shared::table::Own;
 
 const CLIENT_HEIGHT: f64 = 26.0;
 /// The height of the line that names the key and the quorums, in a narrow picture.

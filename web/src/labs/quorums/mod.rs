@@ -22,17 +22,17 @@ use yew::prelude::*;
 
 pub use crate::labs::quorums::dictionary::WORDS;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{Area, Lane, Layout, Room};
 use crate::labs::declared::shapes::{SMALL, centred, inset, rounded};
 use crate::labs::declared::{Drawing, fact_figures, selectable_node, state};
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::{shortened, width};
-use crate::stage::links::line;
-use crate::ui::Page;
-use crate::ui::icons::state_class;
-use crate::ui::kinds::is_routine;
-use crate::words::{Language, Word, say, tr};
+use crate::player::stage::drawn::{shortened, width};
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_class;
+use crate::shared::ui::kinds::is_routine;
+use crate::shared::words::{Language, Word, say, tr};
+use crate::tools::branches::figures::Figure;
 
 /// The most letters of a value in a message's label.
 const MAX_VALUE: usize = 8;

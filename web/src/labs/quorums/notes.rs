@@ -4,8 +4,8 @@ use lockstep_core::labs::quorums::checks::{Anomaly, Outcome};
 use lockstep_core::labs::quorums::picture::{Board, Row};
 use lockstep_core::labs::quorums::protocol::{Object, Phase};
 
-use crate::stage::drawn::shortened;
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::shortened;
+use crate::shared::words::{Language, say, tr};
 
 /// The most letters of a value or a key in a text.
 const MAX_LETTERS: usize = 14;

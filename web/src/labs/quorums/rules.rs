@@ -1,7 +1,7 @@
 //! The rules of replication by quorums, in our own words.
 
 use crate::labs::declared::dictionary::{Entry, heading, rule};
-use crate::words::text;
+use crate::shared::words::text;
 
 pub(super) const RULES: &[Entry] = &[
     heading("coordinator", text!("Coordinator")),

@@ -1,7 +1,7 @@
 //! The sentences for the queries and trace events of the quorums lab.
 
 use crate::labs::declared::dictionary::{Entry, event, question, statement};
-use crate::words::text;
+use crate::shared::words::text;
 
 pub(super) const SENTENCES: &[Entry] = &[
     // Trace events.

@@ -10,12 +10,12 @@ use crate::app::action::{Action, Page};
 use crate::app::model::Dialog;
 use crate::app::update::tests::{act, open_file, page, seek};
 use crate::app::view::rendered::Rendered;
-use crate::geometry::area::assert_apart;
-use crate::geometry::{Form, Room};
 use crate::labs::declared::form::like;
 use crate::labs::quorums::{geometry, notes};
-use crate::new_run::{self, NewRun};
-use crate::words::Language;
+use crate::shared::geometry::area::assert_apart;
+use crate::shared::geometry::{Form, Room};
+use crate::shared::words::Language;
+use crate::tools::new_run::{self, NewRun};
 
 fn board(story: &str, time_ms: u64) -> Board {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");

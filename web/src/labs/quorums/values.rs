@@ -4,10 +4,10 @@ use lockstep_core::labs::quorums::picture::Board;
 use lockstep_core::labs::quorums::protocol::{Object, Sibling, Versions};
 use yew::prelude::*;
 
-use crate::geometry::Area;
 use crate::labs::declared::shapes::{SMALL, centre, centred, rounded};
-use crate::stage::drawn::width;
-use crate::words::{Language, say};
+use crate::player::stage::drawn::width;
+use crate::shared::geometry::Area;
+use crate::shared::words::{Language, say};
 
 /// The least width of a value's place.
 const MIN_PLACE: f64 = 30.0;

@@ -5,7 +5,7 @@ use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, St
 use yew::prelude::*;
 
 use crate::labs::first_story;
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 /// A group of labs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,9 +8,6 @@ pub(crate) mod doors;
 use lockstep_core::lab::Lab;
 
 #[cfg(test)]
-use crate::geometry::STAGES;
-use crate::interventions;
-#[cfg(test)]
 use crate::labs::LabPage;
 #[cfg(test)]
 use crate::labs::PAGES;
@@ -22,16 +19,19 @@ use crate::labs::detectors::update::Regard;
 use crate::labs::locks::update::Ordered;
 use crate::labs::sweep::SweepAction;
 use crate::labs::system::update::Sight;
+use crate::player::interventions;
 #[cfg(test)]
-use crate::new_run;
-use crate::new_run::lab::LabForm;
+use crate::shared::geometry::STAGES;
 #[cfg(test)]
-use crate::quiz;
-use crate::quiz::LabQuiz;
-use crate::search;
+use crate::shared::words as catalogue;
+use crate::shared::words::{LabWords, Language, Text, tr};
 #[cfg(test)]
-use crate::words as catalogue;
-use crate::words::{LabWords, Language, Text, tr};
+use crate::tools::new_run;
+use crate::tools::new_run::lab::LabForm;
+#[cfg(test)]
+use crate::tools::quiz;
+use crate::tools::quiz::LabQuiz;
+use crate::tools::search;
 
 /// Expands to the [`LabPage`](crate::labs::LabPage) of a lab. A declared lab is drawn as cards,
 /// unless it has a line here.

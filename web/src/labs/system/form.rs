@@ -10,14 +10,14 @@ use lockstep_core::labs::system::config::{MACHINES, Size};
 use lockstep_core::labs::system::protocol::rules::Bug;
 use yew::prelude::*;
 
-use crate::interventions::numbers;
 use crate::labs::system::words::SystemWord;
-use crate::new_run::NewRun;
-use crate::new_run::lab::{LabForm, Parts, Value};
-use crate::quiz::LabQuiz;
-use crate::table::Own;
-use crate::ui::form::{Blank, Fault, Measure, Measured};
-use crate::words::Language;
+use crate::player::interventions::numbers;
+use crate::shared::table::Own;
+use crate::shared::ui::form::{Blank, Fault, Measure, Measured};
+use crate::shared::words::Language;
+use crate::tools::new_run::NewRun;
+use crate::tools::new_run::lab::{LabForm, Parts, Value};
+use crate::tools::quiz::LabQuiz;
 
 /// The form of a new run of this lab.
 pub(crate) struct SystemForm;

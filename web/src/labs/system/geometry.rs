@@ -6,11 +6,11 @@
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, Session};
 
-use crate::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
 use crate::labs::system::layers;
 use crate::labs::system::layers::ROWS;
-use crate::table::Own;
-use crate::words::number::whole;
+use crate::shared::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
+use crate::shared::table::Own;
+use crate::shared::words::number::whole;
 
 /// The height of a card's head.
 pub(super) const HEAD: f64 = 26.0;

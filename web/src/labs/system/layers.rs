@@ -8,9 +8,9 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::registry::messages::OwnMessageView;
 
-use crate::geometry::Layout;
 use crate::labs::system::{geometry, own};
-use crate::ui::kinds::{Group, look};
+use crate::shared::geometry::Layout;
+use crate::shared::ui::kinds::{Group, look};
 
 /// The rows of the table, from the top.
 pub(super) const ROWS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];

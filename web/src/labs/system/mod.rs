@@ -28,17 +28,17 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
-use crate::geometry::{LabStage, Lane, Layout, Room};
-use crate::inspect::Tab;
-use crate::interventions::{Command, Deed, Tool, Verb};
 use crate::labs;
 use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
-use crate::run::{Reason, Run};
-use crate::table::Own;
-use crate::ui::Page;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed, Tool, Verb};
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::run::{Reason, Run};
+use crate::shared::table::Own;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
+use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::system::form::FORM;
 pub(crate) use crate::labs::system::said::WORDS;

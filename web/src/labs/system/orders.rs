@@ -7,7 +7,7 @@ use lockstep_core::sim::transaction::Transaction;
 
 use crate::labs::Shown;
 use crate::labs::system::{layers, own};
-use crate::run::{Run, Selection};
+use crate::shared::run::{Run, Selection};
 
 /// An order as something that can be followed: it is a transaction of its shop.
 pub(super) fn id(run: &Run, order: &OrderView) -> Option<Transaction> {

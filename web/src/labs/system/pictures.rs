@@ -6,11 +6,11 @@
 use lockstep_core::lab::Lab::{self, Brokers, Cache, Detectors, Locks, Raft, System};
 use lockstep_core::scenario::Caption;
 
-use crate::geometry::Form;
 use crate::labs::cache::picture::asks_for_state;
 use crate::labs::system::geometry;
 use crate::labs::system::update::{Sight, look};
-use crate::run::Run;
+use crate::shared::geometry::Form;
+use crate::shared::run::Run;
 
 /// For each story that shows a layer: the time of each step in milliseconds, and its picture.
 /// The steps of other branches come last.

@@ -9,8 +9,8 @@ use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::system::words::SystemWord;
-use crate::words::queries::Asked;
-use crate::words::{LabWords, Language, tr, words};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::{LabWords, Language, tr, words};
 
 /// The words of the whole system.
 pub(crate) struct SystemWords;

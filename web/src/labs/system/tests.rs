@@ -12,17 +12,17 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
-use crate::geometry::Form;
-use crate::interventions::{Command, Deed};
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::system::form::Typed;
 use crate::labs::system::layers::{self, ROWS};
 use crate::labs::system::update::{Sight, look};
 use crate::labs::system::words::cell::{Card, Line};
 use crate::labs::system::{geometry, orders, own, pictures};
-use crate::new_run::NewRun;
-use crate::quiz::Quiz;
-use crate::words::Language;
+use crate::player::interventions::{Command, Deed};
+use crate::shared::geometry::Form;
+use crate::shared::words::Language;
+use crate::tools::new_run::NewRun;
+use crate::tools::quiz::Quiz;
 
 const CRASH: &str = r#"{ "lockstep": 1, "lab": "system", "seed": 3, "until": "5s", "choices": [
     { "at": "800ms", "client": "n3", "write": ["y", 4] }, { "at": "1.15s", "crash": "n3" } ] }"#;

@@ -8,7 +8,7 @@ use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::labs::system::waiting::{Cause, cause};
 use crate::labs::system::{orders, own};
-use crate::words::Language;
+use crate::shared::words::Language;
 
 /// Opens a run in which n3 leads and c1 orders a book at 1 s. `faults` follow the order.
 fn ordered(faults: &str) -> Model {

@@ -4,12 +4,12 @@ use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::interventions::{Command, Deed, Tool, fire, selected_node};
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::system::{geometry, own};
 use crate::labs::{Request, page};
-use crate::run::focus::Focus;
-use crate::run::{Reason, Run, Selection};
+use crate::player::interventions::{Command, Deed, Tool, fire, selected_node};
+use crate::shared::run::focus::Focus;
+use crate::shared::run::{Reason, Run, Selection};
 
 /// How the system is looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,12 +5,12 @@ use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::labs::locks::protocol::script::Script;
 use lockstep_core::sim::process::NodeId;
 
-use crate::interventions::{Tool, Verb};
 use crate::labs::locks::form::{ScriptForm, orders};
 use crate::labs::page;
 use crate::labs::system::own;
-use crate::run::Run;
-use crate::words::{Language, tr};
+use crate::player::interventions::{Tool, Verb};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a node: an order for the first item, at the node if it is a shop and else at
 /// the first shop that runs. A layer without Raft that is shown alone has its own lab's verbs.

@@ -9,7 +9,6 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::brokers::named;
 use crate::labs::brokers::view::chips::{Chip, ChipList, chips, width as tile_width};
 use crate::labs::brokers::view::ring::owner_class;
@@ -17,12 +16,13 @@ use crate::labs::brokers::view::short;
 use crate::labs::brokers::view::stored::{StoredTiles, lost};
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::run::Selection;
-use crate::stage::drawn::{fitted, width};
-use crate::ui::Page;
-use crate::words::number::{fraction, tenths};
-use crate::words::{Word, say};
+use crate::player::stage::drawn::{fitted, width};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::run;
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::{Word, say};
 
 /// What is left of a card beside its edges, and above its tiles.
 const EDGE: f64 = 8.0;

@@ -3,14 +3,14 @@
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::point;
-use crate::stage::drawn;
-use crate::ui::Page;
-use crate::words::columns;
-use crate::words::number::{real, tenths};
+use crate::player::stage::drawn;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::Page;
+use crate::shared::words::columns;
+use crate::shared::words::number::{real, tenths};
 
 /// The height of a tile, and from one row to the next.
 const HEIGHT: f64 = 16.0;

@@ -3,12 +3,12 @@
 use lockstep_core::labs::brokers::QueueView;
 use yew::prelude::*;
 
-use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::brokers::words::QueueWord;
-use crate::stage::drawn::{facts, times};
-use crate::ui::Page;
-use crate::words::Language;
+use crate::player::stage::drawn::{facts, times};
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
 fn counts(language: Language, view: &QueueView) -> [(&'static str, String); 10] {
     let metrics = &view.metrics;

@@ -10,13 +10,13 @@ use lockstep_core::labs::brokers::view::{
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
-use crate::interventions::{Command, view as tools};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown, timers};
-use crate::ui::Page;
-use crate::ui::icons::state_icon;
+use crate::player::interventions::{Command, view as tools};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_icon;
+use crate::tools::inspect::view as inspect;
 
 /// A node of this lab.
 pub(in crate::labs::brokers) fn of_node(

@@ -34,8 +34,8 @@ use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::chips::tile;
 use crate::labs::brokers::words::QueueWord;
-use crate::ui::Page;
-use crate::words::Word;
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
 
 /// Shortens a message's name to its number if there is only one producer. The whole system keeps
 /// full names, which its other layers use too.

@@ -4,12 +4,12 @@ use lockstep_core::lab::config::LONGEST_TEXT;
 use lockstep_core::lab::{Names, NodeName};
 use yew::prelude::*;
 
-use crate::interventions::asking;
 use crate::labs::Action;
 use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::words::QueueWord;
-use crate::ui::Page;
+use crate::player::interventions::asking;
+use crate::shared::ui::Page;
 
 /// The most digits of a number.
 const DIGITS: usize = 6;

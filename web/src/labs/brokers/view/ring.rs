@@ -5,11 +5,11 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::view::{MessageItem, RingView};
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::Shown;
 use crate::labs::brokers::words::QueueWord;
-use crate::words::number::tenths;
-use crate::words::{Language, say};
+use crate::shared::geometry::Point;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, say};
 
 /// The whole circle: places on it are told in millionths.
 const WHOLE: u64 = 1_000_000;

@@ -8,15 +8,15 @@ use lockstep_core::labs::brokers::view::{BrokerView, MessageState};
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::geometry::Area;
 use crate::labs::Action;
 use crate::labs::brokers::named;
 use crate::labs::brokers::view::chips::{Chip, ChipList, GAP, PITCH, chips};
 use crate::labs::brokers::view::short;
 use crate::labs::brokers::words::QueueWord;
-use crate::ui::Page;
-use crate::words::Language;
-use crate::words::number::tenths;
+use crate::shared::geometry::Area;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::shared::words::number::tenths;
 
 /// The maximum number of done messages in a run that still get tiles. More would crowd the cards.
 const MAX_DONE: u64 = 4;

@@ -10,10 +10,10 @@ use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::point;
 use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown};
-use crate::search::followed::{hops, messages as trail};
-use crate::ui::Page;
-use crate::ui::icons::{icon, paths};
-use crate::words::Word;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::Word;
+use crate::tools::search::followed::{hops, messages as trail};
 
 /// All messages that are not done, and the last that are.
 pub(in crate::labs::brokers) fn messages(

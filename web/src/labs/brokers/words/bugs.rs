@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::brokers::protocol::bug::Bug;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// What brokers do that have a bug of the queue, and why the rule is needed that it breaks.

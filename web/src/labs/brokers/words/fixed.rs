@@ -1,6 +1,6 @@
 //! Fixed texts of the queue lab.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 /// A fixed text of the queue lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use lockstep_core::lab::config::Field;
 
 use crate::labs::brokers::form::{QueueBlank, WorkOutcome};
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The head of what a queue lab consists of.

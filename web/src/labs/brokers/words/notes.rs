@@ -7,7 +7,7 @@ use lockstep_core::labs::brokers::protocol::note::Note;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::Ring;
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// What a node says of itself.

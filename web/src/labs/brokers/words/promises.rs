@@ -1,6 +1,6 @@
 //! What the words of a queue promise, and what they do not.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// A word, what it promises, and what it does not.

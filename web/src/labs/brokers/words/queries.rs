@@ -2,9 +2,9 @@
 
 use lockstep_core::lab::query::NOTHING;
 
-use crate::words::queries::Asked;
-use crate::words::queries::servers::count;
-use crate::words::{plural, say};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::queries::servers::count;
+use crate::shared::words::{plural, say};
 
 impl Asked<'_> {
     /// Returns a question about a queue, and the statement of its answer.

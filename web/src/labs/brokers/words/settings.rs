@@ -3,7 +3,7 @@
 use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::brokers::protocol::setting::{Setting, Sync};
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The name of a setting of the queue, and what it buys and costs.

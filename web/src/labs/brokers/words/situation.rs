@@ -5,8 +5,8 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::situation::QueueSituation;
 use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
 
-use crate::ui::kinds::Group;
-use crate::words::{Language, plural, say, tr};
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
     /// The headline of the queue lab.

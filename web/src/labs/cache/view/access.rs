@@ -6,11 +6,11 @@ use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::interventions::asking;
 use crate::labs::cache::form::{AccessForm, AccessKind, LONGEST_VALUE};
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
-use crate::words::Word;
+use crate::player::interventions::asking;
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
 
 /// The row for what is put together.
 pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &AccessForm) -> Html {

@@ -5,16 +5,16 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::CachePlaces;
 use crate::labs::cache::picture::Picture;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::{width, word};
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::Language;
-use crate::words::number::tenths;
+use crate::player::stage::drawn::{width, word};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::shared::words::number::tenths;
 
 /// The most lines that are offered at once. Choosing an outer one reveals its neighbour.
 const MAX_LINES: u8 = 4;

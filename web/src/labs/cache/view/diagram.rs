@@ -16,17 +16,17 @@ use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell, dir
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Point};
 use crate::labs::cache::coherence::{LineState, Look, state_named, states, variant};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::view::{state_class, tile};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::arrow;
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{columns, say};
+use crate::player::stage::drawn::arrow;
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{columns, say};
 
 /// The diagram of the chosen line.
 pub(crate) fn diagram(

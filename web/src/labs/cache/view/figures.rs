@@ -4,13 +4,13 @@ use lockstep_core::lab::times::Times;
 use lockstep_core::labs::cache::CacheView;
 use yew::prelude::*;
 
-use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::cache::words::StageWord;
-use crate::stage::drawn::{facts, times};
-use crate::ui::Page;
-use crate::words::number::grouped;
-use crate::words::{Language, say};
+use crate::player::stage::drawn::{facts, times};
+use crate::shared::ui::Page;
+use crate::shared::words::number::grouped;
+use crate::shared::words::{Language, say};
+use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {

@@ -9,17 +9,17 @@ use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Form, Layout, Point};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::{COLUMNS_FROM, HOME_HEAD};
 use crate::labs::cache::view::{more, shortened, tile, words};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::stage::drawn::{fitted, width};
-use crate::ui::Page;
-use crate::words::number::{real, tenths, whole};
-use crate::words::{Language, Word, columns, say};
+use crate::player::stage::drawn::{fitted, width};
+use crate::shared::geometry::{Form, Layout, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths, whole};
+use crate::shared::words::{Language, Word, columns, say};
 
 /// The cards of all homes, or the bus.
 pub(crate) fn cards(

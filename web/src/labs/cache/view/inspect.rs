@@ -9,15 +9,15 @@ use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
 use crate::labs::cache::coherence::{Look, state_named};
 use crate::labs::cache::verbs::fresh_value;
 use crate::labs::cache::view::{node, state_text, words_said};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown, timers};
-use crate::ui::Page;
-use crate::ui::icons::state_icon;
-use crate::words::{Word, say};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_icon;
+use crate::shared::words::{Word, say};
+use crate::tools::inspect::view as inspect;
 
 /// A cache, a home or the bus.
 pub(crate) fn of_node(

@@ -4,12 +4,12 @@
 use lockstep_core::labs::cache::CacheView;
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::Shown;
 use crate::labs::cache::activity_of;
 use crate::labs::cache::geometry::{CachePlaces, KEY_LINE};
 use crate::labs::cache::picture::Picture;
-use crate::stage::drawn::{fitted, width};
+use crate::player::stage::drawn::{fitted, width};
+use crate::shared::geometry::Point;
 
 /// The width that an entry needs.
 const COLUMN: f64 = 300.0;

@@ -3,11 +3,11 @@
 use lockstep_core::labs::cache::view::CacheNodeView;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::cache::words::StageWord;
-use crate::stage::drawn::{fitted, word};
-use crate::words::Language;
-use crate::words::number::{fraction, tenths};
+use crate::player::stage::drawn::{fitted, word};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::Language;
+use crate::shared::words::number::{fraction, tenths};
 
 /// Returns the share that is left of the lease that expires first. A crashed node has forgotten
 /// its leases, but its homes still wait for them to expire, so their count is used.

@@ -44,17 +44,17 @@ pub(crate) use crate::labs::cache::view::legend::legend;
 pub(crate) use crate::labs::cache::view::table::{dialog as table_dialog, panel as table};
 pub(crate) use crate::labs::cache::view::trail::followed;
 
-use crate::geometry::{Area, Layout};
 use crate::labs::cache::coherence::{LineState, Move};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::run::{Run, Selection};
-use crate::stage::drawn::shortened;
-use crate::stage::links::line;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, columns};
+use crate::player::stage::drawn::shortened;
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Area, Layout};
+use crate::shared::run::{Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, columns};
 
 /// Caches, homes or the bus, the state diagram and what is under way.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Html {

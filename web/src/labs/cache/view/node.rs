@@ -9,18 +9,18 @@ use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Layout, Point};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::SLIM;
 use crate::labs::cache::view::{lease, more, tile, words, words_said};
 use crate::labs::cache::words::StageWord;
 use crate::labs::cache::words::transient::ends;
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::stage::drawn::{fitted, fitted_bold, letters, width};
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, say};
+use crate::player::stage::drawn::{fitted, fitted_bold, letters, width};
+use crate::shared::geometry::{Layout, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, Word, say};
 
 /// The number of accesses from which a card counts hits and misses.
 const MIN_ACCESSES_COUNTED: u64 = 10;

@@ -20,8 +20,8 @@ use crate::labs::cache::seen::Seen;
 use crate::labs::cache::view::state_text;
 use crate::labs::cache::words::{StageWord, cell_name};
 use crate::labs::{Action, Shown};
-use crate::search;
-use crate::ui::Page;
+use crate::shared::ui::Page;
+use crate::tools::search;
 
 /// What is in a cell.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,11 +7,11 @@ use yew::prelude::*;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::search::followed::{hops, messages};
-use crate::timeline::words::TimelineWord;
-use crate::ui::Page;
-use crate::ui::icons::{icon, paths};
-use crate::words::Word;
+use crate::player::timeline::words::TimelineWord;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::Word;
+use crate::tools::search::followed::{hops, messages};
 
 /// A transaction's name: who asked, and that one's number for it.
 pub(crate) fn name(shown: &Shown<'_>, transaction: Transaction) -> String {

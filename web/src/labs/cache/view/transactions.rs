@@ -10,17 +10,17 @@ use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::view::TransactionView;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form, Layout};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::FINGER;
 use crate::labs::cache::view::shortened;
 use crate::labs::cache::view::trail::{is_open, name};
 use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::search::followed::hops;
-use crate::ui::Page;
-use crate::words::columns;
-use crate::words::number::{real, tenths, whole};
+use crate::shared::geometry::{Area, Form, Layout};
+use crate::shared::ui::Page;
+use crate::shared::words::columns;
+use crate::shared::words::number::{real, tenths, whole};
+use crate::tools::search::followed::hops;
 
 /// How many of those that have come to their end are listed.
 const FINISHED: usize = 8;

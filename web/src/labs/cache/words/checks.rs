@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::cache::checks::CacheCheck;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The name of a check of the cache, and what it says about the run.

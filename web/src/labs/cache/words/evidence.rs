@@ -6,7 +6,7 @@ use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::{Language, say};
+use crate::shared::words::{Language, say};
 
 impl Language {
     /// What contradicts what.

@@ -3,7 +3,7 @@
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 
 use crate::labs::cache::transitions::{Cause, Transition};
-use crate::words::{Language, plural, say, tr};
+use crate::shared::words::{Language, plural, say, tr};
 
 /// Returns the name of a stable state.
 pub(crate) fn state_name(language: Language, state: CacheState) -> &'static str {

@@ -6,7 +6,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
 
-use crate::words::{Language, plural, say};
+use crate::shared::words::{Language, plural, say};
 
 impl Language {
     pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &Note) -> String {

@@ -6,7 +6,7 @@ use lockstep_core::labs::cache::protocol::table::Interconnect;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 
 use crate::labs::cache::form::{AccessKind, CacheBlank};
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The title of what only cache labs have.

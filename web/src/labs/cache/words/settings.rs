@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::cache::protocol::setting::Setting;
 
-use crate::words::{Language, plural, tr};
+use crate::shared::words::{Language, plural, tr};
 
 impl Language {
     pub(crate) fn cache_setting(self, setting: Setting) -> &'static str {

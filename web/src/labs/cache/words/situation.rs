@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::situation::{CacheSituation, Going};
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// The headline of the cache lab.

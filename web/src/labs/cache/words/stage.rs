@@ -6,8 +6,8 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::labs::cache::view::CacheView;
 
-use crate::ui::kinds::Group;
-use crate::words::{Language, Word, plural, say, tr};
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::{Language, Word, plural, say, tr};
 
 /// A fixed text of the cache lab's stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 
 use lockstep_core::labs::cache::protocol::state::CacheState;
 
-use crate::words::{Language, plural, say};
+use crate::shared::words::{Language, plural, say};
 
 /// Returns the stable states that a transient state comes from and can lead to. With `exclusive`
 /// (MESI), a read ends in E if no other cache has the line.

@@ -7,19 +7,19 @@ use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::detectors::geometry::{FEW, HEAD, IN_A_LINE, LINE};
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::run::Selection;
-use crate::stage::drawn::{fitted, fitted_bold};
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::tenths;
-use crate::words::{Language, Word};
+use crate::player::stage::drawn::{fitted, fitted_bold};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::Point;
+use crate::shared::run;
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, Word};
 
 /// What is left of a card beside its edges.
 const EDGE: f64 = 7.0;

@@ -10,13 +10,13 @@ use lockstep_core::labs::detectors::protocol::setting::Features;
 use lockstep_core::labs::detectors::view::{DetectorsView, NodeView, ThoughtView};
 use yew::prelude::*;
 
-use crate::geometry::Area;
 use crate::labs::Action;
 use crate::labs::detectors::view::class;
 use crate::labs::detectors::words::DetectorWord;
-use crate::ui::Page;
-use crate::words::number::{fraction, real, tenths, write_tenths};
-use crate::words::say;
+use crate::shared::geometry::Area;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{fraction, real, tenths, write_tenths};
+use crate::shared::words::say;
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 74.0;

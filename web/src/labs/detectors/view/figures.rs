@@ -4,12 +4,12 @@ use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::view::DetectorMetrics;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
 use crate::labs::detectors::view::tradeoff::tradeoff;
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
-use crate::words::Language;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
 
 /// What is counted of each detector.
 const COLUMNS: [DetectorWord; 3] =

@@ -8,14 +8,14 @@ use lockstep_core::labs::detectors::view::NodeView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::view::chart::{chart, features_of, key};
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown, timers};
-use crate::ui::Page;
-use crate::ui::icons::state_icon;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_icon;
+use crate::tools::inspect::view as inspect;
 
 /// How a node is, as its lane says it.
 fn state(node: &NodeView) -> LaneState {

@@ -6,10 +6,10 @@ use lockstep_core::labs::detectors::messages::SpeechView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::registry::messages::OwnMessageView;
 
-use crate::geometry::flight::place;
 use crate::labs::Shown;
 use crate::labs::detectors::subject;
-use crate::stage::message::half_width;
+use crate::player::stage::message::half_width;
+use crate::shared::geometry::flight::place;
 
 /// With more messages than this in flight, few of them get a label.
 const MAX_LABELLED: usize = 6;

@@ -31,8 +31,8 @@ pub(super) use crate::labs::detectors::view::watch::watch;
 
 use crate::labs::Action;
 use crate::labs::detectors::words::DetectorWord;
-use crate::ui::Page;
-use crate::words::Word;
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
 
 /// How much a node trusts another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
+use crate::shared::ui::Page;
 
 /// The detectors that run, with some node.
 pub(super) fn running(view: &DetectorsView) -> Vec<Detector> {

@@ -10,9 +10,9 @@ use crate::labs::detectors::view::class;
 use crate::labs::detectors::words::DetectorWord;
 use crate::labs::sweep::{Sweep, SweepAction};
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, plural};
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, plural};
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 190.0;

@@ -11,16 +11,16 @@ use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::view::OpinionView;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::Shown;
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::chart::{Plot, TOP, features_of, habit};
 use crate::labs::detectors::view::{Trust, class};
 use crate::labs::detectors::words::DetectorWord;
-use crate::stage::drawn::{self, fitted, word};
-use crate::timeline::strokes;
-use crate::words::Language;
-use crate::words::number::tenths;
+use crate::player::stage::drawn::{self, fitted, word};
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::Language;
+use crate::shared::words::number::tenths;
 
 /// The greatest width of the list of detectors beside the curves.
 const LIST: f64 = 170.0;

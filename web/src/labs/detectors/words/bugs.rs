@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// What nodes do that have a bug of the detectors, and why the rule is needed that it breaks.

@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::detectors::checks::DetectorCheck;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The name of a check of failure detectors, and what it says about the run.

@@ -1,6 +1,6 @@
 //! Fixed texts of the lab of failure detectors.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 /// A fixed text of this lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use lockstep_core::labs::detectors::protocol::message::Order;
 use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// What a node says of itself and of others.

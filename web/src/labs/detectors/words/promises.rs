@@ -1,6 +1,6 @@
 //! What the words of failure detectors promise, and what they do not.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// What is said of a node, what that promises, and what it does not.

@@ -2,9 +2,9 @@
 
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
-use crate::words::queries::Asked;
-use crate::words::queries::servers::count;
-use crate::words::{plural, say};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::queries::servers::count;
+use crate::shared::words::{plural, say};
 
 impl Asked<'_> {
     /// A question about detectors, and what is answered to it.

@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::detectors::protocol::setting::{Sender, Setting};
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The name of a setting of the detectors, and what it buys and costs.

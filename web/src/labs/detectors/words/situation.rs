@@ -2,8 +2,8 @@
 
 use lockstep_core::labs::detectors::situation::DetectorSituation;
 
-use crate::ui::kinds::Group;
-use crate::words::{Language, say, tr};
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// The headline of this lab, and the remark below it.

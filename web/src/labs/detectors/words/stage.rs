@@ -5,7 +5,7 @@ use lockstep_core::labs::detectors::protocol::accrual::Habit;
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
-use crate::words::{Language, plural, say};
+use crate::shared::words::{Language, plural, say};
 
 impl Language {
     /// After a node's name, above what it thinks: by one detector, or by several.

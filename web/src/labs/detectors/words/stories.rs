@@ -3,7 +3,7 @@
 
 use lockstep_core::scenario::gallery::DetectorStory;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The title of a scenario, what it asks, and what to look at and to try. What is said of a

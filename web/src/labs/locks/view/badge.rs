@@ -6,10 +6,10 @@ use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::labs::locks::view::{LeaseView, LockerView};
 use yew::prelude::*;
 
-use crate::geometry::Point;
-use crate::stage::drawn::{fitted, width};
-use crate::words::number::{fraction, tenths};
-use crate::words::{Language, say, tr};
+use crate::player::stage::drawn::{fitted, width};
+use crate::shared::geometry::Point;
+use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::{Language, say, tr};
 
 const HEIGHT: f64 = 15.0;
 

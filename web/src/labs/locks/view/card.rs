@@ -8,15 +8,15 @@ use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView, VictimView};
 use yew::prelude::*;
 
-use crate::geometry::{Layout, Point};
 use crate::labs::Action;
 use crate::labs::locks::view::badge::{self, Badge};
 use crate::labs::locks::words::LockWord;
-use crate::run;
-use crate::stage::drawn::{fitted, letters, shortened};
-use crate::ui::Page;
-use crate::words::number::tenths;
-use crate::words::{Language, Word, columns, say};
+use crate::player::stage::drawn::{fitted, letters, shortened};
+use crate::shared::geometry::{Layout, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, Word, columns, say};
 
 /// Draws the card of the `nth` client.
 pub(crate) fn card(
@@ -101,7 +101,7 @@ fn LockerCard(props: &Props) -> Html {
     html! {
         <g
             {class}
-            transform={crate::stage::message::translate(at)}
+            transform={crate::player::stage::message::translate(at)}
             role="button"
             tabindex="0"
             aria-pressed={selected.to_string()}

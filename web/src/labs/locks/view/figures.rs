@@ -6,15 +6,15 @@ use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::view::LockerView;
 use yew::prelude::*;
 
-use crate::branches::figures::{Figure, of_facts, of_times};
 use crate::labs::Action;
 use crate::labs::locks::view::card;
 use crate::labs::locks::view::inspect::th;
 use crate::labs::locks::words::LockWord;
-use crate::run;
-use crate::stage::drawn::{facts, times};
-use crate::ui::Page;
-use crate::words::{Language, Word};
+use crate::player::stage::drawn::{facts, times};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, Word};
+use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, locks: &LocksView) -> Html {

@@ -15,9 +15,9 @@ use crate::labs::locks::route::route;
 use crate::labs::locks::view::card::next_lock;
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::arrow;
-use crate::ui::Page;
-use crate::words::number::tenths;
+use crate::player::stage::drawn::arrow;
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
 
 /// How far a line keeps from the centre line between two cards.
 const ASIDE: f64 = 7.0;

@@ -11,15 +11,15 @@ use lockstep_core::labs::locks::view::{
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::inspect::view as inspect;
 use crate::labs::locks::view::{card, held_lock, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown, timers};
-use crate::run;
-use crate::run::Play;
-use crate::ui::Page;
-use crate::ui::icons::state_icon;
-use crate::words::{Word, say};
+use crate::shared::run;
+use crate::shared::run::Play;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_icon;
+use crate::shared::words::{Word, say};
+use crate::tools::inspect::view as inspect;
 
 /// A client, the vault or the collector.
 pub(crate) fn of_node(

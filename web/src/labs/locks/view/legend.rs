@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::labs::Action;
 use crate::labs::locks::words::LockWord;
-use crate::ui::Page;
-use crate::words::Word;
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
 
 /// The legend.
 pub(crate) fn legend(page: &Page<Action>) -> Html {

@@ -30,9 +30,9 @@ pub(crate) use crate::labs::locks::view::inspect::{of_node, of_table};
 pub(crate) use crate::labs::locks::view::legend::legend;
 
 use crate::labs::{Action, Shown};
-use crate::run::Selection;
-use crate::ui::Page;
-use crate::words::{Language, say, tr};
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, say, tr};
 use lockstep_core::sim::process::NodeId;
 
 /// What lies below servers and messages: the table, and who waits for whom.

@@ -6,14 +6,14 @@ use lockstep_core::labs::locks::protocol::script::{Script, ScriptError};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::interventions::{Action as Act, view as tools};
 use crate::labs::locks::form::{
     LONGEST_SCRIPT, ScriptForm, Snippet, cut, orders, resources, stranger,
 };
 use crate::labs::locks::update::{Ordered, is_busy};
 use crate::labs::{Action, Shown};
-use crate::ui::{ENTER, Page};
-use crate::words::Language;
+use crate::player::interventions::{Action as Act, view as tools};
+use crate::shared::ui::{ENTER, Page};
+use crate::shared::words::Language;
 
 /// The text of a script.
 pub(crate) struct Editor<'a> {

@@ -6,17 +6,17 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{HolderView, ResourceView, TableView, WaiterView};
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::locks::geometry::{LockPlaces, TABLE_HEAD};
 use crate::labs::locks::view::{held_lock, mode_name};
 use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::stage::drawn::{fitted, letters, shortened, word};
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, columns, say, tr};
+use crate::player::stage::drawn::{fitted, letters, shortened, word};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::Point;
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, Word, columns, say, tr};
 
 /// The height of a pill, and of a line of pills.
 const PILL: f64 = 21.0;

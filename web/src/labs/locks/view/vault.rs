@@ -8,15 +8,15 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{CollectorView, RefusalView, ShelfView, VaultView};
 use yew::prelude::*;
 
-use crate::geometry::{Layout, Point};
 use crate::labs::Action;
 use crate::labs::locks::words::LockWord;
-use crate::run;
-use crate::stage::drawn::{fitted, letters, shortened};
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
-use crate::words::{Language, Word, columns, say, tr};
+use crate::player::stage::drawn::{fitted, letters, shortened};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Layout, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, Word, columns, say, tr};
 
 /// The vault, selected or not, part of an intervention or not.
 pub(crate) fn card(

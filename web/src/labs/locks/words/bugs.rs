@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::locks::protocol::bug::Bug;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The rules' title.

@@ -1,6 +1,6 @@
 //! Fixed texts of the lock lab.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 /// A fixed text of the lock lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::fields::owner_name;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::note::Note;
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     pub(crate) fn lock_note(self, names: Names, node: NodeName, note: &Note) -> String {

@@ -3,7 +3,7 @@
 use lockstep_core::labs::locks::operation_outcome::{Became, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// What is told below: which locks a client got, and who was in its way.

@@ -2,8 +2,8 @@
 
 use lockstep_core::lab::query::NOTHING;
 
-use crate::words::queries::Asked;
-use crate::words::{plural, say, tr};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::{plural, say, tr};
 
 impl Asked<'_> {
     /// A question about locks, and what is answered to it.

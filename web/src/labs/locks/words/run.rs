@@ -4,7 +4,7 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::labs::locks::config::MAX_RESOURCES;
 
 use crate::labs::locks::form::{NameFault, Snippet};
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// The title of what only lock labs have.

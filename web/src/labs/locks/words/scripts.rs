@@ -4,7 +4,7 @@ use lockstep_core::labs::locks::protocol::script::{
     Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError,
 };
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// What is wrong with a script, and where: characters are counted from 1.

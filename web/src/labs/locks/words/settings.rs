@@ -3,7 +3,7 @@
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
 use lockstep_core::labs::locks::protocol::setting::Setting;
 
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 impl Language {
     pub(crate) fn lock_setting(self, setting: Setting) -> &'static str {

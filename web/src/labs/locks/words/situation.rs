@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::policy::Victim;
 use lockstep_core::labs::locks::situation::{Going, LockSituation};
 
-use crate::words::{Language, plural, say, sentences, tr};
+use crate::shared::words::{Language, plural, say, sentences, tr};
 
 impl Language {
     /// The headline of the lock lab.

@@ -2,7 +2,7 @@
 
 use lockstep_core::scenario::gallery::LockStory;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// The title of a scenario.

@@ -8,13 +8,13 @@ use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Form};
 use crate::labs::Shown;
 use crate::labs::system::geometry::{self, LINE};
 use crate::labs::system::view::table::{rectangle, text};
 use crate::labs::system::{orders, own};
-use crate::words::number::{fraction, tenths};
-use crate::words::{Language, say, tr};
+use crate::shared::geometry::{Area, Form};
+use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::{Language, say, tr};
 
 /// The height of a bar, and the least width of one that is not empty.
 const BAR: f64 = 8.0;

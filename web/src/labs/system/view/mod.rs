@@ -12,8 +12,8 @@ use crate::labs::Action;
 use crate::labs::system::layers::ROWS;
 use crate::labs::system::update::Sight;
 use crate::labs::system::words::SystemWord;
-use crate::run::Run;
-use crate::ui::Page;
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
 
 /// Draws the buttons that switch between the table and each layer's own picture.
 pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {

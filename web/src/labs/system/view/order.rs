@@ -8,9 +8,9 @@ use crate::labs::system::orders;
 use crate::labs::system::update::Sight;
 use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
-use crate::ui::icons::{icon, paths};
-use crate::words::{Word, say};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{Word, say};
 
 /// Its name, as a button that follows it.
 pub(super) fn button(shown: &Shown<'_>, page: &Page<Action>, order: &OrderView) -> Html {

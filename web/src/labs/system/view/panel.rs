@@ -6,14 +6,14 @@ use lockstep_core::labs::system::view::{ItemView, OrderView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::branches::figures::Figure;
 use crate::labs;
 use crate::labs::system::own;
 use crate::labs::system::view::order::button;
 use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Shown};
-use crate::ui::Page;
-use crate::words::Language;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::tools::branches::figures::Figure;
 
 /// What each layer knows of a node: the first as in its lab, the others folded. `first`: what
 /// stands first instead.

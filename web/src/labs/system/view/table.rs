@@ -4,19 +4,19 @@ use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::{Area, Lane, Point};
 use crate::labs::system::geometry::{HEAD, LINE, Places, UPRIGHT, places};
 use crate::labs::system::layers::ROWS;
 use crate::labs::system::own;
 use crate::labs::system::update::Sight;
 use crate::labs::system::words::cell::{Card, Line};
 use crate::labs::{Action, Shown};
-use crate::run;
-use crate::run::Selection;
-use crate::stage::drawn::{fitted, fitted_bold, shortened, width};
-use crate::stage::links::line;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
+use crate::player::stage::drawn::{fitted, fitted_bold, shortened, width};
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::run;
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
 
 /// About how wide a letter is.
 const LETTER: f64 = 6.6;

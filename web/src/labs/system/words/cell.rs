@@ -6,7 +6,7 @@ use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::sim::process::NodeId;
 
-use crate::words::Language;
+use crate::shared::words::Language;
 
 /// A text after its class in the style sheet.
 pub(crate) type Toned = (&'static str, String);

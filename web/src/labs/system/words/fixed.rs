@@ -1,6 +1,6 @@
 //! The fixed texts of the whole system.
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 /// A fixed text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,8 +9,8 @@ use lockstep_core::labs::detectors::view::ThoughtView;
 use crate::labs::system::layers::order_in;
 use crate::labs::system::words::cell::Line::Text;
 use crate::labs::system::words::cell::{Card, Line, listed, tiles};
-use crate::stage::server::role_word;
-use crate::words::{plural, say};
+use crate::player::stage::server::role_word;
+use crate::shared::words::{plural, say};
 
 /// How many of a log's last entries are shown.
 const ENTRIES: usize = 9;

@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::system::protocol::note::Note;
 use lockstep_core::labs::system::protocol::order::End;
 
-use crate::words::{Language, say};
+use crate::shared::words::{Language, say};
 
 impl Language {
     /// What has happened to an order, in a sentence.

@@ -2,8 +2,8 @@
 
 use lockstep_core::lab::query::NOTHING;
 
-use crate::words::queries::Asked;
-use crate::words::{say, tr};
+use crate::shared::words::queries::Asked;
+use crate::shared::words::{say, tr};
 
 impl Asked<'_> {
     /// A question about the shop, and what is answered to it.

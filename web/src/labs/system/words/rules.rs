@@ -3,7 +3,7 @@
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// A check: its name, and what it says of a run.

@@ -5,7 +5,7 @@ use lockstep_core::lab::Lab;
 
 use crate::labs::system::words::cell::{Card, Line, Toned, listed};
 use crate::labs::system::words::machine::state_tone;
-use crate::words::say;
+use crate::shared::words::say;
 
 /// The number of accesses from which a shop's hit rate is shown.
 const MIN_ACCESSES_COUNTED: u64 = 10;

@@ -3,7 +3,7 @@
 use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::labs::system::stories::SystemStory;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// A story: its title, what it asks, and what to look at.

@@ -9,7 +9,7 @@ use lockstep_core::labs::system::view::{ItemView, OrderView};
 use crate::labs::system::own;
 use crate::labs::system::waiting::{Cause, cause};
 use crate::labs::system::words::cell::listed;
-use crate::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The number of accesses from which a hit rate is meaningful.
 const MANY_ACCESSES: u64 = 20;

@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::system::tour::TourPart;
 
-use crate::words::{Language, tr};
+use crate::shared::words::{Language, tr};
 
 impl Language {
     /// A part: its title, what it asks, and what to look at.

@@ -6,7 +6,7 @@ use lockstep_core::labs::system::view::{OrderView, ShopView};
 use crate::labs::system::layers::{ROWS, order_in};
 use crate::labs::system::words::cell::Line::Text;
 use crate::labs::system::words::cell::{Card, Line, Toned, listed, tiles};
-use crate::words::{Language, say, sentences, tr};
+use crate::shared::words::{Language, say, sentences, tr};
 
 impl Language {
     /// What a node is there for.

@@ -3,13 +3,13 @@
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use yew::prelude::*;
 
-use crate::geometry::{Lane, Point};
 use crate::labs::cache::transitions::{Cause, Transition};
 use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
-use crate::stage::drawn::{arrow, word};
-use crate::words::number::{real, tenths};
-use crate::words::{Language, say, sentences, tr};
+use crate::player::stage::drawn::{arrow, word};
+use crate::shared::geometry::{Lane, Point};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{Language, say, sentences, tr};
 
 /// The height of a line of a label.
 const LINE: f64 = 13.0;

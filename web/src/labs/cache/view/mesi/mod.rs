@@ -16,7 +16,6 @@ use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use yew::prelude::*;
 
-use crate::geometry::{Area, Point};
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::picture::asks_for_state;
 use crate::labs::cache::view::mesi::plan::Plan;
@@ -24,10 +23,11 @@ use crate::labs::cache::view::mesi::tokens::Token;
 use crate::labs::cache::view::state_class;
 use crate::labs::cache::words::mesi::state_name;
 use crate::labs::{Action, Shown};
-use crate::stage::drawn::{fitted, word};
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::tenths;
+use crate::player::stage::drawn::{fitted, word};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
 
 /// Draws the diagram of the chosen line into `area`.
 pub(super) fn diagram(

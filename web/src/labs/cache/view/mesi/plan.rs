@@ -4,9 +4,9 @@
 
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 
-use crate::geometry::lane::shifted;
-use crate::geometry::{Area, Lane, Point};
-use crate::words::number::{real, whole};
+use crate::shared::geometry::lane::shifted;
+use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::words::number::{real, whole};
 
 /// The arrows of the diagram. Evictions use those that lead to I.
 pub(crate) const ARROWS: [(CacheState, CacheState); 10] =
@@ -93,7 +93,7 @@ impl Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::area::{assert_apart, assert_clear};
+    use crate::shared::geometry::area::{assert_apart, assert_clear};
 
     #[test]
     fn seats_stay_in_their_box_and_arrows_cross_no_box() {

@@ -7,16 +7,16 @@ use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::geometry::Point;
 use crate::labs::Action;
 use crate::labs::cache::activity_of;
 use crate::labs::cache::transitions::{Cause, Transition, stable};
 use crate::labs::cache::view::mesi::plan::Plan;
-use crate::run::{self, Run, Selection};
-use crate::stage::drawn::word;
-use crate::stage::message::translate;
-use crate::ui::Page;
-use crate::words::number::{real, tenths};
+use crate::player::stage::drawn::word;
+use crate::player::stage::message::translate;
+use crate::shared::geometry::Point;
+use crate::shared::run::{self, Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::words::number::{real, tenths};
 
 /// One cache in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,0 +1,81 @@
+//! Where a person puts together what a node is asked: a row of choices and texts, and a button that
+//! sends it.
+
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::player::interventions::Action;
+use crate::player::interventions::view::cancel;
+use crate::shared::ui::{ENTER, Page};
+use crate::shared::words::Word;
+
+/// The row. `fault`: what is wrong with what stands in it.
+pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>) -> Html {
+    let send = page.dispatch.clone();
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        send.emit(Action::Confirm);
+    });
+    html! {
+        <form class="tools asking" aria-label={page.word(Word::Operate)} {onsubmit}>
+            { fields }
+            if let Some(fault) = fault {
+                <small class="effect wrong" role="status">{ fault }</small>
+            }
+            <button class="button strong" type="submit" aria-disabled={fault.is_some().to_string()}>
+                { page.word(Word::Send) }
+                <kbd>{ ENTER }</kbd>
+            </button>
+            { cancel(page) }
+        </form>
+    }
+}
+
+/// One of several, by its number.
+pub(crate) fn choice(
+    label: &'static str,
+    now: u8,
+    options: impl Iterator<Item = (u8, String)>,
+    choose: Callback<u8>,
+) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let Some(select) = event.target_dyn_into::<HtmlSelectElement>() else { return };
+        choose.emit(select.value().parse().unwrap_or(0));
+    });
+    let option = |(number, text): (u8, String)| {
+        let value = number.to_string();
+        html! { <option key={number} {value} selected={number == now}>{ text }</option> }
+    };
+    html! {
+        <label class="labelled">
+            <span>{ label }</span>
+            <select class="field" {onchange}>{ for options.map(option) }</select>
+        </label>
+    }
+}
+
+/// A text of at most so many letters.
+pub(crate) fn text(
+    label: &'static str,
+    text: &str,
+    (size, most): (usize, usize),
+    change: Callback<String>,
+) -> Html {
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            change.emit(input.value());
+        }
+    });
+    html! {
+        <label class="labelled">
+            <span>{ label }</span>
+            <input
+                class="field"
+                size={size.to_string()}
+                maxlength={most.to_string()}
+                value={text.to_owned()}
+                {oninput}
+            />
+        </label>
+    }
+}

@@ -1,0 +1,274 @@
+//! Intervening: from a button, a key or a pointer to the core's own choice.
+
+use lockstep_core::lab::{Choice, Names, NodeName};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::raft::store::Operation;
+use lockstep_core::sim::process::NodeId;
+
+use crate::player::interventions::drag::{Aim, Drag, Grip};
+use crate::player::interventions::{
+    Action, Call, Deed, Interventions, OperationForm, OperationKind, Request, Tool, Way, deed,
+    fire, lie, verb,
+};
+use crate::shared::geometry::flight::is_crowd;
+use crate::shared::run::{Reason, Replay, Run, Selection};
+use crate::shared::ui::form::NumberForm;
+
+/// The longest key or value that can be typed.
+const LONGEST_TEXT: usize = 24;
+
+/// Carries an action out. `own`: what the intervention that is asked for comes to in this lab,
+/// where it has rules of its own.
+pub(crate) fn update(
+    interventions: &mut Interventions,
+    run: &mut Run,
+    own: Option<Result<Deed, Reason>>,
+    action: Action,
+) -> Vec<Request> {
+    match action {
+        Action::Do(command) => {
+            (interventions.menu, interventions.node_menu) = (None, None);
+            match own.unwrap_or_else(|| deed(run, interventions.one_way, command)) {
+                Ok(Deed::Make(choice)) => {
+                    let writes = lie::first_writes(run, &choice).into_iter().map(Request::Add);
+                    return [Request::Make(choice)].into_iter().chain(writes).collect();
+                }
+                Ok(Deed::ShowSettings) => return vec![Request::ShowSettings],
+                Ok(Deed::Ask(tool)) => interventions.tool = tool,
+                Err(reason) => return vec![Request::Say(reason)],
+            }
+        }
+        Action::Call(call) => {
+            interventions.node_menu = None;
+            return verb::choices(run, call).into_iter().map(Request::Make).collect();
+        }
+        Action::CutOff(node) => {
+            interventions.node_menu = None;
+            return vec![cut_off(run, node).map_or_else(Request::Say, Request::Make)];
+        }
+        Action::Take(tool) => {
+            interventions.node_menu = None;
+            if let Tool::Cut { both_ways, .. } = tool {
+                interventions.one_way = !both_ways;
+            }
+            interventions.tool = tool;
+        }
+        Action::Form(mut form) => {
+            for text in [&mut form.key, &mut form.old, &mut form.value] {
+                *text = text.chars().take(LONGEST_TEXT).collect();
+            }
+            interventions.tool = Tool::Operate(form);
+        }
+        Action::Numbers(form) => interventions.tool = Tool::Numbers(form),
+        Action::Confirm => return confirm(&mut interventions.tool, run),
+        Action::Cancel => interventions.tool = Tool::None,
+        Action::Set(setting, value) => {
+            let choice = Choice::Set { setting: setting.number(), value };
+            return vec![Request::HideSettings, Request::Make(choice)];
+        }
+        Action::Compare(setting, value) => return vec![Request::Compare(setting, value)],
+        Action::Fire(node, timer) => {
+            return vec![fire(run, node, timer).map_or_else(Request::Say, Request::Make)];
+        }
+        Action::Heal { from, to, both_ways } => {
+            return vec![Request::Make(Choice::Heal { from, to, both_ways })];
+        }
+        Action::Isolate(node, way) => {
+            interventions.tool = Tool::None;
+            let peers = parted(run.session.names()).filter(|peer| *peer != node);
+            let cut = |peer| {
+                let (from, to) = if way == Way::In { (peer, node) } else { (node, peer) };
+                Request::Make(Choice::Cut { from, to, both_ways: way == Way::Both })
+            };
+            return peers.map(cut).collect();
+        }
+        Action::Disk(node, speed) => {
+            interventions.tool = Tool::None;
+            return vec![Request::Make(Choice::Disk { node, speed })];
+        }
+        Action::Lie(choice) => {
+            return vec![lie::checked(run, choice).map_or_else(Request::Say, Request::Make)];
+        }
+        Action::WriteTo(liar, copy) => {
+            return match lie::write_to(run, liar, copy) {
+                Ok(choices) => choices.into_iter().map(Request::Make).collect(),
+                Err(reason) => vec![Request::Say(reason)],
+            };
+        }
+        Action::Deliver(message) => return vec![Request::Make(Choice::Deliver(message))],
+        Action::Menu(message) => {
+            // A menu at something that runs away could not be used.
+            run.player.playing = false;
+            return vec![Request::OpenMenu(message)];
+        }
+        Action::Press(at) => {
+            (interventions.menu, interventions.node_menu) = (None, None);
+            let mut drag = Drag::begin(&run.scene.view, &run.scene.layout, at);
+            // A label can rest far from its message's place. The pointer above it has lit it.
+            let is_flying = |id: &_| run.scene.view.messages.iter().any(|it| it.id == *id);
+            drag.grip = run.focus.lit.filter(is_flying).map_or(drag.grip, Grip::Message);
+            interventions.drag = Some(drag);
+        }
+        Action::Drag(at, one_way) => {
+            if let Some(drag) = &mut interventions.drag {
+                drag.go(at, one_way || interventions.one_way);
+                if drag.moved && matches!(drag.grip, Grip::Message(_)) {
+                    // It would fly on under the hand.
+                    run.player.playing = false;
+                }
+            }
+        }
+        Action::Drop => return drop_here(interventions, run),
+        Action::Lost => interventions.drag = None,
+    }
+    Vec::new()
+}
+
+/// What is dragged is let go.
+fn drop_here(interventions: &mut Interventions, run: &Run) -> Vec<Request> {
+    let aim = interventions.aim(run);
+    let choice = match (interventions.drag.take(), aim) {
+        // One of very many, which has no element to click at, nor a mouse over it.
+        (Some(Drag { grip: Grip::Message(id), moved: false, .. }), _)
+            if is_crowd(&run.scene.view) && run.focus.lit.is_none() =>
+        {
+            return vec![Request::Select(Selection::Message(id))];
+        }
+        (_, Aim::Nothing) => return Vec::new(),
+        (_, Aim::Cut { from, to, both_ways }) => Choice::Cut { from, to, both_ways },
+        (_, Aim::Part(one, other)) => Choice::Partition(vec![one, other]),
+        (_, Aim::Deliver(message)) => Choice::Deliver(message),
+        (_, Aim::Delay(message, by_us)) => Choice::Delay { message, by_us },
+    };
+    interventions.tool = Tool::None;
+    vec![Request::Make(choice)]
+}
+
+/// A node was touched: it is selected, or is what the tool in hand asked for.
+pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) -> Vec<Request> {
+    let names = run.session.names();
+    if node.0 >= names.count() {
+        return Vec::new();
+    }
+    let choice = match &mut interventions.tool {
+        Tool::Cut { from, both_ways, clogs: true } if *from != node => {
+            let now = run.session.link(*from, node);
+            interventions.tool = Tool::Numbers(NumberForm::link(*from, node, *both_ways, now));
+            return Vec::new();
+        }
+        Tool::Cut { from, both_ways, .. } if *from != node => {
+            Choice::Cut { from: *from, to: node, both_ways: *both_ways }
+        }
+        Tool::Transfer { from } if *from != node && node.0 < names.servers => {
+            instruct(*from, Instruction::Transfer(node))
+        }
+        Tool::Members { voters, learners, .. } if node.0 < names.servers => {
+            // From a voter to a learner, to nobody, to a voter.
+            (*voters, *learners) = match (voters.contains(node), learners.contains(node)) {
+                (true, _) => (voters.without(node), learners.with(node)),
+                (_, true) => (*voters, learners.without(node)),
+                _ => (voters.with(node), *learners),
+            };
+            return Vec::new();
+        }
+        Tool::Partition { side } => {
+            match side.binary_search(&node) {
+                Ok(place) => drop(side.remove(place)),
+                Err(place) => side.insert(place, node),
+            }
+            return Vec::new();
+        }
+        _ => return vec![Request::OpenNodeMenu(node)],
+    };
+    interventions.tool = Tool::None;
+    vec![Request::Make(choice)]
+}
+
+/// What is put together is done, if nothing is missing.
+fn confirm(tool: &mut Tool, run: &Run) -> Vec<Request> {
+    let names = run.session.names();
+    let choices = match &*tool {
+        Tool::None | Tool::Cut { .. } | Tool::Transfer { .. } => return Vec::new(),
+        Tool::Own { .. } => return vec![Request::ConfirmOwn],
+        Tool::Members { voters, .. } if voters.is_empty() => return Vec::new(),
+        Tool::Members { leader, voters, learners } => {
+            let (voters, learners) = (*voters, *learners);
+            vec![instruct(*leader, Instruction::Reconfigure { voters, learners })]
+        }
+        Tool::Numbers(form) => match form.choices() {
+            Some(choices) => choices,
+            None => return Vec::new(),
+        },
+        Tool::Operate(form) if form.key.is_empty() => return Vec::new(),
+        Tool::Operate(form) => match operation(form) {
+            Some(asked) => {
+                let call = Call { node: form.client, server: form.server, ask: asked.into() };
+                verb::choices(run, call)
+            }
+            None => return vec![Request::Say(Reason::NoAmount)],
+        },
+        Tool::Partition { side } => {
+            let others: Vec<NodeId> = parted(names).filter(|node| !side.contains(node)).collect();
+            if side.is_empty() || others.is_empty() {
+                return vec![Request::Say(Reason::OneSided)];
+            }
+            vec![Choice::Partition(vec![side.clone(), others])]
+        }
+    };
+    *tool = Tool::None;
+    choices.into_iter().map(Request::Make).collect()
+}
+
+/// Who is on one side of a partition or on the other. A client that was not chosen stays in touch
+/// with both sides; a home of lines, the bus, a coordinator or an acceptor is on one of them.
+pub(crate) fn parted(names: Names) -> impl Iterator<Item = NodeId> {
+    let has_homes = names.homes > 0 || names.bus;
+    let takes_side =
+        |name| matches!(name, NodeName::Server(_) | NodeName::Coordinator | NodeName::Acceptor(_));
+    let nodes = (0..names.count()).map(NodeId);
+    nodes.filter(move |node| has_homes || takes_side(names.name(*node)))
+}
+
+/// Returns the partition that separates a node from all others.
+pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
+    let others: Vec<_> = parted(run.session.names()).filter(|other| *other != node).collect();
+    if others.is_empty() {
+        return Err(Reason::NobodyElse);
+    }
+    Ok(Choice::Partition(vec![vec![node], others]))
+}
+
+/// A server is told to do something.
+fn instruct(node: NodeId, instruction: Instruction) -> Choice {
+    let (instruction, operand) = instruction.numbers();
+    Choice::Instruct { node, instruction, operand }
+}
+
+/// `None`: what is to be added is no whole number.
+fn operation(form: &OperationForm) -> Option<Operation> {
+    let text = |text: &str| text.into();
+    let (key, value) = (text(&form.key), text(&form.value));
+    Some(match form.kind {
+        OperationKind::Put => Operation::Put(key, value),
+        OperationKind::Get => Operation::Get(key),
+        OperationKind::Append => Operation::Append(key, value),
+        OperationKind::CompareAndSet => Operation::CompareAndSet(key, text(&form.old), value),
+        OperationKind::Add => Operation::Add(key, value.trim().parse().ok()?),
+    })
+}
+
+/// Makes a move where the cursor is, and tells whether a branch has grown: it does where the
+/// future has been seen.
+pub(crate) fn make(run: &mut Run, choices: &[Choice]) -> bool {
+    let before = run.scene.branches.len();
+    let steps = run.session.steps();
+    if matches!(run.selection, Some(Selection::Event(event)) if event.step() > steps) {
+        // What is ahead becomes another branch's.
+        run.selection = None;
+    }
+    run.session.make_move(choices);
+    // What its link says is no longer what is shown.
+    run.replay = Replay::Unclaimed;
+    run.refresh();
+    run.scene.branches.len() > before
+}

@@ -1,0 +1,115 @@
+//! Verbs: the requests that a node's menu offers first, such as "Write here" and "Propose".
+//!
+//! A verb is one action, a [`Call`]. `choices` turns it into the choices of one move.
+
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::raft::setting::Reads;
+use lockstep_core::raft::store::Operation;
+use lockstep_core::sim::process::NodeId;
+
+use crate::player::interventions::lie::free_clients;
+use crate::player::interventions::{OperationForm, OperationKind, Tool};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, tr};
+
+/// The key that the verbs of the store use.
+const KEY: &str = "x";
+
+/// A request to a node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Call {
+    /// The node that is asked: a client, or a server in a lab without clients.
+    pub node: NodeId,
+    /// The server that a client of the store is to send it to, if that matters.
+    pub server: Option<NodeId>,
+    /// The request.
+    pub ask: Ask,
+}
+
+/// A request that a node's menu offers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Verb {
+    /// The label of its button.
+    pub label: String,
+    /// The request, with its default arguments.
+    pub call: Call,
+    /// Those arguments in a few characters, and the form that changes them.
+    pub change: Option<(String, Tool)>,
+}
+
+impl Verb {
+    /// Creates a verb that asks `node`.
+    #[must_use]
+    pub fn new(label: &str, node: NodeId, ask: impl Into<Ask>) -> Self {
+        let call = Call { node, server: None, ask: ask.into() };
+        Self { label: label.to_owned(), call, change: None }
+    }
+
+    /// Adds the text of the arguments, and the form that changes them.
+    #[must_use]
+    pub fn changed_by(self, arguments: String, form: Tool) -> Self {
+        Self { change: Some((arguments, form)), ..self }
+    }
+}
+
+/// Returns the choices of a call: `connect`, if the client would ask another server, and then the
+/// request. A busy client queues the request.
+pub(crate) fn choices(run: &Run, Call { node, server, ask }: Call) -> Vec<Choice> {
+    let client = run.scene.view.clients.iter().find(|client| client.node == node);
+    let next =
+        if run.session.config().lab().has_store() && run.session.features().reads == Reads::Local {
+            run.session.endpoint(node)
+        } else {
+            client.and_then(|client| run.session.names().id(client.target))
+        };
+    // By hand, a busy client gives up first, and then turns to another server.
+    let connect =
+        server.filter(|server| next != Some(*server) || run.session.is_manual()).map(Ask::Connect);
+    connect.into_iter().chain([ask]).map(|operation| Choice::Operate { node, operation }).collect()
+}
+
+/// Lists the verbs of a client or a server of the key-value store. At a server they take a free
+/// client, or else the one with the shortest queue.
+pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
+    let clients = || run.scene.view.clients.iter().filter(|client| client.up && !client.paused);
+    let is_server = node.0 < run.session.names().servers;
+    let least_busy = || Some(clients().min_by_key(|client| client.waiting)?.node);
+    let client = if is_server {
+        free_clients(run).next().or_else(least_busy)
+    } else {
+        clients().map(|client| client.node).find(|client| *client == node)
+    };
+    let Some(client) = client else { return Vec::new() };
+    let server = Some(node).filter(|_| is_server && run.session.can_connect(client));
+    let [write, read] = match server {
+        Some(_) => [tr!(language, "Write here"), tr!(language, "Read here")],
+        None => [
+            tr!(language, "Write", context = "verb: a key"),
+            tr!(language, "Read", context = "verb: a key"),
+        ],
+    };
+    let value = next_value(run).to_string();
+    let verb = |label: &str, operation: Operation, kind, arguments| {
+        let (key, old, value) = (KEY.to_owned(), "1".to_owned(), value.clone());
+        let form = Tool::Operate(OperationForm { client, server, kind, key, old, value });
+        let call = Call { node: client, server, ask: operation.into() };
+        Verb { label: label.to_owned(), call, change: Some((arguments, form)) }
+    };
+    let put = Operation::Put(KEY.into(), value.as_str().into());
+    vec![
+        verb(write, put, OperationKind::Put, format!("{KEY} = {value}")),
+        verb(read, Operation::Get(KEY.into()), OperationKind::Get, KEY.to_owned()),
+    ]
+}
+
+/// Returns a number above all that the run's choices write, so that each write can be told apart.
+fn next_value(run: &Run) -> u64 {
+    let written = run.session.choices().iter().filter_map(|(_, choice)| match choice {
+        Choice::Operate { operation: Ask::Store(Operation::Put(_, value)), .. } => {
+            value.parse::<u32>().ok()
+        }
+        _ => None,
+    });
+    written.max().map_or(1, |value| u64::from(value) + 1)
+}

@@ -1,0 +1,118 @@
+//! The path of the latest write: a numbered arrow for each message that its client waited for.
+
+use lockstep_core::analysis::write_path::{Leg, LegKind};
+use yew::prelude::*;
+
+use crate::player::map::layout::Site;
+use crate::player::map::view::labels::Labels;
+use crate::player::map::view::{Drawn, rectangle};
+use crate::player::stage::drawn::{arrow, width, word};
+use crate::shared::geometry::{Area, Lane, Point};
+
+/// The height of an arrow's label.
+const PILL_HEIGHT: f64 = 20.0;
+/// The least length of an arrow that has more than its number written on it.
+const MIN_NAMED_LENGTH: f64 = 150.0;
+/// The classes of the arrows between client and leader, and of those between servers.
+const CLASSES: [&str; 2] = ["to-leader", "to-majority"];
+
+/// A leg that is drawn.
+struct Arrow {
+    ends: [usize; 2],
+    lane: Lane,
+    name: &'static str,
+    /// The index in [`CLASSES`].
+    part: usize,
+}
+
+fn arrows(drawn: &Drawn<'_>) -> Vec<Arrow> {
+    let names = drawn.chart.contents.names;
+    let arrow = |leg: &Leg| {
+        let ends = [names.id(leg.from)?.index(), names.id(leg.to)?.index()];
+        Some(Arrow {
+            ends,
+            lane: drawn.run.scene.layout.lane(ends[0], ends[1]),
+            name: drawn
+                .page
+                .language
+                .leg(drawn.run.scene.lab, leg)
+                .filter(|_| leg.from != leg.to)?,
+            part: usize::from(!matches!(leg.kind, LegKind::Request | LegKind::Answer)),
+        })
+    };
+    drawn.map.write.iter().flat_map(|write| &write.legs).filter_map(arrow).collect()
+}
+
+/// Tells whether an arrow runs between two sites.
+pub(super) fn connects(drawn: &Drawn<'_>, one: &Site, other: &Site) -> bool {
+    let touches = |arrow: &Arrow, site: &Site| arrow.ends.iter().any(|it| site.nodes.contains(it));
+    arrows(drawn).iter().any(|arrow| touches(arrow, one) && touches(arrow, other))
+}
+
+/// Draws the arrows, and beside them the time of each round trip. The panel says the same in words.
+pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
+    let (language, arrows) = (drawn.page.language, arrows(drawn));
+    let line = |it: &Arrow| {
+        let Lane { from, to, via } = it.lane;
+        let (line, head) = arrow([from, via.unwrap_or(from), to], (11.0, 5.5));
+        html! { <g class={CLASSES[it.part]}><path class="leg" d={line} /><path d={head} /></g> }
+    };
+    let pills: Vec<Html> = (1..).zip(&arrows).filter_map(|(it, of)| pill(it, of, labels)).collect();
+    arrows.iter().for_each(|arrow| labels.take_lane(arrow.lane));
+    let parts = drawn.map.write.as_ref().map(|write| write.breakdown()).unwrap_or_default();
+    let time = |(part, time_us): (usize, u64)| {
+        let lane = arrows.iter().find(|arrow| arrow.part == part)?.lane;
+        let (time, meaning) =
+            (language.duration(time_us), language.write_parts(drawn.run.scene.lab)[part]);
+        let beside = |across: f64, along: f64| {
+            [1.0, 1.7]
+                .map(|far| {
+                    [(0.0, along), (0.0, -along), (across, 0.0), (-across, 0.0)]
+                        .map(|(x, y)| (far * x, far * y))
+                })
+                .concat()
+        };
+        let is_long = lane.from.distance(lane.to) >= 2.0 * MIN_NAMED_LENGTH;
+        let size = (width(meaning), 34.0);
+        let explained =
+            is_long.then(|| labels.near(lane, 0.5, size, &beside(90.0, 30.0))).flatten();
+        let size = (1.35 * width(&time), 18.0);
+        let at = match explained {
+            Some(at) => Point::new(at.x, at.y - 8.0),
+            None => labels.near(lane, 0.5, size, &beside(size.0 / 2.0 + 14.0, 22.0))?,
+        };
+        Some(html! {
+            <g class={CLASSES[part]}>
+                { word("leg-time", Point::new(at.x, at.y + 6.0), &time) }
+                if explained.is_some() {
+                    { word("leg-meaning", Point::new(at.x, at.y + 21.0), meaning) }
+                }
+            </g>
+        })
+    };
+    let times = [(0, parts.client_to_leader_us), (1, parts.leader_to_majority_us)].map(time);
+    html! {
+        <g class="write-path" aria-hidden="true">
+            <g>{ for arrows.iter().map(line) }</g>
+            <g>{ for pills }</g>
+            <g>{ for times.into_iter().flatten() }</g>
+        </g>
+    }
+}
+
+/// Draws an arrow's number, with its name if that has room.
+fn pill(number: u32, arrow: &Arrow, labels: &mut Labels) -> Option<Html> {
+    let is_long = arrow.lane.from.distance(arrow.lane.to) >= MIN_NAMED_LENGTH;
+    let named = is_long.then(|| format!("{number}. {}", arrow.name));
+    let offsets = [0.0, 9.0, -9.0, 16.0, -16.0].map(|by| [(0.0, by), (by, 0.0)]).concat();
+    named.into_iter().chain([number.to_string()]).find_map(|text| {
+        let size = (width(&text) + 13.0, PILL_HEIGHT);
+        let at = labels.near(arrow.lane, if is_long { 0.25 } else { 0.42 }, size, &offsets)?;
+        Some(html! {
+            <g class={CLASSES[arrow.part]}>
+                { rectangle("leg-pill", Area::around(at, size), PILL_HEIGHT / 2.0) }
+                { word("leg-name", Point::new(at.x, at.y + 4.3), &text) }
+            </g>
+        })
+    })
+}

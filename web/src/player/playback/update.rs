@@ -1,0 +1,208 @@
+//! Playing: how the cursor moves.
+
+use lockstep_core::lab::session::MAX_STEPS;
+use lockstep_core::scenario::Problem;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
+
+use crate::shared::run::{Play, Reason, Replay, Run, Selection};
+use crate::shared::words::number::{microseconds, real};
+
+/// How many steps a frame takes at most while playing: some milliseconds of work.
+const PLAYED_STEPS: u64 = 6_000;
+/// How many steps a frame takes at most on the way to a far moment.
+const SOUGHT_STEPS: u64 = 20_000;
+/// The same while a finger leads the cursor: the page is drawn anew in each of these frames, too.
+const LED_STEPS: u64 = 10_000;
+/// How many of them it takes before it looks whether the cursor is near enough to that finger.
+const FIRST_STEPS: u64 = 500;
+/// A frame that comes later than this does not make the run jump.
+const LONGEST_FRAME_MS: f64 = 100.0;
+/// Where less motion is asked for, the stage changes so often, and does not glide in between.
+const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
+
+/// Something about playing.
+///
+/// # Errors
+/// Why it cannot be done now.
+pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
+    match play {
+        Play::Start => return start(run),
+        Play::Stop => stop(run),
+        Play::Toggle if run.player.playing => stop(run),
+        Play::Toggle => return start(run),
+        Play::Step(events) => return step(run, events),
+        Play::Seek(time_us) => seek(run, time_us),
+        Play::SeekBy(by_us) => {
+            let from_us = run.session.moment().time_us;
+            seek(run, from_us.saturating_add_signed(by_us));
+        }
+        Play::SeekEdge => set_out(run, Goal::Moment(run.scene.edge)),
+        Play::Speed(speed) => run.player.speed = speed,
+        Play::Faster(stops) => run.player.speed = run.player.speed.changed(stops),
+    }
+    Ok(())
+}
+
+/// The browser is about to draw, and the run is on its way to a far moment.
+pub(crate) fn go_on(run: &mut Run, now_ms: f64) {
+    run.player.last_frame_ms = Some(now_ms);
+    // A finger that has set out anew since the last frame has gone this one's share of the way.
+    if !std::mem::take(&mut run.player.is_led) {
+        travel(run);
+    }
+}
+
+/// The browser is about to draw, and the run is played: as much of it passes as the person's time
+/// asks for. `goal` says how far it may go towards a time.
+pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u64) -> Goal) {
+    let player = &mut run.player;
+    let passed_ms = player.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
+    player.last_frame_ms = Some(now_ms);
+    let passed_ms = passed_ms.clamp(0.0, LONGEST_FRAME_MS);
+    let passed_us = passed_ms * player.speed.microseconds_a_millisecond() + player.remainder_us;
+    let whole_us = microseconds(passed_us.floor());
+    player.remainder_us = passed_us - real(whole_us);
+    let from_us = run.session.moment().time_us;
+    // The end of what is worth watching stops the run once; who plays on goes beyond it.
+    let end_us = if from_us < run.until_us { run.until_us } else { LONGEST_RUN_US };
+    let to_us = (from_us + whole_us).min(end_us);
+    if to_us == end_us {
+        run.player.playing = false;
+    }
+    if to_us > from_us {
+        let goal = goal(run, to_us);
+        run.session.seek(goal);
+        run.session.work(PLAYED_STEPS);
+    }
+    stop_at_limit(run);
+    let reduced_motion = run.window.reduced_motion && run.player.playing;
+    let waits = reduced_motion && now_ms - run.player.drawn_ms < REDUCED_MOTION_FRAME_MS;
+    if !run.session.is_travelling() && !waits {
+        run.player.drawn_ms = now_ms;
+        run.refresh();
+    }
+}
+
+/// Goes on towards a moment that was set out for.
+pub(crate) fn travel(run: &mut Run) {
+    let most = if run.player.is_held { LED_STEPS } else { SOUGHT_STEPS };
+    if !run.session.work(most) {
+        return;
+    }
+    run.refresh();
+    if stop_at_limit(run) {
+        run.replay = Replay::Unclaimed;
+    }
+    if let Replay::Underway { expected, same_engine } = run.replay {
+        let found = run.scene.digest;
+        run.replay = match same_engine {
+            _ if found == expected => Replay::Verified(found),
+            true => Replay::Differs { expected, found },
+            false => Replay::OtherEngine,
+        };
+    }
+}
+
+/// Whether the run goes no further; the person is to be told why.
+fn stop_at_limit(run: &mut Run) -> bool {
+    let problem = Problem::of_run(&run.session);
+    let stops = problem.is_some();
+    if stops {
+        run.player.playing = false;
+        run.player.limit = problem;
+    }
+    stops
+}
+
+fn start(run: &mut Run) -> Result<(), Reason> {
+    if run.session.moment().time_us >= LONGEST_RUN_US || run.session.steps() >= MAX_STEPS {
+        return Err(Reason::NothingAhead);
+    }
+    run.player.playing = true;
+    run.player.last_frame_ms = None;
+    Ok(())
+}
+
+fn stop(run: &mut Run) {
+    run.player.playing = false;
+    if !run.session.is_travelling() {
+        run.refresh();
+    }
+}
+
+fn step(run: &mut Run, events: i64) -> Result<(), Reason> {
+    run.player.playing = false;
+    let steps = run.session.steps();
+    if events < 0 && run.session.moment() == Moment::START {
+        return Err(Reason::AtStart);
+    }
+    let ended = run.session.next_time_us().is_none_or(|next_us| next_us > LONGEST_RUN_US);
+    if events > 0 && (ended || steps >= MAX_STEPS) {
+        return Err(Reason::NothingAhead);
+    }
+    match steps.saturating_add_signed(events) {
+        0 => set_out(run, Goal::Moment(Moment::START)),
+        steps => set_out(run, Goal::Steps(steps)),
+    }
+    Ok(())
+}
+
+/// The cursor goes to a time.
+pub(crate) fn seek(run: &mut Run, time_us: u64) {
+    let moment = match time_us.min(LONGEST_RUN_US) {
+        0 => Moment::START,
+        time_us => Moment::after(time_us),
+    };
+    set_out(run, Goal::Moment(moment));
+}
+
+/// Sets out for a place, and is there at once where it is near.
+pub(crate) fn set_out(run: &mut Run, goal: Goal) {
+    // Somewhere else, the run is no longer on its way to where its digest is known.
+    if matches!(run.replay, Replay::Underway { .. }) {
+        run.replay = Replay::Unclaimed;
+    }
+    run.player.sought = match goal {
+        Goal::Moment(Moment { time_us, taken: u32::MAX }) => {
+            Some((time_us, run.session.revision()))
+        }
+        _ => None,
+    };
+    run.session.seek(goal);
+    // In a long run the last few pixels are thousands of steps. While a finger moves, they are
+    // left out; once it rests, the next frame takes them.
+    let is_near = run.player.near_us.take().is_some_and(|near_us| {
+        !run.session.work(FIRST_STEPS) && run.session.moment().time_us >= near_us
+    });
+    if is_near {
+        run.refresh();
+    } else {
+        travel(run);
+    }
+    run.player.is_led = run.player.is_held && run.session.is_travelling();
+}
+
+/// The cursor goes to its moment on another branch.
+pub(crate) fn switch(run: &mut Run, branch: usize) {
+    if branch == run.scene.branch || branch >= run.scene.branches.len() {
+        return;
+    }
+    leave(run, branch);
+    run.session.switch(branch);
+    travel(run);
+}
+
+/// The cursor is about to go to another branch: an event that is not of that one is not selected
+/// there, where its name may be another event's.
+pub(crate) fn leave(run: &mut Run, branch: usize) {
+    let Some(Selection::Event(event)) = run.selection else { return };
+    let session = &run.session;
+    let events = session.events(event.step(), event.step());
+    let stays = events.first().is_some_and(|event| {
+        session.passes(session.current_branch(), branch, Moment::after(event.time_us))
+    });
+    if !stays {
+        run.selection = None;
+    }
+}

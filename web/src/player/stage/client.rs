@@ -1,0 +1,88 @@
+//! A client on the stage: what it has asked for last, and what came of that.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{ClientView, OutcomeView, stored_by};
+use yew::prelude::*;
+
+use crate::player::interventions::Action;
+use crate::player::stage::drawn::{fitted, fitted_bold};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::{Layout, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, Word, say};
+
+/// What a card says below its name: the operation, and its answer or how far it has come.
+pub(crate) fn lines(
+    language: Language,
+    view: &LabView,
+    client: &ClientView,
+    told: bool,
+) -> [String; 2] {
+    let alone = |word| [language.word(word).to_owned(), String::new()];
+    let last = match &client.last {
+        _ if !client.up => return alone(Word::Down),
+        _ if client.paused => return alone(Word::Paused),
+        None => return alone(Word::Idle),
+        Some(last) => last,
+    };
+    let answer = match (&last.outcome, stored_by(view, client).count()) {
+        (OutcomeView::Pending, copies @ 1..) if told => {
+            format!("… {}", language.stored_by(copies, view.servers.len()))
+        }
+        (OutcomeView::Pending, _) => format!("… {}", language.outcome(last)),
+        _ => format!("→ {}", language.outcome(last)),
+    };
+    [last.operation.to_string(), answer]
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) client: ClientView,
+    pub(crate) lines: [String; 2],
+    pub(crate) layout: Rc<Layout>,
+    pub(crate) selected: bool,
+    pub(crate) armed: bool,
+    pub(crate) page: Page<Action>,
+}
+
+/// A client. Its answer has a line of its own, so that a long operation does not push it out.
+#[component]
+pub(crate) fn ClientCard(props: &Props) -> Html {
+    let Props { client, lines: [operation, answer], layout, selected, armed, page } = props;
+    let (width, height) = (layout.card_width, layout.card_height);
+    let state = if client.up { client.paused.then_some("paused") } else { Some("down") };
+    let node = client.name;
+    let name = say!(page.language, "client {node}");
+    let (start, room) = (|y| Point::new(9.0 - width / 2.0, y), width - 18.0);
+    let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
+    let touch = run::Action::Touch(client.node);
+    html! {
+        <g
+            class={classes!("client", state, flags)}
+            transform={translate(layout.place(client.node.index()))}
+            role="button"
+            tabindex="0"
+            aria-label={format!("{name} {operation} {answer}")}
+            aria-pressed={selected.to_string()}
+            data-node={client.name.to_string()}
+            onclick={page.act::<MouseEvent>(touch)}
+            onkeydown={page.act_on_key(touch)}
+        >
+            <rect
+                class="body"
+                x={tenths(-width / 2.0)}
+                y={tenths(-height / 2.0)}
+                width={tenths(width)}
+                height={tenths(height)}
+                rx="8"
+            />
+            { fitted("name", start(-12.0), &name, room) }
+            { fitted("asks-for", start(4.0), operation, room) }
+            { fitted_bold("was-told", start(20.0), answer, room) }
+        </g>
+    }
+}

@@ -1,0 +1,253 @@
+//! The label below a server, with the detail that matters in this run: a leader's lack of a
+//! majority, a lease, a wrong clock, a vote or a tuned timeout. The first chunk draws the plain
+//! role.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::lab::view::{RoleView, ServerView, Standing};
+use lockstep_core::lab::{Choice, Event, Lab, LabView, NodeName, Note, What};
+use lockstep_core::raft::bug::Bug;
+use lockstep_core::sim::process::NodeId;
+
+use crate::player::stage::drawn::{BOLD, width};
+use crate::player::stage::liars;
+use crate::player::stage::log_table::{Summary, summary};
+use crate::player::stage::message::within;
+use crate::player::stage::server::{Label, label_as, standing, state};
+use crate::shared::geometry::{Area, Form, LABEL_DROP, Layout, Point};
+use crate::shared::run::Run;
+use crate::shared::words::{Language, Word, is_wide, tr};
+
+/// The rate of a correct clock, in parts per million.
+const TRUE_RATE_PPM: u64 = 1_000_000;
+/// The number of past steps in which a refusal is looked for.
+const MAX_STEPS_READ: u64 = 300;
+/// The planted bugs whose stories are about who voted for whom.
+const VOTE_BUGS: [Bug; 6] = [
+    Bug::VoteTwice,
+    Bug::VoteNotPersisted,
+    Bug::VoteForStaleLog,
+    Bug::AnswerBeforeSync,
+    Bug::VoteDespiteLeader,
+    Bug::NoStepDown,
+];
+
+/// Returns the label of each server. While a question is open (`is_asking`), no label says "no
+/// majority", because that is often the answer.
+pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Label> {
+    let view = &*run.scene.view;
+    let lists_members = summary(run) == Some(Summary::Members);
+    let is_raft_story = run.scene.lab == Lab::Raft && run.is_told() && !run.captions.is_empty();
+    let shows_votes =
+        is_raft_story && run.session.config().bugs.iter().any(|bug| VOTE_BUGS.contains(bug));
+    // A leader keeps track of its lease even if no read relies on it.
+    let shows_lease = run.session.features().reads.uses_leases();
+    let label = |server: &ServerView| {
+        // Where the table shows that servers disagree on the members, the label takes no side.
+        let is_disputed = lists_members && server.members.standing(server.name) == Standing::Voter;
+        let standing = match standing(view, server) {
+            Standing::Outside if is_disputed => Standing::Voter,
+            standing => standing,
+        };
+        let plain = label_as(language, &run.scene.layout, server, standing);
+        if let Some(text) = liars::label(run, language, server) {
+            return Label { text, ..plain };
+        }
+        let role = language.lane_state(state(server));
+        let detail = detail(language, server, shows_votes, shows_lease)
+            .filter(|_| run.scene.lab == Lab::Raft);
+        let weakness = weakness(view, server).filter(|it| !is_asking || *it == Weakness::Stale);
+        let text = match (weakness, detail) {
+            (Some(Weakness::Stale), None) => language.stale_leader().to_owned(),
+            (Some(Weakness::Stale), Some(detail)) => {
+                format!("{} · {detail}", language.stale_leader())
+            }
+            // Raft gives up the lease during a transfer, so one that is kept is worth seeing.
+            (_, Some(detail)) if server.transfer.is_some() => format!("{} · {detail}", plain.text),
+            // The plain label already has a detail.
+            _ if plain.text != role => return plain,
+            (_, Some(detail)) => format!("{role} · {detail}"),
+            (Some(Weakness::NoMajority), None) => format!("{role} · {}", language.no_majority()),
+            (None, None) => return plain,
+        };
+        Label { text, ..plain }
+    };
+    let refusers = refusers(run);
+    let finished = |server: &ServerView| {
+        let mut label = label(server);
+        if refusers.contains(&server.node) {
+            label.text = format!("{} · {}", language.lane_state(state(server)), language.refuses());
+        }
+        label.text = fitted(language, &run.scene.layout, server.node.index(), label.text);
+        label
+    };
+    view.servers.iter().map(finished).collect()
+}
+
+/// Lists the servers that have refused an administrator's request since the previous step of a
+/// story. A refusal changes no state, so only the trace has it.
+fn refusers(run: &Run) -> Vec<NodeId> {
+    let steps = if run.is_told() { run.told_on(run.scene.branch) } else { Vec::new() };
+    let Some([before, now]) = steps.windows(2).find(|two| two[1].at == run.scene.moment) else {
+        return Vec::new();
+    };
+    let was_asked = run.session.choices().iter().any(|(at, choice)| {
+        (before.at..=now.at).contains(at) && matches!(choice, Choice::Instruct { .. })
+    });
+    if !was_asked || run.session.is_travelling() {
+        return Vec::new();
+    }
+    let last = run.session.steps();
+    let events = run.session.events(last.saturating_sub(MAX_STEPS_READ).max(1), last);
+    let is_refusal = |event: &&Event| {
+        event.time_us >= before.at.time_us
+            && matches!(event.what, What::Noted(Note::Unwilling { .. }))
+    };
+    events.iter().filter(is_refusal).map(|event| event.node).collect()
+}
+
+/// Fits a label between the nodes beside a log table. It is broken into two lines if it would
+/// reach another node. A row of six or more servers on a phone has no room for that, so there a
+/// follower's label is only its detail.
+fn fitted(language: Language, layout: &Layout, server: usize, text: String) -> String {
+    if layout.log_table().is_none() {
+        return text;
+    }
+    let (centre, wide) = (layout.place(server), BOLD * width(&text));
+    if let Some((role, detail)) = text.split_once(" · ")
+        && role == language.word(Word::Follower)
+        && layout.form == Form::Narrow
+        && layout.server_count() > 5
+    {
+        return detail.to_owned();
+    }
+    let x = centre.x + within(wide / 2.0, centre, layout);
+    let y = centre.y + layout.radius + LABEL_DROP - 4.0;
+    let area = Area::around(Point::new(x, y), (wide, 13.0));
+    let is_covered = (0..layout.bodies()).any(|node| node != server && layout.covers(node, area));
+    if is_covered { in_two_lines(&text) } else { text }
+}
+
+/// Breaks a label before its detail, else at a space, else amid its wide characters.
+fn in_two_lines(text: &str) -> String {
+    let amid = || {
+        let (middle, letter) = text.char_indices().nth(text.chars().count() / 2)?;
+        (middle > 0 && is_wide(letter)).then(|| text.split_at(middle))
+    };
+    let lines = text.split_once(" · ").or_else(|| text.split_once(' ')).or_else(amid);
+    lines.map_or_else(|| text.to_owned(), |(first, second)| format!("{first}\n{second}"))
+}
+
+/// Returns a running server's lease, wrong clock, vote or tuned timeout.
+fn detail(
+    language: Language,
+    server: &ServerView,
+    shows_votes: bool,
+    shows_lease: bool,
+) -> Option<String> {
+    if !server.up {
+        None
+    } else if shows_lease && server.lease_left_us.is_some_and(|left_us| left_us > 0) {
+        Some(tr!(language, "lease").to_owned())
+    } else if server.clock_rate_ppm.abs_diff(TRUE_RATE_PPM) >= TRUE_RATE_PPM / 10 {
+        Some(language.clock_rate(server.clock_rate_ppm))
+    } else if shows_votes && server.voted_for != Some(server.name) && server.current_term > 0 {
+        Some(language.voted_for(server.voted_for))
+    } else {
+        server.tuned_timeout_us.map(|timeout_us| language.duration(timeout_us))
+    }
+}
+
+/// The reason why a server that considers itself the leader cannot commit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Weakness {
+    /// It reaches no majority of its members.
+    NoMajority,
+    /// It reaches no majority, and one of its members leads a newer term.
+    Stale,
+}
+
+fn weakness(view: &LabView, server: &ServerView) -> Option<Weakness> {
+    if state(server) != LaneState::Leader {
+        return None;
+    }
+    let running = || view.servers.iter().filter(|other| other.up);
+    let reaches = |name: &&NodeName| {
+        let is_cut =
+            [(server.name, **name), (**name, server.name)].map(|it| view.cuts.contains(&it));
+        is_cut == [false; 2] && running().any(|other| other.name == **name)
+    };
+    let has_majority = |voters: &[NodeName]| {
+        voters.is_empty() || 2 * voters.iter().filter(reaches).count() > voters.len()
+    };
+    if has_majority(&server.members.voters) && has_majority(&server.members.outgoing) {
+        return None;
+    }
+    let is_replaced = running().any(|other| {
+        other.role == RoleView::Leader
+            && other.current_term > server.current_term
+            && server.members.standing(other.name) != Standing::Outside
+    });
+    Some(if is_replaced { Weakness::Stale } else { Weakness::NoMajority })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::sim::run::Goal;
+
+    use super::*;
+
+    fn at_step(name: &str, step: usize) -> LabView {
+        let story = Story::ALL.into_iter().find(|story| story.name() == name);
+        let scenario = story.expect("the story exists").scenario();
+        let mut session = scenario.open();
+        session.go(Goal::Moment(scenario.captions[step - 1].at));
+        session.view(16)
+    }
+
+    #[test]
+    fn a_leader_without_a_majority_is_stale_once_it_is_replaced() {
+        let weaknesses = |step| {
+            let view = at_step("minority-leader", step);
+            [2, 3].map(|server| weakness(&view, &view.servers[server]))
+        };
+        assert_eq!(weaknesses(2), [None, Some(Weakness::NoMajority)]);
+        assert_eq!(weaknesses(3), [None, Some(Weakness::Stale)]);
+        assert_eq!(weaknesses(5), [None, None]);
+    }
+
+    #[test]
+    fn a_label_breaks_between_words_or_wide_characters() {
+        let labels = ["stale leader · lease", "stale leader", "leader", "过期的领导者"];
+        let broken = ["stale leader\nlease", "stale\nleader", "leader", "过期的\n领导者"];
+        assert_eq!(labels.map(in_two_lines), broken);
+    }
+
+    #[test]
+    fn a_member_of_either_leader_is_not_outside() {
+        let view = at_step("bug-two-changes-at-once", 5);
+        assert!(view.servers.iter().all(|server| standing(&view, server) == Standing::Voter));
+        assert_eq!(weakness(&view, &view.servers[0]), None, "n1 has three of its five members");
+    }
+
+    #[test]
+    fn a_removed_server_stays_outside_while_there_is_no_leader() {
+        let view = at_step("removed-server", 4);
+        assert_eq!(standing(&view, &view.servers[3]), Standing::Outside);
+    }
+
+    #[test]
+    fn a_lease_a_fast_clock_and_a_forgotten_vote_are_named() {
+        let said = |name, step, server: usize| {
+            detail(Language::ENGLISH, &at_step(name, step).servers[server], true, true)
+        };
+        assert_eq!(said("stale-lease", 2, 0).as_deref(), Some("lease"));
+        assert_eq!(
+            detail(Language::ENGLISH, &at_step("stale-lease", 2).servers[0], false, false),
+            None
+        );
+        assert_eq!(said("stale-lease", 2, 1).as_deref(), Some("clock ×10"));
+        assert_eq!(said("bug-vote-not-persisted", 1, 2).as_deref(), Some("voted n1"));
+        assert_eq!(said("bug-vote-not-persisted", 2, 2).as_deref(), Some("no vote"));
+    }
+}

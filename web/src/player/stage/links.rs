@@ -1,0 +1,79 @@
+//! The lines between nodes that can exchange messages.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::shared::geometry::{Lane, Layout};
+use crate::shared::words::number::tenths;
+
+/// A pair of nodes of whose link something is so, in one direction or both.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct CutLink {
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) both_ways: bool,
+}
+
+/// Links of which something is so; those of which it is so both ways, once. What is so of links
+/// between nodes that have nothing to say to each other is not shown.
+pub(crate) fn pairs(links: &[(NodeName, NodeName)], names: Names, layout: &Layout) -> Vec<CutLink> {
+    let number = |name| names.id(name).map_or(0, NodeId::index);
+    let cuts: Vec<_> = links.iter().map(|(from, to)| (number(*from), number(*to))).collect();
+    let cut = |&(from, to): &(usize, usize)| {
+        let both_ways = cuts.contains(&(to, from));
+        let shown = layout.talk(from, to) && (!both_ways || from < to);
+        shown.then_some(CutLink { from, to, both_ways })
+    };
+    cuts.iter().filter_map(cut).collect()
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct LinksProps {
+    pub(crate) layout: Rc<Layout>,
+    pub(crate) cuts: Vec<CutLink>,
+}
+
+/// Draws the links that are not cut in both directions.
+#[component]
+pub(crate) fn Links(props: &LinksProps) -> Html {
+    let LinksProps { layout, cuts } = props;
+    let whole = |from: usize, to: usize| {
+        let is_cut = |cut: &CutLink| cut.both_ways && (cut.from, cut.to) == (from, to);
+        !cuts.iter().any(is_cut)
+    };
+    // What those say to each other who begin to talk is little; lines between all of them would be
+    // many.
+    let count = layout.bodies();
+    let (first, others) = match layout.speakers {
+        Some(speakers) if speakers == count => (count, 0..count),
+        Some(speakers) => (speakers, speakers..count),
+        None => (layout.server_count(), 0..layout.server_count()),
+    };
+    let pairs = (0..first)
+        .flat_map(|from| others.clone().filter(move |to| from < *to).map(move |to| (from, to)));
+    let links = pairs
+        .filter(|(from, to)| layout.talk(*from, *to) && whole(*from, *to))
+        .map(|(from, to)| line("link", layout.link(from, to), format!("{from}-{to}")));
+    html! { <g class="links">{ for links }</g> }
+}
+
+pub(crate) fn line(class: &'static str, lane: Lane, key: String) -> Html {
+    if let Some(via) = lane.via {
+        let [from, via, to] = [lane.from, via, lane.to]
+            .map(|point| format!("{} {}", tenths(point.x), tenths(point.y)));
+        return html! { <path {key} {class} d={format!("M{from}Q{via} {to}")} fill="none" /> };
+    }
+    html! {
+        <line
+            {key}
+            {class}
+            x1={tenths(lane.from.x)}
+            y1={tenths(lane.from.y)}
+            x2={tenths(lane.to.x)}
+            y2={tenths(lane.to.y)}
+        />
+    }
+}

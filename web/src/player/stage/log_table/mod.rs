@@ -1,0 +1,110 @@
+//! Raft's logs as aligned rows, as in figures 6 to 8 of the paper: a row for each server, a column
+//! for each index, and the term in each entry.
+//!
+//! This module decides when the table is shown, and [`view`] draws it. Both are in the viewer
+//! chunk: the first chunk lays a run out without the table, and [`arrange`] adds it afterwards.
+
+mod asked;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+
+use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
+use lockstep_core::labs::raft::planted::Area;
+use lockstep_core::raft::bug::Bug;
+use lockstep_core::raft::instruction::Instruction;
+
+use crate::shared::geometry::log_table::{LINE_HEIGHT, TWO_LINES_HEIGHT};
+use crate::shared::run::Run;
+
+/// The most entries that a server may start with for entries to show their commands too.
+const MAX_SHORT_LOG: usize = 4;
+
+/// Returns whether the run has logs that the table can show.
+pub(crate) fn is_offered(run: &Run) -> bool {
+    run.scene.lab == Lab::Raft
+}
+
+/// Adds the table to the run's layout or removes it, as the reader has chosen. Until the reader
+/// chooses, a story that is about logs has the table.
+pub(crate) fn arrange(run: &mut Run) {
+    if !is_offered(run) {
+        return;
+    }
+    let is_story = run.is_told() && !run.captions.is_empty();
+    let is_wanted = run.focus.log_table.unwrap_or_else(|| is_story && is_about_logs(&run.session));
+    match (is_wanted, run.scene.layout.log_table().is_some()) {
+        (true, false) => {
+            let layout = run.scene.layout.with_log_table(run.window.room(), footnote_height(run));
+            run.scene.layout = layout.into();
+        }
+        (false, true) => run.lay_out(run.is_told()),
+        _ => {}
+    }
+}
+
+/// Returns the height that is needed below the table: for a log that a question asks about, or for
+/// the explanation of the entries that servers start with.
+fn footnote_height(run: &Run) -> f64 {
+    if run.is_told() && run.captions.iter().any(|step| asked::in_question(step).is_some()) {
+        TWO_LINES_HEIGHT
+    } else if (1..=MAX_SHORT_LOG).contains(&longest_preset(run.session.config())) {
+        LINE_HEIGHT
+    } else {
+        0.0
+    }
+}
+
+/// Returns whether a run starts with entries, compacts its logs, may apply a command twice, changes
+/// its members, or has a planted bug that damages logs.
+fn is_about_logs(session: &Session) -> bool {
+    let config = session.config();
+    let features = &config.features;
+    let concerns_logs = |bug: &Bug| match bug {
+        Bug::VoteForStaleLog | Bug::ReadBeforeCommit => true,
+        // It is easiest to see on a vote.
+        Bug::AnswerBeforeSync => false,
+        _ => matches!(Area::of(*bug), Area::Replication | Area::Commitment | Area::Snapshots),
+    };
+    longest_preset(config) > 0
+        || features.snapshot_every > 0
+        || features.retries && !features.sessions
+        || config.bugs.iter().any(concerns_logs)
+        || is_about_members(session)
+}
+
+/// Returns whether some servers start outside the cluster, or the branch changes the members.
+fn is_about_members(session: &Session) -> bool {
+    let reconfigures = |(_, choice): &Timed| match *choice {
+        Choice::Instruct { instruction, operand, .. } => matches!(
+            Instruction::from_numbers(instruction, operand),
+            Some(Instruction::Reconfigure { .. })
+        ),
+        _ => false,
+    };
+    let config = session.config();
+    (1..config.servers).contains(&config.voters) || session.choices().iter().any(reconfigures)
+}
+
+/// Returns the length of the longest log that a server starts with.
+fn longest_preset(config: &LabConfig) -> usize {
+    config.presets.iter().map(|(_, preset)| preset.log.len()).max().unwrap_or(0)
+}
+
+/// The contents of the table's last column.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Summary {
+    /// The voters in each server's latest configuration.
+    Members,
+    /// The values that each server has applied to its store.
+    Applied,
+}
+
+/// Returns the contents of the table's last column. Returns `None` if there is no table, or if its
+/// entries show only their terms so that more of them fit.
+pub(crate) fn summary(run: &Run) -> Option<Summary> {
+    let has_two_lines = run.scene.layout.log_table()?.row_height >= TWO_LINES_HEIGHT;
+    let is_short = longest_preset(run.session.config()) <= MAX_SHORT_LOG;
+    let kind = || if is_about_members(&run.session) { Summary::Members } else { Summary::Applied };
+    (has_two_lines && is_short).then(kind)
+}

@@ -1,0 +1,328 @@
+//! The drawing: servers and clients, the links between them, and messages on their way.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::Names;
+use lockstep_core::lab::view::{ClientView, MessageView, ServerView};
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::player::interventions::drag::{Aim, Grip};
+use crate::player::interventions::{Action, Interventions};
+use crate::player::stage::client::ClientCard;
+use crate::player::stage::drawn::width;
+use crate::player::stage::links::{Links, line, pairs};
+use crate::player::stage::message::{
+    Chip, MessageMark, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate, under,
+    way, within,
+};
+use crate::player::stage::server::ServerMark;
+use crate::player::stage::{client, crowd, server};
+use crate::shared::geometry::{Form, Lane, Layout, Point, flight};
+use crate::shared::run::{Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
+use crate::shared::words::number::{fraction, tenths};
+
+/// The most message labels on a map or in a narrow picture. More would cover the nodes, so all
+/// messages are then drawn as plain shapes.
+const MAX_LABELS_IN_LITTLE_ROOM: usize = 12;
+
+/// The parts of the stage that the viewer chunk draws. They are empty until it has loaded.
+#[derive(Clone, Debug, Default)]
+pub struct Details {
+    /// The line between the two sides of a partition.
+    pub(crate) divide: Option<Lane>,
+    /// The marks of faulty links and the links of liars, which lie below the nodes.
+    pub(crate) faults: Html,
+    /// The marks of liars, their peers and faulty disks, which lie above the nodes.
+    pub(crate) liars: Html,
+    /// The border of a partition, which lies below the nodes so that it strikes no text out.
+    pub(crate) border: Html,
+    /// The label of that border, which lies above them.
+    pub(crate) partition: Html,
+    /// The log table or the map, which replaces the lab's backdrop.
+    pub(crate) backdrop: Option<Html>,
+    /// The map's cards, which replace the lab's.
+    pub(crate) cast: Html,
+    /// The servers' labels, which replace the plain ones.
+    pub(crate) labels: Vec<server::Label>,
+    /// The element that moves messages off all text, while the run stands still.
+    pub(crate) arranger: Html,
+}
+
+/// What is on the stage besides the cluster, and what only its lab can say of messages.
+pub(crate) struct Additions<'a> {
+    /// The parts that the viewer chunk draws.
+    pub(crate) details: Details,
+    /// What lies below servers and messages.
+    pub(crate) backdrop: Html,
+    /// Who else is on the stage.
+    pub(crate) cast: Html,
+    /// What nodes are marked with.
+    pub(crate) marks: Html,
+    /// The open menu of a message or a node.
+    pub(crate) menu: Html,
+    /// How wide it is drawn, in ems, where it is larger than its room.
+    pub(crate) width: Option<String>,
+    /// What is written on a message.
+    pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
+    /// Whether a message steps back, since another transaction stands out.
+    pub(crate) is_dim: &'a dyn Fn(&MessageView) -> bool,
+}
+
+/// What everything on the stage is drawn from.
+#[derive(Clone, Copy)]
+struct Stage<'a> {
+    run: &'a Run,
+    interventions: &'a Interventions,
+    page: &'a Page<Action>,
+    own: &'a Additions<'a>,
+    /// Whether messages have room for their labels.
+    has_labels: bool,
+}
+
+/// The drawing. Its parts lie in lists of their own, each keyed by what it draws.
+pub(crate) fn drawing(
+    run: &Run,
+    interventions: &Interventions,
+    page: &Page<Action>,
+    own: &Additions<'_>,
+) -> Html {
+    let scene = &run.scene;
+    let (view, layout) = (&*scene.view, &scene.layout);
+    let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
+    let has_room = !layout.is_map() && layout.form == Form::Wide;
+    // By hand, the tray has the labels.
+    let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
+    let stage = Stage { run, interventions, page, own, has_labels };
+    let names = run.session.names();
+    let form = match layout.form {
+        Form::Wide => "wide",
+        Form::Narrow => "narrow",
+    };
+    // While a tool asks for nodes, a finger draws on the stage instead of scrolling it away.
+    let asks = interventions.tool.asks_for_nodes();
+    let long = (layout.height > 1.5 * layout.width).then_some("long");
+    let class = classes!("stage", form, asks.then_some("asks"), long);
+    let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
+    let label = page.word(Word::Stage);
+    let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
+    let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
+    let servers = view.servers.iter().take(layout.server_count());
+    let clients = view.clients.iter().filter(|_| !layout.has_own_clients);
+    let lifts = lifts(&chips);
+    let marks = apart.into_iter().zip(lifts).zip(&chips);
+    // A message with a label is drawn last, so that no other message covers the label.
+    let (plain, labelled): (Vec<_>, Vec<_>) = marks.partition(|(_, (.., half))| *half == 0.0);
+    let marks = plain.into_iter().chain(labelled);
+    let marks = marks.map(|((message, lift), _)| stage.message(message, lift));
+    html! {
+        <svg
+            {class}
+            width={own.width.clone()}
+            viewBox={view_box}
+            // Not left to `:has` in a style sheet: the browser would ask in every frame.
+            data-lab={if layout.is_map() { "map" } else { layout.lab.name() }}
+            role="group"
+            aria-label={label}
+            onpointerdown={pointer(page, layout, Pointer::Down)}
+            onpointermove={pointer(page, layout, Pointer::Move)}
+            onpointerup={page.on::<PointerEvent>(Action::Drop)}
+            onpointercancel={page.on::<PointerEvent>(Action::Lost)}
+        >
+            <g>{ own.details.backdrop.as_ref().unwrap_or(&own.backdrop).clone() }</g>
+            <Links layout={Rc::clone(&scene.layout)} cuts={pairs(&view.cuts, names, layout)} />
+            <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
+            <g>{ own.details.faults.clone() }</g>
+            <g class="partition">{ own.details.border.clone() }</g>
+            <g>{ for servers.map(|server| stage.server(server)) }</g>
+            <g>{ for clients.map(|client| stage.client(client)) }</g>
+            <g>{ own.cast.clone() }</g>
+            <g>{ own.details.liars.clone() }</g>
+            <g class="partition">{ own.details.partition.clone() }</g>
+            <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />
+            { crowded(run, &page.run, &|message| stage.is_apart(message)) }
+            <g>{ for marks }</g>
+            <g>{ own.marks.clone() }</g>
+            <g>{ for stage.drag_line() }</g>
+            <g>{ own.menu.clone() }</g>
+            <g>{ own.details.arranger.clone() }</g>
+        </svg>
+    }
+}
+
+impl Stage<'_> {
+    /// Whether a message is drawn by itself. One that steps back cannot do so among others.
+    fn is_apart(&self, message: &MessageView) -> bool {
+        is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
+    }
+
+    /// Returns a message's label, if it has one and labels have room.
+    fn says(&self, message: &MessageView) -> Option<AttrValue> {
+        if self.has_labels { (self.own.says)(message) } else { None }
+    }
+
+    fn server(&self, server: &ServerView) -> Html {
+        let Self { run, interventions, page, .. } = *self;
+        let (view, layout) = (&*run.scene.view, &*run.scene.layout);
+        let ring = server
+            .election
+            .map(|countdown| 1.0 - fraction(countdown.set_us, countdown.due_us, view.time_us));
+        // A leader has no election timer: its ring is its lease.
+        let lease = server.lease_left_us.map(|left_us| fraction(0, server.lease_us, left_us));
+        let detailed = self.own.details.labels.get(server.node.index()).cloned();
+        let server::Label { text: word, is_outside } = detailed.unwrap_or_else(|| {
+            server::label_as(page.language, layout, server, server::standing(view, server))
+        });
+        let widest_line = word.split('\n').map(width).fold(0.0, f64::max);
+        let strip = server::strip(view, layout, server);
+        html! {
+            <ServerMark
+                key={server.name.to_string()}
+                node={server.node}
+                name={server.name}
+                at={layout.place(server.node.index())}
+                radius={layout.radius}
+                state={server::state(server)}
+                shift={within(widest_line * 0.56, layout.place(server.node.index()), layout)}
+                {word}
+                outside={is_outside}
+                term={server.current_term}
+                ring={ring.or(lease).map(server::Share::of)}
+                votes={server::votes(server)}
+                syncing={server.syncing && server::shows_terms(layout)}
+                selected={run.selection == Some(Selection::Node(server.node))}
+                armed={interventions.concerns(run, server.node)}
+                says={server::sayings(page.language, layout, server, &strip)}
+                {strip}
+                is_told={layout.told}
+                shows_term={server::shows_terms(layout)}
+                pitch={layout.entry_pitch}
+                height={layout.entry_height}
+                page={page.clone()}
+            />
+        }
+    }
+
+    fn client(&self, client: &ClientView) -> Html {
+        let Self { run, interventions, page, .. } = *self;
+        let (view, layout) = (&run.scene.view, &run.scene.layout);
+        html! {
+            <ClientCard
+                key={client.name.to_string()}
+                lines={client::lines(page.language, view, client, layout.told)}
+                client={client.clone()}
+                layout={Rc::clone(layout)}
+                selected={run.selection == Some(Selection::Node(client.node))}
+                armed={interventions.concerns(run, client.node)}
+                page={page.clone()}
+            />
+        }
+    }
+
+    fn message(&self, message: &MessageView, lift: f64) -> Html {
+        let Self { run, page, own, .. } = *self;
+        let scene = &run.scene;
+        let lane = self.way(message);
+        let says = self.says(message);
+        let share = self.share(message, lane, says.as_deref());
+        let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
+        // Rounded: else it would differ, by nothing that can be seen, in every frame.
+        let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
+        html! {
+            <g key={message.name.to_string()} transform={translate(at)}>
+                <MessageMark
+                    id={message.id}
+                    name={message.name}
+                    kind={message.kind}
+                    what={page.language.message_in(scene.lab, message.kind, message.kind_name)}
+                    entries={message.entries}
+                    {tail}
+                    doomed={message.breaks_us.is_some()}
+                    held={message.held && !scene.view.manual}
+                    waits={message.held && scene.view.manual}
+                    selected={run.selection == Some(Selection::Message(message.id))}
+                    lit={run.focus.lit == Some(message.id)}
+                    shift={shift(says.as_deref(), at, &scene.layout)}
+                    {says}
+                    {lift}
+                    dim={(own.is_dim)(message)}
+                    page={page.clone()}
+                />
+            </g>
+        }
+    }
+
+    fn way(&self, message: &MessageView) -> Lane {
+        way(&self.run.scene.layout, self.own.details.divide, message)
+    }
+
+    /// Returns the fraction of its lane at which a message is drawn. In a story, its label keeps
+    /// clear of its sender and its receiver. In the laboratory it stays where it can be dragged.
+    fn share(&self, message: &MessageView, lane: Lane, says: Option<&str>) -> f64 {
+        let scene = &self.run.scene;
+        let flown = flight::share(message, scene.view.time_us);
+        let Some(says) = says.filter(|_| scene.layout.told) else { return flown };
+        let ends = [message.id.from.index(), message.id.to.index()];
+        scene.layout.label_fraction(lane, ends, (2.0 * half_width(says), 20.0), flown)
+    }
+
+    /// A message as far as what it says may cover another.
+    fn chip(&self, message: &MessageView) -> Chip {
+        let (scene, says) = (&self.run.scene, self.says(message));
+        let (from, to) = (message.id.from.index(), message.id.to.index());
+        let lane = self.way(message);
+        let at = lane.at(self.share(message, lane, says.as_deref()));
+        let aside = shift(says.as_deref(), at, &scene.layout);
+        let half = says.map_or(0.0, |says| half_width(&says));
+        ((from.min(to), from.max(to)), Point::new(at.x + aside, at.y), half)
+    }
+
+    /// The line that is being drawn: to another node, or across the ring; for a message, along its
+    /// way.
+    fn drag_line(&self) -> Option<Html> {
+        let drag = self.interventions.drag.filter(|drag| drag.moved)?;
+        let layout = &*self.run.scene.layout;
+        let from = match drag.grip {
+            Grip::Node(node) => layout.place(node.index()),
+            Grip::Message(_) | Grip::Stage => drag.start,
+        };
+        let class =
+            if self.interventions.aim(self.run) == Aim::Nothing { "drag" } else { "drag aims" };
+        Some(line(class, Lane::straight(from, drag.at), "drag".to_owned()))
+    }
+}
+
+/// What a pointer does on the stage.
+#[derive(Clone, Copy, PartialEq)]
+enum Pointer {
+    Down,
+    Move,
+}
+
+/// Follows the pointer, where it is pressed.
+fn pointer(page: &Page<Action>, layout: &Rc<Layout>, what: Pointer) -> Callback<PointerEvent> {
+    let (dispatch, layout) = (page.dispatch.clone(), Rc::clone(layout));
+    Callback::from(move |event: PointerEvent| {
+        if event.buttons() & 1 == 0 {
+            return;
+        }
+        let Some((stage, at)) = under(&layout, &event) else { return };
+        if what == Pointer::Move && !stage.has_pointer_capture(event.pointer_id()) {
+            // What is dragged stays in hand where the pointer leaves the stage. (Not sooner: a
+            // click would go to the stage.)
+            let _ = stage.set_pointer_capture(event.pointer_id());
+        }
+        dispatch.emit(match what {
+            Pointer::Down => Action::Press(at),
+            Pointer::Move => Action::Drag(at, event.shift_key()),
+        });
+    })
+}
+
+/// A thin line from a client to the server that it believes to lead.
+fn target(layout: &Layout, names: Names, client: &ClientView) -> Html {
+    let to = names.id(client.target).map_or(0, NodeId::index);
+    line("target", layout.link(client.node.index(), to), client.name.to_string())
+}

@@ -1,0 +1,135 @@
+//! How the timeline is looked at: which messages are drawn, how large, and what is pointed at.
+
+use lockstep_core::lab::view::MessageKind;
+use yew::prelude::*;
+
+use crate::player::timeline::hit::Hit;
+use crate::player::timeline::words::TimelineWord;
+use crate::player::timeline::{Action, Filter, Timeline};
+use crate::shared::run::{Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::icons::{icon, icon_button, message_icon, paths};
+use crate::shared::ui::kinds::Group;
+use crate::shared::words::Language;
+
+/// A group of messages that can be shown and hidden: what a lab calls it, and the kind whose shape
+/// stands for it.
+pub(crate) type Named = (Group, &'static str, MessageKind);
+
+/// Draws the arrow that unfolds the timeline, or folds it.
+pub(crate) fn arrow(is_folded: bool, page: &Page<Action>) -> Html {
+    let label = page.language.timeline(TimelineWord::Unfold);
+    html! {
+        <button
+            class="icon-button unfold"
+            aria-label={label}
+            title={label}
+            aria-expanded={(!is_folded).to_string()}
+            onclick={page.on::<MouseEvent>(Action::Unfold(is_folded))}
+        >
+            { icon(if is_folded { paths::UP } else { paths::DOWN }) }
+        </button>
+    }
+}
+
+/// Draws the row above the unfolded lanes.
+pub(crate) fn row(timeline: &Timeline, run: &Run, page: &Page<Action>, groups: Vec<Named>) -> Html {
+    html! {
+        <div class="lens" role="group" aria-label={page.language.timeline(TimelineWord::Row)}>
+            <View page={page.clone()} filter={timeline.filter} {groups} />
+            <p class="picked" role="status">{ pointed_at(timeline, run, page.language) }</p>
+            if timeline.window.is_some() {
+                <button class="chip" onclick={page.on::<MouseEvent>(Action::Whole)}>
+                    { page.language.timeline(TimelineWord::Whole) }
+                </button>
+            }
+        </div>
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct ViewProps {
+    page: Page<Action>,
+    filter: Filter,
+    groups: Vec<Named>,
+}
+
+/// Draws the menu of zoom and message filters, and the legend of the messages that are shown.
+#[component]
+fn View(props: &ViewProps) -> Html {
+    let ViewProps { page, filter, groups } = props;
+    let language = page.language;
+    let is_shown = |group: Group| filter.messages && filter.has(group);
+    let group = |(group, word, kind): &Named| {
+        switch(page, is_shown(*group), Action::Group(*group), message_icon(*kind, 1), word)
+    };
+    let key = |(_, word, kind): &Named| {
+        html! { <li key={*word}>{ message_icon(*kind, 1) }{ *word }</li> }
+    };
+    let label = language.timeline(TimelineWord::View);
+    let all = language.timeline(TimelineWord::Messages);
+    html! {
+        <>
+            <Dropdown class="view upwards" stays_open=true {label}>
+                <div class="zoom">
+                    { zoom(page, TimelineWord::ZoomOut, paths::MINUS, 2.0) }
+                    { zoom(page, TimelineWord::ZoomIn, paths::PLUS, 0.5) }
+                </div>
+                <div>{ switch(page, filter.messages, Action::Messages, Html::default(), all) }</div>
+                <div class="groups">{ for groups.iter().map(group) }</div>
+            </Dropdown>
+            <ul class="message-keys">
+                { for groups.iter().filter(|(group, ..)| is_shown(*group)).map(key) }
+            </ul>
+        </>
+    }
+}
+
+fn switch(page: &Page<Action>, on: bool, action: Action, mark: Html, word: &'static str) -> Html {
+    html! {
+        <button
+            key={word}
+            class="chip"
+            aria-pressed={on.to_string()}
+            onclick={page.on::<MouseEvent>(action)}
+        >
+            { mark }
+            { word }
+        </button>
+    }
+}
+
+/// A button that makes the window `by` times as long.
+fn zoom(page: &Page<Action>, word: TimelineWord, path: &'static str, by: f64) -> Html {
+    icon_button(page, page.language.timeline(word), path, Action::Zoom(by, None))
+}
+
+/// What is pointed at, else what is selected, in words.
+fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
+    let names = run.session.names();
+    let arrow =
+        |id| timeline.reading.timeline_data().and_then(|timeline_data| timeline_data.arrow(id));
+    let selected = match run.selection {
+        Some(Selection::Message(id)) => Some(id),
+        _ => None,
+    };
+    let pointed = match timeline.pointed {
+        Some(Hit::Message(id) | Hit::Event(_, Some(id))) => Some(id),
+        _ => None,
+    };
+    if let Some(arrow) = pointed.and_then(arrow) {
+        return language.arrow(&run.session, arrow);
+    }
+    if let Some(event) = &timeline.selected {
+        let sentence = language.event(names, event).unwrap_or_default();
+        return language.with_label(&format!("{} s", language.seconds(event.time_us)), &sentence);
+    }
+    if let Some(arrow) = selected.and_then(arrow) {
+        return language.arrow(&run.session, arrow);
+    }
+    if timeline.reading.timeline_data().is_none() && timeline.filter.messages {
+        return language.timeline(TimelineWord::Dense).to_owned();
+    }
+    String::new()
+}

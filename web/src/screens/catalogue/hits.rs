@@ -1,0 +1,323 @@
+//! What a search finds, and in which order.
+//!
+//! Every story is searched in English and in the language of the page. Hits are listed by topic:
+//! the topic with the best [`Fit`] first, equal ones in the order in which one learns. Planted bugs
+//! and mere mentions are folded away below them, unless there is nothing else.
+
+use std::cell::RefCell;
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Story;
+
+use crate::screens::catalogue::absent::Absent;
+use crate::screens::catalogue::entry::Entry;
+use crate::screens::catalogue::links;
+use crate::screens::catalogue::query::{Query, Words, items, searched, versions};
+use crate::screens::catalogue::register::{ABSENT, SHELVES, is_named_by_general_term};
+use crate::screens::catalogue::shelves::Group;
+use crate::screens::catalogue::words::FindWord;
+use crate::shared::run::stories;
+use crate::shared::words::{Language, Text, text};
+
+/// How many questions are offered where a search finds none.
+const MAX_NEAREST: usize = 4;
+
+/// The headings of earlier releases, each with today's. Shared `#find=` addresses contain them.
+pub(super) const FORMER_HEADINGS: [(Text, &str); 9] = [
+    (text!("All questions", context = "former heading"), "All stories"),
+    (text!("Servers come and go", context = "former heading"), "Membership changes"),
+    (text!("Lease and fencing", context = "former heading"), "Leases and fencing"),
+    (text!("Waiting time", context = "former heading"), "Waiting time"),
+    (text!("A node fails", context = "former heading"), "Node failures"),
+    (text!("Done more than once", context = "former heading"), "Duplicate processing"),
+    (text!("Start and election", context = "former heading"), "Startup and election"),
+    (text!("Failures and figures", context = "former heading"), "Failures and metrics"),
+    (text!("It has happened", context = "former heading"), "Real outages"),
+];
+
+/// How well a story fits a search, the best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    /// The search is the name of its topic.
+    Name,
+    /// The search is one of its topic's terms.
+    TopicTerm,
+    /// The search is one of its own terms.
+    OwnTerm,
+    /// Its topic's name or one of those terms has the words.
+    InTopicTerm,
+    /// One of its own terms has them.
+    InOwnTerm,
+    /// They are spread over its question, title, terms and lab.
+    InQuestion,
+    /// Only its sentences have them.
+    InSentences,
+}
+
+/// Stories under their headings.
+pub(super) type Listed = Vec<(Group, Vec<Story>)>;
+
+/// What a search has found.
+#[derive(Debug, Default)]
+pub(super) struct Hits {
+    /// The language that was searched besides English.
+    pub(super) language: Language,
+    pub(super) query: Query,
+    /// What is shown at once.
+    pub(super) best: Listed,
+    /// Other questions that mention it.
+    pub(super) mentions: Listed,
+    /// Planted bugs that do.
+    pub(super) bugs: Listed,
+    /// The comparisons, exercises and challenges that fit.
+    pub(super) others: Vec<Entry>,
+    /// The subject that was searched for, if no story covers it.
+    pub(super) absent: Option<&'static Absent>,
+}
+
+/// A group with all that it is found by.
+struct Indexed {
+    group: Group,
+    names: Vec<Words>,
+    terms: Vec<Words>,
+    entries: Vec<IndexedStory>,
+}
+
+/// A story with all that it is found by.
+struct IndexedStory {
+    story: Story,
+    terms: Vec<Words>,
+    /// Question, title, name and terms, with those of its group.
+    question: Words,
+    /// The same, and all that is said in it.
+    sentences: Words,
+}
+
+/// All that a search reads, in English and one language of the page.
+struct Index {
+    language: Language,
+    groups: Vec<Indexed>,
+    /// The comparisons, exercises and challenges, each with its words.
+    others: Vec<(Entry, Words)>,
+}
+
+thread_local! {
+    /// The index of each language, built at its first search: that reads every story.
+    static INDEXES: RefCell<Vec<Rc<Index>>> = const { RefCell::new(Vec::new()) };
+}
+
+impl Index {
+    fn of(language: Language) -> Rc<Self> {
+        INDEXES.with_borrow_mut(|indexes| {
+            if let Some(index) = indexes.iter().find(|index| index.language == language) {
+                return Rc::clone(index);
+            }
+            let groups = Group::all().map(|group| Indexed::of(language, group)).collect();
+            let others = Entry::others().map(|entry| (entry, entry.words(language))).collect();
+            let index = Rc::new(Self { language, groups, others });
+            indexes.push(Rc::clone(&index));
+            index
+        })
+    }
+}
+
+impl Indexed {
+    fn of(language: Language, group: Group) -> Self {
+        let split = |terms| items(language, terms).map(|term| Words::of(language, term)).collect();
+        let entry = |story: Story| {
+            let (own, notes) = (group.terms_of(story), stories::scenario(story).captions);
+            let (mut asked, mut said) = (vec![story.name().to_owned()], Vec::new());
+            for it in searched(language) {
+                asked.extend([it.heading(group), it.story_question(story), it.story(story)]);
+                asked.extend([group.terms(), own].map(|terms| it.translate(terms).to_owned()));
+                said.extend(notes.iter().map(|note| it.caption(&note.english, &note.indonesian)));
+            }
+            let question = asked.join(" ");
+            IndexedStory {
+                story,
+                terms: split(own),
+                sentences: Words::of(language, &format!("{question} {}", said.join(" "))),
+                question: Words::of(language, &question),
+            }
+        };
+        Self {
+            group,
+            names: searched(language).map(|it| Words::of(language, &it.group(group))).collect(),
+            terms: split(group.terms()),
+            entries: group.stories().into_iter().map(entry).collect(),
+        }
+    }
+
+    /// Its stories that fit, each with how well. Those with a fitting term of their own are first.
+    fn search(&self, query: &Query) -> Vec<(Fit, Story)> {
+        let is_one = |terms: &[Words]| terms.iter().any(|term| query.is(term));
+        let is_in_one = |terms: &[Words]| terms.iter().any(|term| query.is_in(term));
+        let is_named = is_one(&self.names);
+        let is_topic = self.group.topic().is_some();
+        let fit = |entry: &IndexedStory| match () {
+            () if is_named => Some(Fit::Name),
+            () if is_one(&self.terms) => Some(Fit::TopicTerm),
+            () if is_one(&entry.terms) => Some(Fit::OwnTerm),
+            () if is_topic && (is_in_one(&self.names) || is_in_one(&self.terms)) => {
+                Some(Fit::InTopicTerm)
+            }
+            () if is_in_one(&entry.terms) => Some(Fit::InOwnTerm),
+            () if query.is_in(&entry.question) => Some(Fit::InQuestion),
+            () if query.is_in(&entry.sentences) => Some(Fit::InSentences),
+            () => None,
+        };
+        let (own, others): (Vec<_>, Vec<_>) =
+            self.entries.iter().partition(|entry| !is_named && is_one(&entry.terms));
+        own.into_iter().chain(others).filter_map(|entry| Some((fit(entry)?, entry.story))).collect()
+    }
+}
+
+impl Hits {
+    pub(super) fn of(language: Language, text: &str) -> Self {
+        Self { language, ..Self::search(language, text) }
+    }
+
+    fn search(language: Language, text: &str) -> Self {
+        let query = Query::of(language, text);
+        let is_asked = |name: Text| versions(language, name).any(|name| query.is_name(name));
+        let renamed = FORMER_HEADINGS.iter().find(|(former, _)| is_asked(*former));
+        let query = renamed.map_or(query, |(_, heading)| Query::of(language, heading));
+        // Its words may be in some story, but none is about it.
+        if let Some(absent) = Absent::named(language, text) {
+            return Self { absent: Some(absent), ..Self::default() };
+        }
+        let is_called = |name: &dyn Fn(Language) -> &'static str| {
+            searched(language).any(|language| query.is_name(name(language)))
+        };
+        if let Some(shelf) = SHELVES.iter().find(|it| is_called(&|language| language.lab(it.lab))) {
+            let mut hits = Self::of_lab(shelf.lab);
+            if is_named_by_general_term(shelf.lab) {
+                let mut elsewhere = Self::matching(query).best;
+                elsewhere.retain(|(it, _)| matches!(it, Group::Topic(lab, _) if *lab != shelf.lab));
+                hits.best.extend(elsewhere);
+            }
+            return hits;
+        }
+        if is_called(&|language| language.find(FindWord::All)) {
+            return Self::all();
+        }
+        let index = Index::of(language);
+        let others = index.others.iter().filter(|(_, words)| query.is_in(words));
+        let others = others.map(|(entry, _)| *entry).collect();
+        let hits = Self { others, ..Self::matching(query) };
+        Self { absent: Absent::mentioned(language, text).filter(|_| hits.count() == 0), ..hits }
+    }
+
+    /// Lists every story.
+    fn all() -> Self {
+        let (best, bugs) = Group::all().map(whole).partition(|(group, _)| group.topic().is_some());
+        Self { best, bugs, ..Self::default() }
+    }
+
+    /// Lists all that belongs to a lab.
+    fn of_lab(lab: Lab) -> Self {
+        let mut best: Listed = Group::of_lab(lab).into_iter().map(whole).collect();
+        let mut incidents = Group::Incidents.stories();
+        incidents.retain(|story| story.section().lab() == lab);
+        best.extend((!incidents.is_empty()).then_some((Group::Incidents, incidents)));
+        let others = Entry::others().filter(|entry| entry.is_of(lab)).collect();
+        Self { best, bugs: vec![whole(Group::Bugs(lab))], others, ..Self::default() }
+    }
+
+    fn matching(query: Query) -> Self {
+        let index = Index::of(query.language);
+        let found: Vec<_> =
+            index.groups.iter().map(|indexed| (indexed.group, indexed.search(&query))).collect();
+        let listed = |is_wanted: &dyn Fn(Group, Fit) -> bool| {
+            let mut ranked = Vec::new();
+            for (group, hits) in &found {
+                let hits = hits.iter().filter(|(fit, _)| is_wanted(*group, *fit));
+                let (fits, stories): (Vec<Fit>, Vec<Story>) = hits.copied().unzip();
+                ranked.extend(fits.into_iter().min().map(|fit| (fit, (*group, stories))));
+            }
+            ranked.sort_by_key(|(fit, _)| *fit);
+            ranked.into_iter().map(|(_, listed)| listed).collect::<Listed>()
+        };
+        let is_topic = |group: Group| group.topic().is_some();
+        // What is shown at once: the first of these that has any hit.
+        let choices: [&dyn Fn(Group, Fit) -> bool; 5] = [
+            &|_, fit| fit < Fit::InQuestion,
+            &|group, fit| is_topic(group) && fit == Fit::InQuestion,
+            &|_, fit| fit == Fit::InQuestion,
+            &|group, _| is_topic(group),
+            &|_, _| true,
+        ];
+        let Some(is_best) = choices.into_iter().find(|choice| !listed(*choice).is_empty()) else {
+            return Self { query, ..Self::default() };
+        };
+        Self {
+            best: listed(is_best),
+            mentions: listed(&|group, fit| !is_best(group, fit) && is_topic(group)),
+            bugs: listed(&|group, fit| !is_best(group, fit) && !is_topic(group)),
+            query,
+            ..Self::default()
+        }
+    }
+
+    /// Counts the catalogue's entries that are shown at once.
+    pub(super) fn count(&self) -> usize {
+        count(&self.best) + self.others.len()
+    }
+
+    /// Counts the results that are shown at once: those entries, and the [`links`].
+    pub(super) fn count_with_links(&self) -> usize {
+        self.count() + links::found(&self.query).len()
+    }
+
+    /// Tells whether the search has neither a result nor a subject that no story covers.
+    pub(super) fn is_empty(&self) -> bool {
+        self.count_with_links() == 0 && self.absent.is_none()
+    }
+
+    pub(super) fn first(&self) -> Option<Story> {
+        self.best.first()?.1.first().copied()
+    }
+}
+
+fn whole(group: Group) -> (Group, Vec<Story>) {
+    (group, group.stories())
+}
+
+/// How many stories are listed.
+pub(super) fn count(listed: &Listed) -> usize {
+    listed.iter().map(|(_, stories)| stories.len()).sum()
+}
+
+/// The questions that have the most of a search's words, where none has all. A word counts the more
+/// the fewer stories have it, and three times as much in a question as in its sentences.
+pub(super) fn nearest(language: Language, text: &str) -> Vec<(Group, Story)> {
+    let index = Index::of(language);
+    let mut scored = Vec::new();
+    for indexed in index.groups.iter().filter(|indexed| indexed.group.topic().is_some()) {
+        scored.extend(indexed.entries.iter().map(|entry| (0, indexed.group, entry)));
+    }
+    let all = scored.len();
+    for word in Query::of(language, text).words() {
+        let having = scored.iter().filter(|(.., entry)| word.is_in(&entry.sentences)).count();
+        let weight = (2 * all / having.max(1)).ilog2();
+        for (score, _, entry) in &mut scored {
+            *score += 2 * weight * u32::from(word.is_in(&entry.question));
+            *score += weight * u32::from(word.is_in(&entry.sentences));
+        }
+    }
+    scored.retain(|(score, ..)| *score > 0);
+    scored.sort_by_key(|(score, ..)| Reverse(*score));
+    let best = scored.into_iter().take(MAX_NEAREST);
+    best.map(|(_, group, entry)| (group, entry.story)).collect()
+}
+
+/// Lists every word of a question or a term.
+pub(super) fn vocabulary(language: Language) -> Vec<String> {
+    let index = Index::of(language);
+    let entries = index.groups.iter().flat_map(|indexed| &indexed.entries);
+    let absent = ABSENT.iter().flat_map(|subject| versions(language, subject.terms));
+    let absent = absent.flat_map(|terms| Words::of(language, terms).0);
+    entries.flat_map(|entry| entry.question.0.clone()).chain(absent).collect()
+}

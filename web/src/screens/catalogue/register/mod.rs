@@ -1,0 +1,52 @@
+//! The registry of searchable content: each lab's place in the catalogue, its topics, and the weeks
+//! of the course. A new story needs a line in `topics`, `agreement` or `replication`; a test fails
+//! if it has none.
+
+mod absent;
+mod agreement;
+pub(super) mod challenges;
+pub(super) mod comparisons;
+mod course;
+mod exercises;
+mod practice;
+mod replication;
+mod topics;
+
+use lockstep_core::lab::Lab;
+
+pub(super) use crate::screens::catalogue::register::absent::ABSENT;
+use crate::screens::catalogue::register::agreement::*;
+pub(super) use crate::screens::catalogue::register::course::{BOOKS, WEEKS};
+pub(super) use crate::screens::catalogue::register::exercises::topic_of_exercise;
+pub(crate) use crate::screens::catalogue::register::practice::PRACTISED;
+pub(super) use crate::screens::catalogue::register::practice::{
+    also_practised_under, is_practised_with_bugs,
+};
+use crate::screens::catalogue::register::replication::*;
+pub(super) use crate::screens::catalogue::register::topics::INCIDENTS;
+use crate::screens::catalogue::register::topics::*;
+use crate::screens::catalogue::shelves::Shelf;
+
+/// The labs, in teaching order. Logical clocks stand with the detectors: both ask what a node can
+/// know.
+pub(super) static SHELVES: &[Shelf] = &[
+    Shelf {
+        lab: Lab::Raft,
+        topics: &[&ELECTION, &SPLIT_BRAIN, &REPLICATION, &MEMBERSHIP, &PLACES, &EXAMS],
+    },
+    Shelf { lab: Lab::Paxos, topics: &[&SINGLE_DECREE, &MULTI_PAXOS, &FLEXIBLE_QUORUMS] },
+    Shelf { lab: Lab::Commit, topics: &[&TWO_PHASE, &THREE_PHASE, &REPLICATED_COMMIT] },
+    Shelf { lab: Lab::Pbft, topics: &[&BYZANTINE, &LIAR_BOUND, &VIEW_CHANGES] },
+    Shelf { lab: Lab::Generals, topics: &[&GENERALS] },
+    Shelf { lab: Lab::Quorums, topics: &[&READ_AND_WRITE_QUORUMS, &EVENTUAL_CONSISTENCY] },
+    Shelf { lab: Lab::Locks, topics: &[&DEADLOCK, &PREVENTION, &LEASES, &WAITING] },
+    Shelf { lab: Lab::Cache, topics: &[&MESI, &MISSES, &RACES, &NODE_FAILS] },
+    Shelf { lab: Lab::Brokers, topics: &[&DUPLICATES, &LOST_MESSAGES, &POISON, &HASHING] },
+    Shelf { lab: Lab::Detectors, topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP, &CLOCKS] },
+    Shelf { lab: Lab::System, topics: &[&START, &MESSAGES, &LAYERS, &FAILURES] },
+];
+
+/// Tells whether a lab's name is a general term. A search for it also lists other labs' stories.
+pub(super) fn is_named_by_general_term(lab: Lab) -> bool {
+    lab == Lab::Quorums
+}

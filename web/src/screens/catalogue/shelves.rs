@@ -1,0 +1,132 @@
+//! Labs, topics and stories, in the order in which one learns.
+//!
+//! Questions are listed explicitly in the [registry](crate::screens::catalogue::register). The
+//! stories of planted bugs are derived from the gallery.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Story;
+
+use crate::screens::catalogue::register::{INCIDENTS, SHELVES};
+use crate::shared::words::stories::shows_bug;
+use crate::shared::words::{Text, text};
+
+/// A lab with its topics.
+#[derive(Debug)]
+pub(super) struct Shelf {
+    pub(super) lab: Lab,
+    pub(super) topics: &'static [&'static Topic],
+}
+
+/// Stories about one thing.
+#[derive(Debug)]
+pub(super) struct Topic {
+    pub(super) name: Text,
+    /// Other terms that find all its stories, separated by commas.
+    pub(super) terms: Text,
+    /// Its stories, each with the terms that find it before the others.
+    pub(super) stories: &'static [(Story, Text)],
+}
+
+/// The topic of a lab without a shelf: its stories are found by their own words.
+static NO_TERMS: Topic = Topic { name: Text::EMPTY, terms: Text::EMPTY, stories: &[] };
+
+/// A week of the course.
+#[derive(Debug)]
+pub(super) struct Week {
+    pub(super) name: Text,
+    pub(super) topics: &'static [&'static Topic],
+    /// Where each of the [books](crate::screens::catalogue::register::BOOKS) treats it; empty if
+    /// nowhere.
+    pub(super) chapters: [&'static str; 2],
+}
+
+/// Stories that are listed under one heading.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Group {
+    /// A topic of a lab.
+    Topic(Lab, &'static Topic),
+    /// The real outages.
+    Incidents,
+    /// The planted bugs of a lab.
+    Bugs(Lab),
+    /// The questions of a lab that has no shelf.
+    Lab(Lab),
+}
+
+/// Lists the labs in teaching order. Those without a shelf come last.
+pub(super) fn labs() -> impl Iterator<Item = Lab> {
+    let others = Lab::with_protocol().filter(|lab| shelf(*lab).is_none());
+    SHELVES.iter().map(|shelf| shelf.lab).chain(others)
+}
+
+fn shelf(lab: Lab) -> Option<&'static Shelf> {
+    SHELVES.iter().find(|shelf| shelf.lab == lab)
+}
+
+impl Topic {
+    pub(super) fn has(&self, story: Story) -> bool {
+        self.stories.iter().any(|(other, _)| *other == story)
+    }
+}
+
+impl Week {
+    pub(super) fn stories(&self) -> impl Iterator<Item = Story> {
+        self.topics.iter().flat_map(|topic| topic.stories).map(|(story, _)| *story)
+    }
+}
+
+impl Group {
+    /// Lists every group. Each story of the gallery is in exactly one.
+    pub(super) fn all() -> impl Iterator<Item = Self> {
+        labs().flat_map(Self::of_lab).chain([Self::Incidents]).chain(labs().map(Self::Bugs))
+    }
+
+    /// Lists the groups of a lab's questions.
+    pub(super) fn of_lab(lab: Lab) -> Vec<Self> {
+        let Some(shelf) = shelf(lab) else { return vec![Self::Lab(lab)] };
+        shelf.topics.iter().map(|topic| Self::Topic(lab, topic)).collect()
+    }
+
+    /// Returns its topic. Planted bugs have none.
+    pub(super) const fn topic(self) -> Option<&'static Topic> {
+        match self {
+            Self::Topic(_, topic) => Some(topic),
+            Self::Incidents => Some(&INCIDENTS),
+            Self::Lab(_) => Some(&NO_TERMS),
+            Self::Bugs(_) => None,
+        }
+    }
+
+    pub(super) fn stories(self) -> Vec<Story> {
+        if let Self::Lab(lab) | Self::Bugs(lab) = self {
+            let are_bugs = matches!(self, Self::Bugs(_));
+            let belongs = |it: &Story| it.section().lab() == lab && shows_bug(*it) == are_bugs;
+            return Story::ALL.into_iter().filter(belongs).collect();
+        }
+        let placed = self.topic().into_iter().flat_map(|topic| topic.stories);
+        placed.map(|(story, _)| *story).collect()
+    }
+
+    /// The terms that find all its stories.
+    pub(super) fn terms(self) -> Text {
+        // Translators: Search terms, separated by commas. Add or drop any.
+        let of_bugs = text!("planted bugs, bugs, rules, broken rules", context = "search terms");
+        self.topic().map_or(of_bugs, |topic| topic.terms)
+    }
+
+    /// The terms that find one of its stories.
+    pub(super) fn terms_of(self, story: Story) -> Text {
+        let mut placed = self.topic().into_iter().flat_map(|topic| topic.stories);
+        placed.find(|(other, _)| *other == story).map_or(Text::EMPTY, |(_, terms)| *terms)
+    }
+}
+
+/// The story that one learns after this one. Questions lead on through all labs; incidents and the
+/// bugs of a lab end with their last.
+pub(super) fn after(story: Story) -> Option<Story> {
+    let (topics, others): (Vec<_>, Vec<_>) =
+        Group::all().partition(|group| matches!(group, Group::Topic(..)));
+    let questions = topics.into_iter().flat_map(Group::stories).collect();
+    let mut paths = others.into_iter().map(Group::stories).chain([questions]);
+    paths.find_map(|path: Vec<Story>| path.into_iter().skip_while(|other| *other != story).nth(1))
+}

@@ -1,0 +1,130 @@
+//! What an action does to the search for a story.
+
+use lockstep_core::scenario::gallery::Story;
+
+use crate::screens::catalogue::entry::Entry;
+use crate::screens::catalogue::hits::Hits;
+use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::register::WEEKS;
+use crate::screens::catalogue::{Action, BODY, Find, Request, Shown, catalogue, links};
+use crate::screens::exercise::list;
+use crate::shared::words::Language;
+
+/// Carries an action out.
+pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec<Request> {
+    match action {
+        Action::Show(shown) => {
+            let is_search = matches!(shown, Shown::Search(_));
+            show(find, language, shown);
+            find.awaits_indonesian = is_search && find.hits.is_empty() && !language.is_indonesian();
+            // What was pressed is gone, so the focus needs a new place.
+            let mut requests = vec![Request::Focus(BODY)];
+            find.returned_from = find.played.take();
+            if let Some(story) = find.returned_from {
+                requests.push(Request::Focus(story.name()));
+            }
+            requests
+        }
+        Action::Type(text) => {
+            show(find, language, Shown::search(&text));
+            Vec::new()
+        }
+        Action::Leave if find.shown == Some(Shown::Overview) => {
+            find.shown = None;
+            Vec::new()
+        }
+        Action::Leave if matches!(find.shown, Some(Shown::Practice | Shown::Marking)) => {
+            update(find, language, Action::Show(Shown::Exercises))
+        }
+        Action::Leave => update(find, language, Action::Show(Shown::Overview)),
+        Action::Choose(story) => {
+            find.chosen = Some(story);
+            Vec::new()
+        }
+        Action::Play(story) => {
+            find.played = Some(story);
+            vec![Request::Play(story)]
+        }
+        Action::PlayChosen => match (find.chosen, find.hits.others.first()) {
+            (Some(story), _) => update(find, language, Action::Play(story)),
+            (None, Some(entry @ Entry::Comparison(_))) => {
+                show(find, language, Shown::Comparison(entry.fragment()));
+                Vec::new()
+            }
+            (None, Some(entry)) => vec![Request::GoTo(entry.fragment())],
+            (None, None) => {
+                links::found(&find.hits.query).into_iter().take(1).map(Request::GoTo).collect()
+            }
+        },
+        Action::PlayNext(story) => match shelves::after(story) {
+            Some(next) => vec![Request::Play(next)],
+            None => update(find, language, Action::Show(Shown::Overview)),
+        },
+        Action::CopyLink(story) => {
+            vec![Request::Copy(vec![(language.story_question(story), fragment(story))])]
+        }
+        Action::PrintHandout(story) => {
+            find.played = Some(story);
+            vec![Request::Play(story), Request::Print]
+        }
+        Action::CopyCourse => {
+            let mut lines = Vec::new();
+            for (number, week) in (1..).zip(&WEEKS) {
+                lines.push((format!("{number}. {}", language.translate(week.name)), None));
+                for entry in Entry::of_week(week) {
+                    let title = entry.title(language);
+                    let line = match entry {
+                        Entry::Exercise(_) => {
+                            language.with_label(&format!("   {}", list::heading(language)), &title)
+                        }
+                        _ => format!("   {title}"),
+                    };
+                    lines.push((line, Some(entry.fragment())));
+                }
+            }
+            vec![Request::Copy(lines)]
+        }
+        Action::Print => vec![Request::Print],
+        Action::Write => vec![Request::Write],
+        Action::MakeExercise => vec![Request::MakeExercise],
+        Action::FindBug(lab) => vec![Request::FindBug(lab)],
+        Action::Forget => {
+            find.progress = Progress::default();
+            vec![Request::Forget, Request::Focus(BODY)]
+        }
+    }
+}
+
+fn fragment(story: Story) -> Option<String> {
+    Some(Entry::Story(story).fragment())
+}
+
+/// Repeats the search that is shown if it did not cover `language`. Every search covers English.
+pub(crate) fn cover(find: &mut Find, language: Language) {
+    let is_covered = [Language::ENGLISH, find.hits.language].contains(&language);
+    if !is_covered && let Some(shown @ Shown::Search(_)) = find.shown.clone() {
+        show(find, language, shown);
+    }
+}
+
+/// Repeats the search that is shown in Indonesian, and keeps the result if it has found anything.
+pub(crate) fn try_indonesian(find: &mut Find, indonesian: Language) {
+    find.awaits_indonesian = false;
+    let Some(Shown::Search(text)) = &find.shown else { return };
+    let hits = Hits::of(indonesian, text);
+    if !hits.is_empty() {
+        // The page's language has been searched too, so `cover` need not repeat that.
+        find.hits = Hits { language: find.hits.language, ..hits };
+        find.chosen = find.hits.first();
+    }
+}
+
+fn show(find: &mut Find, language: Language, shown: Shown) {
+    find.awaits_indonesian = false;
+    find.hits = match &shown {
+        Shown::Search(text) => Hits::of(language, text),
+        _ => Hits::default(),
+    };
+    find.chosen = find.hits.first();
+    find.shown = Some(shown);
+}

@@ -1,0 +1,44 @@
+//! The list of all exercises, with the ways to practice and marking.
+
+use yew::prelude::*;
+
+use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::view::to_view;
+use crate::screens::catalogue::{Action, Shown};
+use crate::screens::code_editor;
+use crate::screens::exercise::list;
+use crate::shared::ui::Page;
+use crate::shared::words::tr;
+
+pub(super) fn head(page: &Page<Action>) -> Html {
+    let practice = tr!(page.language, "Practice questions");
+    let lecturers = tr!(page.language, "For lecturers:");
+    let make = tr!(page.language, "Make an exercise");
+    let mark = tr!(page.language, "Mark a class");
+    let onclick = page.on::<MouseEvent>(Action::MakeExercise);
+    html! {
+        <header class="finder-head exercises-head">
+            <h2>{ list::heading(page.language) }</h2>
+            { to_view(page, "button strong", Shown::Practice, practice.into()) }
+            <a class="button strong" href={format!("#{}", code_editor::list::ADDRESS)}>
+                { code_editor::list::door(page.language)[0] }
+            </a>
+            <p>
+                <span>{ lecturers }</span>
+                <button class="button" {onclick}>{ make }</button>
+                { to_view(page, "button", Shown::Marking, mark.into()) }
+            </p>
+        </header>
+    }
+}
+
+pub(super) fn all(progress: &Progress, page: &Page<Action>) -> Html {
+    let find_bug = page.dispatch.reform(Action::FindBug);
+    let is_solved = |name: &str| progress.is_solved(name);
+    html! {
+        <>
+            { list::by_lab(page.language, &is_solved, &find_bug) }
+            { code_editor::list::cards(page.language, &is_solved) }
+        </>
+    }
+}

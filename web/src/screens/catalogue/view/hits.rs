@@ -1,0 +1,152 @@
+//! What a search has found, with a preview of the chosen hit.
+
+use lockstep_core::scenario::gallery::Story;
+use yew::prelude::*;
+
+use crate::screens::catalogue::Action;
+use crate::screens::catalogue::entry::Entry;
+use crate::screens::catalogue::hits::{Hits, Listed, count};
+use crate::screens::catalogue::query::Query;
+use crate::screens::catalogue::register::comparisons;
+use crate::screens::catalogue::shelves::Group;
+use crate::screens::catalogue::view::entry::{link, ticked, title};
+use crate::screens::catalogue::view::progress::mark;
+use crate::screens::catalogue::view::{Context, button, follow, logs, no_hits, own_code};
+use crate::screens::catalogue::words::FindWord;
+use crate::screens::exercise;
+use crate::shared::run::stories;
+use crate::shared::ui::Page;
+use crate::shared::words::stories::shows_bug;
+
+pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> Html {
+    let Context { find, page, .. } = context;
+    let (Hits { query, best, mentions, bugs, .. }, language) = (&find.hits, page.language);
+    if find.hits.count_with_links() == 0 {
+        return no_hits::no_hits(context, text);
+    }
+    let fold = |listed: &Listed, summary: String| {
+        html! {
+            if !listed.is_empty() {
+                <details><summary>{ summary }</summary>{ groups(context, listed) }</details>
+            }
+        }
+    };
+    html! {
+        <div class="results">
+            <div class="hit-list">
+                { own_code::hit(query, page) }
+                { groups(context, best) }
+                { logs::hit(query, page) }
+                { others(context) }
+                { fold(mentions, language.more_mentions(count(mentions))) }
+                { fold(bugs, language.planted_bugs(count(bugs))) }
+            </div>
+            if let Some(chosen) = find.chosen {
+                { preview(chosen, page, picture) }
+            }
+        </div>
+    }
+}
+
+/// Draws the comparisons, exercises and challenges that were found, each kind under its heading.
+fn others(context: &Context<'_>) -> Html {
+    let Context { find, page, .. } = context;
+    let language = page.language;
+    let heading = |entry: &Entry| match entry {
+        Entry::Comparison(_) => language.translate(comparisons::NAME),
+        Entry::Challenge(_) => language.find(FindWord::Challenges),
+        Entry::Exercise(_) | Entry::Story(_) => exercise::list::heading(language),
+    };
+    let line = |entry: &Entry| {
+        let content = html! {
+            <>
+                <b>{ title(*entry, &find.progress, language) }</b>
+                <small>{ marked(&entry.task(language), &find.hits.query) }</small>
+            </>
+        };
+        ticked(context, *entry, link(*entry, "found-other", page, content))
+    };
+    let section = |entries: &[Entry]| {
+        let heading = heading(&entries[0]);
+        html! {
+            <section key={heading}>
+                <h3>{ heading }</h3>
+                <ul>{ for entries.iter().map(line) }</ul>
+            </section>
+        }
+    };
+    let kinds = find.hits.others.chunk_by(|one, next| heading(one) == heading(next));
+    html! { <div class="found-others">{ for kinds.map(section) }</div> }
+}
+
+fn groups(context: &Context<'_>, listed: &Listed) -> Html {
+    let (query, language) = (&context.find.hits.query, context.page.language);
+    let section = |(group, stories): &(Group, Vec<Story>)| {
+        let heading = language.heading(*group);
+        let terms = group.topic().map_or("", |topic| language.translate(topic.terms));
+        let hit = |story: &Story| hit(context, *group, *story);
+        html! {
+            <section key={heading.clone()}>
+                <h3>{ marked(&heading, query) }{ " " }<small>{ marked(terms, query) }</small></h3>
+                <ul>{ for stories.iter().map(hit) }</ul>
+            </section>
+        }
+    };
+    html! { <div>{ for listed.iter().map(section) }</div> }
+}
+
+/// Draws a story's question and its terms. Its sentences are never shown: they tell the answer.
+pub(super) fn hit(context: &Context<'_>, group: Group, story: Story) -> Html {
+    let Context { find, page, .. } = context;
+    let (query, language) = (&find.hits.query, page.language);
+    let is_chosen = find.chosen == Some(story);
+    // Not on entering: a list that changes under a resting pointer would choose by itself.
+    let onpointermove = (!is_chosen).then(|| page.on::<PointerEvent>(Action::Choose(story)));
+    let link = html! {
+        <a
+            id={story.name()}
+            class={classes!("found-story", is_chosen.then_some("chosen-story"))}
+            href={format!("#{}", Entry::Story(story).fragment())}
+            onclick={follow(page, Action::Play(story))}
+            onfocus={page.on::<FocusEvent>(Action::Choose(story))}
+            {onpointermove}
+        >
+            <b>
+                { marked(&language.story_question(story), query) }
+                { mark(&find.progress, story, language) }
+            </b>
+            <small>{ marked(language.translate(group.terms_of(story)), query) }</small>
+        </a>
+    };
+    ticked(context, Entry::Story(story), link)
+}
+
+/// A text in which the words that were searched for are marked.
+fn marked(text: &str, query: &Query) -> Html {
+    let part = |(part, is_marked): (String, bool)| match is_marked {
+        true => html! { <mark>{ part }</mark> },
+        false => part.into(),
+    };
+    query.marked(text).into_iter().map(part).collect()
+}
+
+fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {
+    let language = page.language;
+    let mut steps = stories::scenario(story).notes();
+    steps.retain(|step| step.branch == 0);
+    let guesses = steps.iter().filter(|step| step.ask.is_some()).count();
+    let title = if shows_bug(story) { String::new() } else { language.story(story) };
+    html! {
+        <section class="preview" aria-label={language.find(FindWord::Preview)}>
+            <p class="preview-title">{ title }</p>
+            <h3>{ language.story_question(story) }</h3>
+            <div class="preview-picture" inert=true>{ picture.unwrap_or_default() }</div>
+            <div class="preview-ways">
+                { button(page, "primary", FindWord::Play, Action::Play(story)) }
+                { button(page, "button", FindWord::PrintHandout, Action::PrintHandout(story)) }
+                { button(page, "button", FindWord::CopyLink, Action::CopyLink(story)) }
+                <p>{ language.extent(steps.len(), guesses) }</p>
+            </div>
+        </section>
+    }
+}

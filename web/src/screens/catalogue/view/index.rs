@@ -1,0 +1,109 @@
+//! The catalogue's index, which follows the scroll: a column at a desk, and a menu on a phone.
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::screens::catalogue::view::section::Section;
+use crate::screens::catalogue::view::{follow, item};
+use crate::screens::catalogue::words::FindWord;
+use crate::screens::catalogue::{Action, BODY, Shown};
+use crate::screens::tour;
+use crate::shared::ui::Page;
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::icons::{icon, paths};
+
+/// A section is the current one from this distance below the top of the scrolling column.
+const READING_LINE_PX: f64 = 80.0;
+/// A sheet of paper with lines.
+const SHEET: &str = "M4 2h8l4 4v12H4zm1.6 1.6v12.8h8.8V7H11V3.6zM7 9.5h6V11H7zm0 3h6V14H7z";
+
+/// The properties of [`Index`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) page: Page<Action>,
+    pub(super) tour: tour::view::Entry,
+}
+
+/// Draws the index. It holds the current section itself, so that scrolling does not redraw the
+/// catalogue.
+#[component]
+pub(super) fn Index(Props { page, tour }: &Props) -> Html {
+    let current = use_state_eq(|| Section::all().next());
+    use_effect_with((), {
+        let current = current.setter();
+        move |()| {
+            let listener = element(BODY).map(|column| {
+                let target = column.clone();
+                EventListener::new(&target, "scroll", move |_| current.set(read_in(&column)))
+            });
+            move || drop(listener)
+        }
+    });
+    let language = page.language;
+    let section = |section: Section| {
+        let is_current = (*current == Some(section)).then_some("true");
+        let button = html! {
+            <button aria-current={is_current} onclick={move |_| reveal(section)}>
+                { section.emblem() }
+                { section.name(language) }
+            </button>
+        };
+        item(&section.id(), button)
+    };
+    let lists = html! {
+        <>
+            <ul>{ for Section::all().map(section) }</ul>
+            { other_ways(page, tour) }
+        </>
+    };
+    let name = language.find(FindWord::Contents);
+    let label = current.map(|it| html! { <span>{ it.name(language) }</span> }).unwrap_or_default();
+    html! {
+        <nav class="finder-index" aria-label={name}>
+            <div class="index-column">{ lists.clone() }</div>
+            <Dropdown class="index-menu" {label}>{ lists }</Dropdown>
+        </nav>
+    }
+}
+
+/// Draws the ways that lead out of the catalogue.
+fn other_ways(page: &Page<Action>, tour: &tour::view::Entry) -> Html {
+    let button = |picture, text: &str, action| {
+        let onclick = page.on::<MouseEvent>(action);
+        html! { <li><button {onclick}>{ icon(picture) }{ text }</button></li> }
+    };
+    let link = |picture, word, shown: Shown| {
+        let (href, onclick) = (format!("#{}", shown.fragment()), follow(page, Action::Show(shown)));
+        html! { <li><a {href} {onclick}>{ icon(picture) }{ page.language.find(word) }</a></li> }
+    };
+    html! {
+        <ul>
+            { button(paths::TOUR, &tour.title, Action::Play(tour.story)) }
+            { link(paths::LIST, FindWord::ForCourse, Shown::Course) }
+            { link(SHEET, FindWord::Logs, Shown::Logs) }
+            { button(paths::PLUS, page.language.find(FindWord::Write), Action::Write) }
+        </ul>
+    }
+}
+
+fn element(id: &str) -> Option<Element> {
+    web_sys::window()?.document()?.get_element_by_id(id)
+}
+
+/// Returns the section at the top of the scrolling column.
+fn read_in(column: &Element) -> Option<Section> {
+    let line_px = column.get_bounding_client_rect().top() + READING_LINE_PX;
+    let ends_below = |it: Element| it.get_bounding_client_rect().bottom() > line_px;
+    Section::all().find(|section| element(&section.id()).is_some_and(ends_below))
+}
+
+/// Scrolls a section to the top, and gives it the focus.
+fn reveal(section: Section) {
+    if let Some(element) = element(&section.id()) {
+        // Fails only for an element that cannot have the focus.
+        let _ = element.unchecked_ref::<HtmlElement>().focus();
+        element.scroll_into_view();
+    }
+}

@@ -1,0 +1,167 @@
+//! What is drawn in place of a story while one is looked for: the search field, and below it the
+//! `overview` with its `index`, or the `hits`. The `course` and the list of `exercises` have the
+//! same frame.
+//!
+//! Whatever leads somewhere is a link with that place's address, so it can be opened in another
+//! tab, and works in a page that was saved as PDF.
+
+mod course;
+mod entry;
+mod exercises;
+mod hits;
+mod index;
+mod logs;
+mod no_hits;
+mod overview;
+mod own_code;
+pub(crate) mod progress;
+mod section;
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::screens::catalogue::view::index::Index;
+use crate::screens::catalogue::words::FindWord;
+use crate::screens::catalogue::{Action, BODY, FIELD, Find, LONGEST_SEARCH, Shown};
+use crate::screens::list::view::Picker;
+use crate::screens::tour;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, icon_button, paths};
+
+const MAGNIFIER: &str = "M8.5 2.5a6 6 0 1 0 3.5 10.9l4.2 4.2 1.4-1.4-4.2-4.2A6 6 0 0 0 8.5 2.5z\
+                         m0 1.9a4.1 4.1 0 1 1 0 8.2 4.1 4.1 0 0 1 0-8.2z";
+
+/// What other features add.
+#[derive(Debug)]
+pub(crate) struct Additions<'a> {
+    /// The way into the tour.
+    pub(crate) tour: tour::view::Entry,
+    /// The picture of the chosen hit, once it is there.
+    pub(crate) picture: Option<Html>,
+    /// The controls of "My list".
+    pub(crate) picker: Picker<'a>,
+    /// What the page has to say.
+    pub(crate) notice: Html,
+    /// The page's own address, for paper.
+    pub(crate) address: String,
+}
+
+/// The state and the controls that a list of entries is drawn with.
+struct Context<'a> {
+    find: &'a Find,
+    page: &'a Page<Action>,
+    picker: Picker<'a>,
+}
+
+/// Draws the view that is shown.
+pub(crate) fn finder(
+    find: &Find,
+    shown: &Shown,
+    page: &Page<Action>,
+    added: Additions<'_>,
+) -> Html {
+    let Additions { tour, picture, picker, notice, address } = added;
+    let context = Context { find, page, picker };
+    let (head, body) = match shown {
+        Shown::Overview => (head(find, "", page), overview::overview(&context)),
+        Shown::Search(text) => (head(find, text, page), hits::hits(&context, text, picture)),
+        Shown::Course => (course::head(&context), course::table(&context)),
+        Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
+        // Other features draw these.
+        Shown::Practice | Shown::Marking | Shown::Comparison(_) | Shown::Logs | Shown::List(_) => {
+            (Html::default(), Html::default())
+        }
+    };
+    let is_overview = *shown == Shown::Overview;
+    html! {
+        <main class={classes!("finder", is_overview.then_some("catalogue"))}>
+            <p class="printed own-address">{ page.language.opened_at(&address) }</p>
+            { head }
+            if is_overview {
+                <Index page={page.clone()} {tour} />
+            }
+            <div class="finder-body">
+                // Its key makes each view begin at its top.
+                <div key={shown.fragment()} id={BODY} tabindex="-1">{ body }</div>
+            </div>
+            if *shown != Shown::Exercises {
+                { context.picker.panel() }
+            }
+            { notice }
+        </main>
+    }
+}
+
+/// The search field. It is the same element in overview and search, so that it keeps the focus.
+fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::Type(event.target_unchecked_into::<HtmlInputElement>().value())
+    });
+    let onsubmit = page.dispatch.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        Action::PlayChosen
+    });
+    let clear = language.find(FindWord::Clear);
+    let is_typed = !text.is_empty();
+    let found = if is_typed { language.found(find.hits.count_with_links()) } else { String::new() };
+    html! {
+        <div class="finder-head search-head">
+            <h2><label for={FIELD}>{ language.find(FindWord::Ask) }</label></h2>
+            <div class="finder-field">
+                <form role="search" {onsubmit}>
+                    { icon(MAGNIFIER) }
+                    <input
+                        id={FIELD}
+                        type="text"
+                        inputmode="search"
+                        enterkeyhint="go"
+                        autocomplete="off"
+                        autocapitalize="none"
+                        spellcheck="false"
+                        maxlength={LONGEST_SEARCH.to_string()}
+                        placeholder={language.find(FindWord::Examples)}
+                        value={text.to_owned()}
+                        {oninput}
+                    />
+                </form>
+                <span class="finder-count" role="status">{ found }</span>
+                if is_typed {
+                    { icon_button(page, clear, paths::CLOSE, Action::Leave) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// A plain click does something in this page; one with a modifier key is left to the browser.
+fn follow(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            dispatch.emit(action.clone());
+        }
+    })
+}
+
+/// A link to another view.
+fn to_view(page: &Page<Action>, class: &'static str, shown: Shown, content: Html) -> Html {
+    let href = format!("#{}", shown.fragment());
+    html! { <a {class} {href} onclick={follow(page, Action::Show(shown))}>{ content }</a> }
+}
+
+/// A link to the search for a text.
+fn to_search(page: &Page<Action>, class: &'static str, text: &str) -> Html {
+    to_view(page, class, Shown::search(text), text.into())
+}
+
+fn button(page: &Page<Action>, class: &'static str, word: FindWord, action: Action) -> Html {
+    let onclick = page.on::<MouseEvent>(action);
+    html! { <button {class} {onclick}>{ page.language.find(word) }</button> }
+}
+
+/// An item of a list.
+fn item(key: &str, content: Html) -> Html {
+    html! { <li {key}>{ content }</li> }
+}

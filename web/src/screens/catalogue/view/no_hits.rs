@@ -1,0 +1,66 @@
+//! The answer to a search without results: the subject is absent, or other searches may help.
+
+use lockstep_core::scenario::gallery::Story;
+use yew::prelude::*;
+
+use crate::screens::catalogue::absent::Absent;
+use crate::screens::catalogue::hints::hints;
+use crate::screens::catalogue::hits::nearest;
+use crate::screens::catalogue::shelves::Group;
+use crate::screens::catalogue::view::hits::hit;
+use crate::screens::catalogue::view::{Context, item, to_search, to_view};
+use crate::screens::catalogue::words::FindWord;
+use crate::screens::catalogue::{Action, Shown};
+use crate::shared::ui::Page;
+
+pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
+    let Context { find, page, .. } = context;
+    let (answer, stories) = match find.hits.absent {
+        Some(subject) => (absent(subject, page), grouped(subject.nearest)),
+        None => (no_match(text, page), nearest(page.language, text)),
+    };
+    let near = |(group, story)| hit(context, group, story);
+    let browse = page.language.find(FindWord::Browse);
+    html! {
+        <div class="no-hits">
+            { answer }
+            if !stories.is_empty() {
+                <h4>{ page.language.find(FindWord::Nearest) }</h4>
+                <ul class="nearest">{ for stories.into_iter().map(near) }</ul>
+            }
+            { to_view(page, "button", Shown::Overview, browse.into()) }
+        </div>
+    }
+}
+
+/// Pairs each story with its group.
+fn grouped(stories: &[Story]) -> Vec<(Group, Story)> {
+    let group = |story: &Story| Group::all().find(|group| group.stories().contains(story));
+    stories.iter().filter_map(|story| Some((group(story)?, *story))).collect()
+}
+
+fn absent(subject: &Absent, page: &Page<Action>) -> Html {
+    let language = page.language;
+    html! {
+        <>
+            <h3>{ language.lacks(language.translate(subject.name)) }</h3>
+            <p class="difference">{ language.translate(subject.difference) }</p>
+        </>
+    }
+}
+
+fn no_match(text: &str, page: &Page<Action>) -> Html {
+    let hints = hints(page.language, text);
+    let hint = |hint: &String| item(hint, to_search(page, "button strong", hint));
+    html! {
+        <>
+            <h3>{ page.language.nothing_on(text.trim()) }</h3>
+            if !hints.is_empty() {
+                <div class="other-searches">
+                    <p>{ page.language.find(FindWord::TryInstead) }</p>
+                    <ul>{ for hints.iter().map(hint) }</ul>
+                </div>
+            }
+        </>
+    }
+}

@@ -1,0 +1,250 @@
+//! The texts of the story finder. Topics and their terms are in the registry.
+
+use lockstep_core::lab::Lab;
+
+use crate::screens::catalogue::progress::Score;
+use crate::screens::catalogue::register::INCIDENTS;
+use crate::screens::catalogue::shelves::Group;
+use crate::screens::paper::words::PaperWord;
+use crate::shared::words::{Language, Text, plural, say, sentences, tr};
+use crate::tools::saved::link::is_local;
+
+/// A fixed text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum FindWord {
+    /// The label of the search field.
+    Ask,
+    /// What stands in it while it is empty.
+    Examples,
+    /// A button that empties it.
+    Clear,
+    /// The search that lists every story.
+    All,
+    /// The name of the catalogue's index.
+    Contents,
+    /// The heading of the code lab's challenges.
+    Challenges,
+    /// Below the heading of the comparisons.
+    Compared,
+    /// A link to the view of logs.
+    Logs,
+    /// Above the stories that are nearest to an absent subject.
+    Nearest,
+    /// A link to the course.
+    ForCourse,
+    /// Beside the heading of incidents.
+    Reports,
+    /// A button: the story is told.
+    Play,
+    /// A button: its link is copied.
+    CopyLink,
+    /// A button: the course is copied.
+    CopyLinks,
+    /// A button: the page is printed.
+    Print,
+    /// A button: the story is printed.
+    PrintHandout,
+    /// The name of the pane that shows the chosen hit.
+    Preview,
+    /// Before other searches.
+    TryInstead,
+    /// A link to the catalogue, where nothing was found.
+    Browse,
+    /// The heading of the course.
+    Course,
+    /// Above the course.
+    WeekIsList,
+    /// The heading of a column.
+    Week,
+    /// The same.
+    Topic,
+    /// The same.
+    Questions,
+    /// Below the course.
+    Books,
+    /// A button: the editor opens on an empty run.
+    Write,
+    /// Before the reader's progress, once every part of the tour was seen.
+    TourFinished,
+    /// A button: the reader's progress is forgotten.
+    Forget,
+}
+
+impl Language {
+    pub(super) fn find(self, word: FindWord) -> &'static str {
+        match word {
+            FindWord::Ask => tr!(self, "What do you want to see?"),
+            FindWord::Examples => {
+                // Translators: Each example must find a story in your language.
+                tr!(self, "Search: deadlock, twice, split brain …")
+            }
+            FindWord::Clear => tr!(self, "Clear the search"),
+            FindWord::All => tr!(self, "All stories"),
+            FindWord::Contents => {
+                tr!(self, "Contents", context = "table of contents")
+            }
+            FindWord::Challenges => tr!(self, "Challenges"),
+            FindWord::Compared => tr!(self, "The same faults under Raft, Multi-Paxos and PBFT"),
+            FindWord::Logs => tr!(self, "Open your own logs"),
+            FindWord::Nearest => tr!(self, "Nearest in Lockstep"),
+            FindWord::ForCourse => tr!(self, "For a course"),
+            FindWord::Reports => {
+                tr!(self, "Simulated from public reports, with what would have helped")
+            }
+            FindWord::Play => tr!(self, "Play", context = "start a story"),
+            FindWord::CopyLink => tr!(self, "Copy link"),
+            FindWord::CopyLinks => tr!(self, "Copy all links"),
+            FindWord::Print => self.paper(PaperWord::Print),
+            FindWord::PrintHandout => self.paper(PaperWord::PrintHandout),
+            FindWord::Preview => tr!(self, "Preview"),
+            FindWord::TryInstead => tr!(self, "Try instead:"),
+            FindWord::Browse => tr!(self, "Browse all stories"),
+            FindWord::Course => {
+                tr!(self, "A course in distributed systems")
+            }
+            FindWord::Write => tr!(self, "New story"),
+            FindWord::TourFinished => {
+                tr!(self, "✓ You have finished the tour.")
+            }
+            FindWord::Forget => tr!(self, "Clear my progress"),
+            FindWord::WeekIsList => tr!(
+                self,
+                "Each week is a list to start from. Change it as you like, and hand out one link.",
+            ),
+            FindWord::Week => tr!(self, "Week", context = "of a course"),
+            FindWord::Topic => tr!(self, "Topic"),
+            FindWord::Questions => tr!(self, "Stories"),
+            FindWord::Books => {
+                tr!(self, "The numbers are each week's chapters and sections in these books:")
+            }
+        }
+    }
+
+    /// The name of a group: the search that lists it.
+    pub(super) fn group(self, group: Group) -> String {
+        match group {
+            Group::Topic(_, topic) => self.translate(topic.name).to_owned(),
+            Group::Incidents => self.translate(INCIDENTS.name).to_owned(),
+            Group::Lab(lab) => self.lab_subject(lab).to_owned(),
+            Group::Bugs(lab) => {
+                let lab = self.lab(lab);
+                say!(self, "{lab}: planted bugs")
+            }
+        }
+    }
+
+    /// What stands above the stories of a group.
+    pub(super) fn heading(self, group: Group) -> String {
+        match group {
+            Group::Topic(lab, topic) => self.topic_heading(lab, topic.name),
+            Group::Incidents | Group::Bugs(_) | Group::Lab(_) => self.group(group),
+        }
+    }
+
+    /// Names a topic together with its lab.
+    pub(super) fn topic_heading(self, lab: Lab, topic: Text) -> String {
+        let (lab, topic) = (self.lab(lab), self.translate(topic));
+        say!(self, "{lab}: {topic}")
+    }
+
+    /// Says how many results a search shows at once.
+    pub(super) fn found(self, results: usize) -> String {
+        match results {
+            0 => tr!(self, "No results").to_owned(),
+            _ => plural!(self, results, "{results} result", "{results} results"),
+        }
+    }
+
+    /// Says that no story covers a subject.
+    pub(super) fn lacks(self, subject: &str) -> String {
+        say!(self, "Lockstep does not cover {subject}.")
+    }
+
+    pub(super) fn nothing_on(self, text: &str) -> String {
+        say!(self, "No exact match for “{text}”.")
+    }
+
+    pub(super) fn more_mentions(self, stories: usize) -> String {
+        plural!(
+            self,
+            stories,
+            "{stories} other story mentions it",
+            "{stories} other stories mention it"
+        )
+    }
+
+    pub(super) fn planted_bugs(self, bugs: usize) -> String {
+        plural!(self, bugs, "{bugs} planted bug", "{bugs} planted bugs")
+    }
+
+    /// On paper: how the short links below the questions are used.
+    pub(super) fn opened_at(self, address: &str) -> String {
+        if is_local(address) {
+            return say!(
+                self,
+                "To play a story, open Lockstep's address followed by the text below its question. \
+                 This copy's address, {address}, works only on the computer that serves it.",
+            );
+        }
+        say!(self, "To play a story, open {address} followed by the text below its question.")
+    }
+
+    /// Names a week of the course as a list.
+    pub(super) fn week(self, number: usize, name: &str) -> String {
+        say!(self, "Week {number}: {name}")
+    }
+
+    pub(super) fn and_more(self, stories: usize) -> String {
+        say!(self, "and {stories} more")
+    }
+
+    /// Says briefly whether a story was seen, and how the guesses in it went.
+    pub(super) fn seen_mark(self, Score { seen, guesses, right }: Score) -> String {
+        let state = if seen > 0 {
+            tr!(self, "✓ seen", context = "mark of a story in the catalogue")
+        } else {
+            tr!(self, "started", context = "a story was begun")
+        };
+        match guesses {
+            0 => state.to_owned(),
+            // Translators: {state} is "✓ seen" or "started". The numbers count guesses.
+            _ => say!(self, "{state}, {right} of {guesses} right"),
+        }
+    }
+
+    /// Says how many of `all` stories were seen, and how the guesses went.
+    pub(super) fn seen_stories(self, score: Score, all: usize) -> String {
+        let seen = score.seen;
+        let result = say!(self, "You have seen {seen} of {all} stories.");
+        sentences([result, self.right_guesses(score)])
+    }
+
+    /// Says how many of the tour's `parts` were seen, and how the guesses went.
+    pub(super) fn tour_result(self, score: Score, parts: usize) -> String {
+        let seen = score.seen;
+        let result = if seen == parts {
+            self.find(FindWord::TourFinished).to_owned()
+        } else {
+            say!(self, "The tour ends here. You have seen {seen} of its {parts} parts.")
+        };
+        sentences([result, self.right_guesses(score)])
+    }
+
+    /// Says how the guesses went. Returns an empty text if there was no guess.
+    fn right_guesses(self, Score { guesses, right, .. }: Score) -> String {
+        match guesses {
+            0 => String::new(),
+            _ => say!(self, "Right guesses: {right} of {guesses}."),
+        }
+    }
+
+    /// How long a story is, and how often its reader is asked to guess.
+    pub(super) fn extent(self, steps: usize, guesses: usize) -> String {
+        let steps = plural!(self, steps, "{steps} step", "{steps} steps");
+        if guesses == 0 {
+            return steps;
+        }
+        // Translators: {steps} is a phrase such as "5 steps".
+        plural!(self, guesses, "{steps}, {guesses} guess", "{steps}, {guesses} guesses")
+    }
+}

@@ -1,0 +1,122 @@
+//! The challenges as the rest of the page names them: their titles, addresses and cards.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::labs::code::Challenge;
+use yew::prelude::*;
+
+use crate::screens::exercise::list::tick;
+use crate::shared::words::{Language, Text, text, tr, words};
+
+/// The fragment of the editor's address. A challenge's own adds `=` and its name.
+pub(crate) const ADDRESS: &str = "write";
+
+/// A pair of angle brackets with a slash.
+pub(crate) const ICON: &str = "M5.6 5 .6 10l5 5 1.2-1.2L3 10l3.8-3.8zM14.4 5l-1.2 1.2L17 10\
+                               l-3.8 3.8 1.2 1.2 5-5zM10.9 3 7.5 16.6l1.6.4 3.4-13.6z";
+
+/// The words by which a search finds the editor.
+pub(crate) const TERMS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "write your own, implement implementation, test my code, coding, program, programming, \
+         JavaScript JS editor, challenge, Maelstrom, Glomers",
+        context = "search terms"
+    );
+
+/// The words that a search may have besides.
+pub(crate) const SUBJECTS: Text =
+    // Translators: Search terms, separated by commas. Add or drop any.
+    text!(
+        "Raft, Paxos, consensus, protocol, node, echo, broadcast, election, leader, register, \
+         store",
+        context = "search terms"
+    );
+
+/// Lists the challenges in the page's order, which ends with the blank one.
+pub(crate) fn in_order() -> impl Iterator<Item = Challenge> {
+    Challenge::ALL.into_iter().skip(1).chain([Challenge::Blank])
+}
+
+/// Returns the name after the [`ADDRESS`] in a link, which is empty if there is none. Returns
+/// `None` if the link leads elsewhere.
+pub(crate) fn name_in(link: &str) -> Option<&str> {
+    let rest = link.rsplit('#').next()?.strip_prefix(ADDRESS)?;
+    if rest.is_empty() { Some(rest) } else { rest.strip_prefix('=') }
+}
+
+/// Tells whether a file's name is that of a program.
+pub(crate) fn is_program(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, ending)| ["js", "mjs", "JS"].contains(&ending))
+}
+
+/// Returns the name under which the reader's progress records a pass.
+pub(crate) fn record(challenge: Challenge) -> String {
+    format!("{ADDRESS}-{}", challenge.name())
+}
+
+/// Returns the name of the feature, and a line about it.
+pub(crate) fn door(language: Language) -> [&'static str; 2] {
+    [tr!(language, "Write your own"), tr!(language, "Code it, then test it")]
+}
+
+/// Returns the title of a challenge.
+pub(crate) fn title(challenge: Challenge, language: Language) -> &'static str {
+    match challenge {
+        Challenge::Blank => {
+            tr!(language, "Blank", context = "challenge without a task")
+        }
+        _ => words(Lab::Code).term(language, challenge.name()),
+    }
+}
+
+/// Returns the goal of a challenge in one line.
+pub(crate) fn goal(challenge: Challenge, language: Language) -> &'static str {
+    match challenge {
+        Challenge::Blank => {
+            tr!(language, "Write any protocol, and assert its rules.")
+        }
+        Challenge::Echo => tr!(language, "Answer every request, though messages get lost."),
+        Challenge::ExactlyOnce => {
+            tr!(language, "Count each request once, however often it comes.")
+        }
+        Challenge::Broadcast => tr!(language, "Deliver every value on every living node."),
+        Challenge::CausalOrder => tr!(language, "Never deliver an answer before its question."),
+        Challenge::Register => {
+            tr!(language, "Always read the latest write.")
+        }
+        Challenge::Election => tr!(language, "Elect a leader, and never two in one term."),
+        Challenge::Decision => {
+            tr!(language, "Agree on one value, for good.")
+        }
+        Challenge::RaftStore => {
+            tr!(language, "Replicate a key-value store with Raft.")
+        }
+    }
+}
+
+/// Draws a card for each challenge.
+pub(crate) fn cards(language: Language, is_solved: &dyn Fn(&str) -> bool) -> Html {
+    let card = |challenge: Challenge| {
+        let ticked = tick(is_solved(&record(challenge)), language);
+        html! {
+            <li key={challenge.name()}>
+                <a class="exercise-card" href={format!("#{ADDRESS}={}", challenge.name())}>
+                    <b>{ title(challenge, language) }{ ticked }</b>
+                    <span>{ goal(challenge, language) }</span>
+                </a>
+            </li>
+        }
+    };
+    html! {
+        <section class="exercise-list challenge-list">
+            <h3>{ door(language)[0] }</h3>
+            <p>
+                { tr!(
+                    language,
+                    "Implement a node in JavaScript. Test finds a run that breaks it.",
+                ) }
+            </p>
+            <ul class="exercise-cards">{ for in_order().map(card) }</ul>
+        </section>
+    }
+}

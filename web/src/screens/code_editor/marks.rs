@@ -1,0 +1,70 @@
+//! Finds the lines of the editor that the run is about.
+
+use lockstep_core::labs::code::{Finding, LINE_FIELD, Picture, ServerPicture};
+use lockstep_core::sim::process::NodeId;
+
+use crate::player::timeline::Timeline;
+use crate::screens::code_editor::Writing;
+use crate::shared::run::{Run, Selection};
+
+/// The marked lines, counted from 1.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Marks {
+    pub(super) handler: Option<Handler>,
+    /// The lines at which that handler sent messages.
+    pub(super) sent: Vec<u32>,
+    /// The line that sent the selected message.
+    pub(super) selected: Option<u32>,
+    /// The line at which a node has stopped, with the finding.
+    pub(super) error: Option<(u32, Finding)>,
+}
+
+/// The handler that the selected node, or else any node, has run last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Handler {
+    pub(super) node: NodeId,
+    pub(super) line: u32,
+    /// Whether it ran in the step at the cursor.
+    pub(super) is_current: bool,
+}
+
+impl Marks {
+    /// Finds the marks. The lines of a run with other code would be the wrong ones.
+    pub(super) fn of(writing: &Writing, run: &Run, timeline: &Timeline) -> Self {
+        let picture = run.scene.view.picture::<Picture>().filter(|_| writing.is_text_of(run));
+        let Some(picture) = picture else {
+            return Self {
+                error: writing.start_failure.clone().and_then(error),
+                ..Self::default()
+            };
+        };
+        let is_selected = |it: &&ServerPicture| run.selection == Some(Selection::Node(it.node));
+        let server = picture.servers.iter().find(is_selected).or_else(|| picture.latest());
+        let handler = server.filter(|it| it.activity.line > 0).map(|it| Handler {
+            node: it.node,
+            line: it.activity.line,
+            is_current: it.activity.step == run.scene.steps(),
+        });
+        let sent = server.iter().flat_map(|it| &it.activity.sent).map(|(_, message)| message.line);
+        let mut sent: Vec<u32> = sent.collect();
+        sent.dedup();
+        Self {
+            handler,
+            sent,
+            selected: selected_line(run, timeline),
+            error: picture.findings.iter().cloned().find_map(error),
+        }
+    }
+}
+
+fn error(finding: Finding) -> Option<(u32, Finding)> {
+    let Finding::Halted { halt, .. } = &finding else { return None };
+    Some((halt.line?, finding))
+}
+
+fn selected_line(run: &Run, timeline: &Timeline) -> Option<u32> {
+    let Some(Selection::Message(id)) = run.selection else { return None };
+    let gone = || timeline.gone.clone().filter(|(arrow, _)| arrow.id == id).map(|(_, it)| it);
+    let fields = run.session.message_fields(id).or_else(gone)?;
+    fields.iter().find(|(name, _)| *name == LINE_FIELD)?.1.parse().ok()
+}

@@ -1,0 +1,116 @@
+//! Deals the runs of a test to web workers.
+//!
+//! The earlier failures come first, and then the seeds in small batches. Replies come in any order,
+//! so a failure counts only once all lower seeds have passed. The result is then the same on every
+//! machine, and on the command line.
+
+use std::ops::Range;
+
+use lockstep_core::labs::code::Challenge;
+
+use crate::shared::worker::test::{Found, Job, Reply, Subject, Tally, Work};
+
+/// The number of seeds in one job.
+const BATCH: u64 = 3;
+/// The most jobs at a time. Each of four web workers has one to do and one waiting.
+const MAX_JOBS: usize = 8;
+
+/// A test in progress.
+#[derive(Debug)]
+pub(super) struct Test {
+    number: u64,
+    pub(super) challenge: Challenge,
+    pub(super) source: String,
+    /// The seeds that have not been dealt.
+    seeds: Range<u64>,
+    /// The work that has been dealt and is not done.
+    open: Vec<Work>,
+    /// The runs that have passed.
+    pub(super) tally: Tally,
+    /// The failure with the lowest seed so far.
+    pub(super) found: Option<Found>,
+}
+
+/// The state of a test after a reply.
+#[derive(Debug)]
+pub(super) enum Progress {
+    /// It goes on, with these new jobs.
+    Going(Vec<Job>),
+    Passed,
+    /// The failure has been shrunk to this run.
+    Shrunk(Found),
+}
+
+impl Test {
+    /// Creates a test of the seeds that follow those of `tally`.
+    pub(super) const fn new(
+        number: u64,
+        challenge: Challenge,
+        source: String,
+        tally: Tally,
+        runs: u64,
+    ) -> Self {
+        let seeds = tally.seeds..tally.seeds + runs;
+        Self { number, challenge, source, seeds, open: Vec::new(), tally, found: None }
+    }
+
+    /// Returns the first jobs. `failures` are the links of the runs to try first.
+    pub(super) fn begin(&mut self, failures: &[String]) -> Vec<Job> {
+        if failures.is_empty() {
+            return self.deal();
+        }
+        vec![self.job(Work::Try(failures.iter().cloned().map(Subject::Earlier).collect()))]
+    }
+
+    /// Returns the number of seeds at the end of the test.
+    pub(super) const fn all_seeds(&self) -> u64 {
+        self.seeds.end
+    }
+
+    /// Tells whether it waits for a job.
+    pub(super) fn awaits(&self, job: &Job) -> bool {
+        job.test == self.number && self.open.contains(&job.work)
+    }
+
+    /// Tells whether its failure is being shrunk.
+    pub(super) fn is_shrinking(&self) -> bool {
+        matches!(self.open[..], [Work::Shrink(_)])
+    }
+
+    /// Records the reply to a job that it [awaits](Self::awaits).
+    pub(super) fn record(&mut self, work: &Work, Reply { tally, found }: Reply) -> Progress {
+        self.open.retain(|other| other != work);
+        if let (Work::Shrink(_), Some(found)) = (work, &found) {
+            return Progress::Shrunk(found.clone());
+        }
+        self.tally += tally;
+        let failures = self.found.take().into_iter().chain(found);
+        self.found = failures.min_by_key(|found| found.subject.seed());
+        let Some(subject) = self.found.as_ref().map(|found| found.subject.clone()) else {
+            let jobs = self.deal();
+            return if self.open.is_empty() { Progress::Passed } else { Progress::Going(jobs) };
+        };
+        let is_lower = |other: &Subject| other.seed() < subject.seed();
+        self.open.retain(|work| matches!(work, Work::Try(runs) if runs.iter().any(is_lower)));
+        let shrink = self.open.is_empty().then(|| self.job(Work::Shrink(subject)));
+        Progress::Going(shrink.into_iter().collect())
+    }
+
+    fn deal(&mut self) -> Vec<Job> {
+        // Most code fails at once, so one batch comes before the others.
+        let max_jobs = if self.tally.seeds == 0 { 1 } else { MAX_JOBS };
+        let mut jobs = Vec::new();
+        while self.open.len() < max_jobs && !self.seeds.is_empty() {
+            let batch = self.seeds.start..self.seeds.end.min(self.seeds.start + BATCH);
+            self.seeds.start = batch.end;
+            jobs.push(self.job(Work::Try(batch.map(Subject::Seed).collect())));
+        }
+        jobs
+    }
+
+    fn job(&mut self, work: Work) -> Job {
+        self.open.push(work.clone());
+        let (challenge, source) = (self.challenge.name().to_owned(), self.source.clone());
+        Job { test: self.number, challenge, source, work }
+    }
+}

@@ -1,0 +1,332 @@
+//! Applies the editor's actions, and follows the open run.
+
+use lockstep_core::check::Verdict;
+use lockstep_core::lab::Session;
+use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::search::DEFAULT_RUNS;
+use lockstep_core::labs::code::{Challenge, Finding, Picture};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+
+use crate::player::playback::update as playback;
+use crate::screens::code_editor::drafts::Record;
+use crate::screens::code_editor::test::{Progress, Test};
+use crate::screens::code_editor::{
+    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Storage, Task, Writing, hand_in,
+    source_of,
+};
+use crate::shared::run::{Origin, Run};
+use crate::shared::worker::Answer;
+use crate::shared::worker::futures::unpack;
+use crate::shared::worker::test::{Found, Job, Subject, Tally};
+
+/// The number of further runs that a pass offers.
+pub(super) const MORE_RUNS: u64 = 1_000;
+
+/// An edit that removes this many bytes at once keeps the draft as an earlier version.
+const LARGE_CUT_BYTES: usize = 400;
+
+/// Applies an action.
+pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Vec<Request> {
+    match action {
+        Action::Load(_) if writing.storage != Storage::Read => writing.waiting.push(action),
+        Action::Choose(challenge) => return choose(writing, challenge),
+        Action::Edit(text) => return edit(writing, text),
+        Action::Rest => writing.start_failure = start_failure(writing),
+        Action::Load(bytes) => return load(writing, bytes),
+        Action::Reset => return replace(writing, writing.challenge.starter().to_owned()),
+        Action::Restore(index) => {
+            let version = writing.record().earlier.get(index).cloned();
+            return version.map(|text| replace(writing, text)).unwrap_or_default();
+        }
+        Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
+        // The user's own run stays open, since it may be a failure that is being studied.
+        Action::ShowDraft if run.origin == Origin::Own => show(writing, None),
+        Action::ShowDraft => return choose(writing, writing.challenge),
+        Action::Save => {
+            let name = format!("{}.js", writing.challenge.name());
+            return vec![Request::Download(name, writing.text().to_owned())];
+        }
+        Action::CopyLink => return open_and(writing, Request::Share),
+        Action::HandIn(action) => return Vec::from_iter(hand_in::update(writing, action)),
+        Action::Run => {
+            writing.shows_run = true;
+            return open_and(writing, Request::Play);
+        }
+        Action::Test => return begin_test(writing, Tally::default(), DEFAULT_RUNS),
+        Action::TestMore => {
+            // The tally is that of the run's code.
+            return match writing.opened.as_ref().and_then(|opened| opened.outcome.as_ref()) {
+                Some(&Outcome::Passed(tally)) if writing.is_text_of(run) => {
+                    begin_test(writing, tally, MORE_RUNS)
+                }
+                _ => begin_test(writing, Tally::default(), DEFAULT_RUNS),
+            };
+        }
+        Action::Stop => {
+            let found = writing.test.as_mut().and_then(|test| test.found.take());
+            let mut requests = stop_test(writing);
+            requests.extend(found.map(|found| report(writing, found)).unwrap_or_default());
+            return requests;
+        }
+        Action::Done(job, answer) => return hear(writing, &job, answer),
+        Action::GoTo(step) => {
+            run.player.playing = false;
+            playback::set_out(run, Goal::Steps(step));
+        }
+        Action::Replay => {
+            playback::seek(run, 0);
+            return vec![Request::Play];
+        }
+        Action::Toggle(drawer) => {
+            writing.drawer = Some(drawer).filter(|it| writing.drawer != Some(*it))
+        }
+        Action::Console(node) => writing.console = node,
+        Action::ShowRun(shows_run) => writing.shows_run = shows_run,
+        Action::ChangedElsewhere => return vec![Request::Browser(Task::Recall)],
+        Action::Recalled(records) => return recall(writing, run, records),
+        Action::Stored(challenge, stored) => {
+            let record = &mut writing.records[challenge as usize];
+            record.is_unsaved = stored.is_unsaved;
+            record.merge_versions(stored.earlier);
+        }
+        Action::Reopen if writing.is_text_of(run) => {}
+        Action::Reopen => return fault_free(writing).map(Request::Replace).into_iter().collect(),
+        Action::EditorMissed => writing.problem = Some(Problem::NoEditor),
+        Action::LoadEditor => {
+            writing.problem = None;
+            return vec![Request::Browser(Task::LoadEditor)];
+        }
+    }
+    Vec::new()
+}
+
+/// Follows the open run, which is one of `challenge`, after every action.
+pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) -> Vec<Request> {
+    let mut requests = Vec::new();
+    if writing.storage == Storage::Unread {
+        writing.storage = Storage::Asked;
+        requests.extend([Task::Recall, Task::LoadEditor].map(Request::Browser));
+    }
+    if writing.opened.is_none() {
+        requests.extend(enter(writing, challenge));
+        // The page's own runs have the draft, or an earlier version of it.
+        if run.origin != Origin::Own {
+            requests.extend(stop_test(writing));
+            show(writing, Some(source_of(run).to_owned()));
+            (writing.shows_run, writing.drawer) = (true, None);
+        }
+    }
+    let version = (run.session.revision(), run.session.current_branch());
+    writing.opened.take_if(|opened| opened.version != version);
+    let opened = writing.opened.get_or_insert(Opened { version, outcome: None, failure: None });
+    if opened.failure.is_none() && !run.session.is_travelling() {
+        opened.failure = first_failure(run);
+    }
+    requests
+}
+
+/// Shows the result of a test with the run that has just been opened for it.
+pub(crate) fn show_outcome(writing: &mut Writing, run: &Run, outcome: Outcome) {
+    let version = (run.session.revision(), run.session.current_branch());
+    writing.opened = Some(Opened { version, outcome: Some(outcome), failure: None });
+    writing.shows_run = true;
+}
+
+/// Ends the test, if one is in progress.
+pub(crate) fn stop_test(writing: &mut Writing) -> Vec<Request> {
+    writing.test.take().map(|_| Request::Browser(Task::StopWork)).into_iter().collect()
+}
+
+fn first_failure(run: &Run) -> Option<Failure> {
+    let finding = run.scene.view.picture::<Picture>()?.findings.first()?;
+    run.scene.checks.iter().find_map(|report| match &report.verdict {
+        Verdict::Fails(failure) if report.check.name() == finding.check().name() => {
+            Some(Failure { finding: finding.clone(), step: failure.step })
+        }
+        _ => None,
+    })
+}
+
+/// Starts the nodes with the editor's text. Returns the error or the limit that stops one.
+fn start_failure(writing: &Writing) -> Option<Finding> {
+    let session = Session::open(&writing.challenge.config(writing.program()?), 0, Vec::new());
+    let view = session.view(0);
+    let mut findings = view.picture::<Picture>()?.findings.iter();
+    findings.find(|finding| matches!(finding, Finding::Halted { .. })).cloned()
+}
+
+/// Turns to a challenge, unless it is the current one.
+fn enter(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
+    if std::mem::replace(&mut writing.challenge, challenge) == challenge {
+        return Vec::new();
+    }
+    (writing.foreign, writing.console) = (None, None);
+    renew(writing);
+    stop_test(writing)
+}
+
+fn choose(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
+    let mut requests = enter(writing, challenge);
+    show(writing, None);
+    writing.shows_run = false;
+    if writing.record().draft.is_none() {
+        writing.drawer = Some(Drawer::Task);
+    }
+    if writing.storage != Storage::Read {
+        writing.waiting.push(Action::Reopen);
+    }
+    let starter = || scenario(challenge, Program::new(challenge.starter()));
+    requests.push(Request::Open(fault_free(writing).unwrap_or_else(starter)));
+    requests
+}
+
+/// Shows `foreign` code in place of the draft, or with `None` the draft.
+fn show(writing: &mut Writing, foreign: Option<String>) {
+    let old = writing.text().to_owned();
+    writing.foreign = foreign.filter(|text| text != writing.draft());
+    if writing.text() != old {
+        renew(writing);
+    }
+}
+
+/// Makes the editor take the text again.
+fn renew(writing: &mut Writing) {
+    writing.edition += 1;
+    writing.start_failure = None;
+    writing.problem.take_if(|problem| *problem != Problem::NoEditor);
+}
+
+fn store(writing: &Writing) -> Request {
+    Request::Browser(Task::Store(writing.challenge, writing.record().clone()))
+}
+
+fn edit(writing: &mut Writing, text: String) -> Vec<Request> {
+    let is_large_cut = text.len() + LARGE_CUT_BYTES <= writing.text().len();
+    if writing.foreign.take().is_some() || is_large_cut {
+        writing.record_mut().replace(text);
+    } else {
+        writing.record_mut().draft = Some(text);
+    }
+    (writing.start_failure, writing.problem) = (None, None);
+    vec![store(writing), Request::Browser(Task::AwaitRest)]
+}
+
+/// Replaces the draft, and opens a run of the new one.
+fn replace(writing: &mut Writing, text: String) -> Vec<Request> {
+    writing.record_mut().replace(text);
+    writing.foreign = None;
+    renew(writing);
+    let mut requests = stop_test(writing);
+    requests.push(store(writing));
+    requests.extend(fault_free(writing).map(Request::Open));
+    requests
+}
+
+fn load(writing: &mut Writing, bytes: Vec<u8>) -> Vec<Request> {
+    writing.shows_run = false;
+    let program = String::from_utf8(bytes).map(|text| Program::new(&text));
+    writing.problem = Some(match program {
+        Ok(program) if program.check().is_ok() => {
+            return replace(writing, program.source.to_string());
+        }
+        Ok(program) => Problem::LongFile(program.source.len()),
+        Err(_) => Problem::NotText,
+    });
+    Vec::new()
+}
+
+/// Takes over the stored records. Work that the browser has refused to store stays as it is.
+fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Request> {
+    let old = writing.text().to_owned();
+    for (own, stored) in writing.records.iter_mut().zip(records) {
+        if own.is_unsaved {
+            own.merge_versions(stored.draft.into_iter().chain(stored.earlier).collect());
+        } else {
+            *own = stored;
+        }
+    }
+    let is_first = std::mem::replace(&mut writing.storage, Storage::Read) != Storage::Read;
+    // A link with the starter code has seemed to be the draft until now.
+    let is_foreign = is_first && run.origin != Origin::Own;
+    let foreign = if is_foreign { Some(old.clone()) } else { writing.foreign.take() };
+    writing.foreign = foreign.filter(|text| text != writing.draft());
+    if writing.text() != old {
+        renew(writing);
+    }
+    if is_first && writing.record().draft.is_some() {
+        writing.drawer = None;
+    }
+    let waiting = std::mem::take(&mut writing.waiting);
+    waiting.into_iter().flat_map(|action| update(writing, run, action)).collect()
+}
+
+fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
+    Box::new(Scenario { config: challenge.config(program), ..Scenario::default() })
+}
+
+/// Returns a run of the editor's text without faults, unless the text is too long.
+fn fault_free(writing: &Writing) -> Option<Box<Scenario>> {
+    Some(scenario(writing.challenge, writing.program()?))
+}
+
+fn open_and(writing: &Writing, then: Request) -> Vec<Request> {
+    fault_free(writing).map(|scenario| vec![Request::Open(scenario), then]).unwrap_or_default()
+}
+
+fn work(jobs: Vec<Job>) -> impl Iterator<Item = Request> {
+    jobs.into_iter().map(|job| Request::Browser(Task::Work(Box::new(job))))
+}
+
+/// Begins a test of `runs` seeds after those of `tally`.
+fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
+    let mut requests = stop_test(writing);
+    let Some(program) = writing.program() else { return requests };
+    writing.tests += 1;
+    writing.problem.take_if(|problem| *problem != Problem::NoEditor);
+    let source = program.source.to_string();
+    let mut test = Test::new(writing.tests, writing.challenge, source, tally, runs);
+    let failures = if tally.seeds == 0 { &writing.record().failures[..] } else { &[] };
+    requests.extend(work(test.begin(failures)));
+    writing.test = Some(test);
+    requests
+}
+
+/// Handles a web worker's answer.
+fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
+    let Some(test) = writing.test.as_mut().filter(|test| test.awaits(job)) else {
+        return Vec::new();
+    };
+    let Some(reply) = answer.ok().and_then(|text| unpack(&text)) else {
+        (writing.problem, writing.shows_run) = (Some(Problem::NoWorker), false);
+        return stop_test(writing);
+    };
+    match test.record(&job.work, reply) {
+        Progress::Going(jobs) => work(jobs).collect(),
+        Progress::Passed => writing.test.take().map(|test| pass(writing, test)).unwrap_or_default(),
+        Progress::Shrunk(found) => {
+            writing.test = None;
+            report(writing, found)
+        }
+    }
+}
+
+fn pass(writing: &mut Writing, Test { challenge, source, tally, .. }: Test) -> Vec<Request> {
+    let link = scenario(challenge, Program::new(&source)).encode();
+    let mut requests = vec![Request::Report(link, Outcome::Passed(tally))];
+    // Somebody else's solution is not the user's.
+    if writing.foreign.is_none() {
+        writing.record_mut().keep(source);
+        requests.extend([store(writing), Request::Tick(challenge)]);
+    }
+    requests
+}
+
+/// Opens a failed run, and keeps it for the next test.
+fn report(writing: &mut Writing, found: Found) -> Vec<Request> {
+    let Found { subject, moves, link, bare_link } = found;
+    let record = writing.record_mut();
+    record.failures.retain(|old| !matches!(&subject, Subject::Earlier(link) if link == old));
+    record.add_failure(bare_link);
+    vec![store(writing), Request::Report(link, Outcome::Failed { subject, moves })]
+}

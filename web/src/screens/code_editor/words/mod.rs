@@ -1,0 +1,122 @@
+//! The editor's texts: the `tasks`, the `api`, and here the sentences about tests and problems.
+
+pub(super) mod api;
+pub(super) mod tasks;
+
+use lockstep_core::lab::declared::Program;
+
+use crate::screens::code_editor::test::Test;
+use crate::screens::code_editor::{Drawer, Outcome, Problem};
+use crate::shared::words::number::grouped;
+use crate::shared::words::{Language, plural, say, sentences, tr};
+use crate::shared::worker::test::{Subject, Tally};
+
+pub(super) fn drawer(language: Language, drawer: Drawer) -> &'static str {
+    match drawer {
+        Drawer::Task => tr!(language, "Task", context = "task of a challenge"),
+        Drawer::Api => tr!(language, "What you can call"),
+        Drawer::Console => tr!(language, "Console"),
+    }
+}
+
+pub(super) fn problem(language: Language, problem: Problem) -> String {
+    match problem {
+        Problem::NoEditor => {
+            say!(language, "The editor could not be loaded.")
+        }
+        Problem::NoWorker => say!(
+            language,
+            "The test could not run, because its web worker failed. This says nothing about your \
+             code. Check the connection, and test again.",
+        ),
+        Problem::LongFile(bytes) => {
+            let refusal = say!(language, "The file was not opened.");
+            sentences([refusal, too_long(language, bytes)])
+        }
+        Problem::NotText => {
+            say!(language, "The file was not opened, because it is not text in UTF-8.")
+        }
+    }
+}
+
+pub(super) fn too_long(language: Language, bytes: usize) -> String {
+    let [bytes, max] = [bytes, Program::MAX_BYTES].map(|count| grouped(count as u64));
+    say!(language, "The code has {bytes} bytes, and at most {max} can run.")
+}
+
+/// Says what a test is doing.
+pub(super) fn progress(language: Language, test: &Test) -> String {
+    match &test.found {
+        Some(found) if test.is_shrinking() => {
+            let run = run(language, &found.subject);
+            say!(language, "{run} failed. Shortening it …")
+        }
+        _ => {
+            let [done, all] = [test.tally.seeds, test.all_seeds()].map(grouped);
+            say!(language, "{done} of {all} runs passed …")
+        }
+    }
+}
+
+fn run(language: Language, subject: &Subject) -> String {
+    match subject {
+        Subject::Earlier(_) => {
+            say!(language, "An earlier test's run")
+        }
+        Subject::Seed(seed) => {
+            let number = seed + 1;
+            say!(language, "Run {number} (seed {seed})")
+        }
+    }
+}
+
+/// Says which run has failed, and with `title` how.
+pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str) -> String {
+    let run = match outcome {
+        Some(Outcome::Failed { subject, .. }) => run(language, subject),
+        _ => say!(language, "This run"),
+    };
+    // Translators: the run is a name, such as "Run 3 (seed 2)". The title names a finding.
+    say!(language, "{run} failed: {title}")
+}
+
+/// Says how many of a failed run's `before` moves are `left`.
+pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
+    let moves = match left {
+        0 => say!(language, "It needs no fault to fail."),
+        _ if before > left => say!(
+            language,
+            "Shortened from {before} faults and repairs to {left}, pinned on the timeline.",
+        ),
+        _ => say!(language, "Its faults and repairs are pinned on the timeline."),
+    };
+    let next = say!(language, "Your next test tries it first.");
+    sentences([moves, next])
+}
+
+/// Returns the headline of a pass, and the remark on what was tried. `kinds` describes the faults.
+pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 2] {
+    let count = tally.seeds + tally.earlier;
+    let [runs, faults, steps] = [count, tally.faults, tally.steps].map(grouped);
+    let headline = plural!(
+        language,
+        count,
+        "No check failed in {runs} run. That is no proof.",
+        "No check failed in {runs} runs. That is no proof."
+    );
+    let tried = say!(language, "They had {steps} steps, with {faults} faults and repairs.");
+    [headline, sentences([tried.as_str(), kinds])]
+}
+
+/// Names the earlier version with this index, of which 0 is the newest.
+pub(super) fn version(language: Language, index: usize, text: &str) -> String {
+    let (number, lines, bytes) = (index + 1, text.lines().count(), grouped(text.len() as u64));
+    let size = plural!(language, text.len(), "{bytes} byte", "{bytes} bytes");
+    // Translators: an earlier version of the code, counted backwards.
+    plural!(
+        language,
+        lines,
+        "{number} back: {lines} line, {size}",
+        "{number} back: {lines} lines, {size}"
+    )
+}

@@ -1,0 +1,206 @@
+//! One script of faults under several protocols, on one clock.
+//!
+//! The core runs the script and judges each phase ([`lockstep_core::comparison`]). This feature
+//! draws the result, steps through a script's captions, and edits its faults.
+//!
+//! - `cursor`: the time that is shown, and its motion;
+//! - `draft`: the script as it is typed in the editor;
+//! - `heading`: the name of each phase;
+//! - `scale`: the width of each phase;
+//! - `update`: action handling;
+//! - `view`: rendering;
+//! - `words`: the texts, in every language.
+
+mod cursor;
+mod draft;
+mod heading;
+mod scale;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+mod words;
+
+use lockstep_core::comparison::{Address, Caption, Comparison, Figures, Replay, Script, Story};
+use lockstep_core::scenario::{Problem, Scenario};
+
+use crate::screens::comparison::cursor::Cursor;
+use crate::screens::comparison::draft::Draft;
+pub use crate::screens::comparison::draft::{Edit, Kind};
+use crate::shared::worker::Answer;
+
+/// The part of an address that precedes the number of a caption, from 1.
+const STEP: &str = "&step=";
+
+/// A comparison, and the user's view of it.
+#[derive(Debug)]
+pub struct Board {
+    /// The fragment that the address bar has been given.
+    pub(crate) address: String,
+    /// The fragment of the script's link, without a step.
+    link: String,
+    comparison: Comparison,
+    /// Whether the runs are those that the link's author saw.
+    replay: Replay,
+    /// The index of the caption that is shown.
+    step: usize,
+    cursor: Cursor,
+    /// The editor's contents, while it is open.
+    draft: Option<Draft>,
+    figures: Figures,
+    counting: Counting,
+}
+
+/// The progress of the figures over many seeds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Counting {
+    /// The web worker has not been asked yet.
+    Due,
+    Running,
+    Done,
+    /// The web worker has failed. The reason is empty if it could not be loaded.
+    Failed(String),
+}
+
+/// An input to the comparison.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Go to the next caption, or from the last one to the next story.
+    Next,
+    /// Go to the caption with this index.
+    Step(usize),
+    /// Start or stop the cursor.
+    TogglePlay,
+    /// Move the cursor to this time, in microseconds.
+    Seek(u64),
+    /// Open the run with this index in its lab.
+    OpenRun(usize),
+    /// Open or close the editor.
+    ToggleEditor,
+    /// Change the script.
+    Edit(Edit),
+    /// Copy the link.
+    Share,
+    /// Save the script as a file.
+    Save,
+    /// Open a file with these bytes.
+    Read(Vec<u8>),
+    /// Print the picture and the figures.
+    Print,
+    /// Save the picture as a file.
+    SavePicture,
+    /// Add the packed results of one seed to the figures.
+    Sample(String),
+    /// Note that the web worker has ended the figures.
+    Counted(Answer),
+    /// Compute the figures again.
+    Recount,
+}
+
+/// Work for the rest of the page.
+#[derive(Debug)]
+pub(crate) enum Request {
+    /// Call again at the next frame.
+    Frame,
+    /// Call again with a frame in so many milliseconds.
+    Wait(u32),
+    /// Compute the figures of the script with this link.
+    Count(String),
+    /// Show the comparison at this address.
+    Show(String),
+    /// Open a run in the laboratory.
+    OpenRun(Box<Scenario>),
+    /// Copy the link with this fragment.
+    Copy(String),
+    /// Save the script with this link as a file.
+    Save(String),
+    /// Open a file with these bytes.
+    Read(Vec<u8>),
+    /// Print the page.
+    Print,
+    /// Offer the picture as a file.
+    SavePicture,
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+}
+
+impl Board {
+    /// Runs the comparison at an address. The protocols' labs must be loaded.
+    pub(crate) fn open(address: &str) -> Result<Self, Problem> {
+        let (link, step) = address.split_once(STEP).unwrap_or((address, ""));
+        let mut board = match Address::read(link).transpose()? {
+            // The bare address `compare`.
+            None => return Ok(Self::first()),
+            Some(Address::Story(story)) => Self::of(story.short_link(), story.in_english().run()?),
+            Some(Address::Script(script, digests)) => {
+                let comparison = script.run()?;
+                Self {
+                    replay: comparison.replay(&digests),
+                    ..Self::of(comparison.link(), comparison)
+                }
+            }
+        };
+        board.show_step(step.parse::<usize>().unwrap_or(1).saturating_sub(1));
+        Ok(board)
+    }
+
+    /// Runs the first story, and shows its last step.
+    pub(crate) fn first() -> Self {
+        let story = Story::all().next().expect("there are stories");
+        let mut board =
+            Self::of(story.short_link(), story.in_english().run().expect("a story runs"));
+        board.show_step(usize::MAX);
+        board
+    }
+
+    /// Shows the whole of a comparison.
+    fn of(link: String, comparison: Comparison) -> Self {
+        Self {
+            address: String::new(),
+            link,
+            cursor: Cursor::at(comparison.script.duration_us),
+            comparison,
+            replay: Replay::Verified,
+            step: 0,
+            draft: None,
+            figures: Figures::default(),
+            counting: Counting::Due,
+        }
+    }
+
+    /// Tells whether the editor is open.
+    pub(crate) const fn is_editing(&self) -> bool {
+        self.draft.is_some()
+    }
+
+    const fn script(&self) -> &Script {
+        &self.comparison.script
+    }
+
+    fn caption(&self) -> Option<&Caption> {
+        self.script().captions.get(self.step)
+    }
+
+    /// Jumps to a caption, or to the last one if there are fewer, and hides all that follows it.
+    fn show_step(&mut self, step: usize) {
+        self.step = step.min(self.script().captions.len().saturating_sub(1));
+        self.cursor = Cursor::at(self.caption().map_or(self.script().duration_us, |it| it.at_us));
+    }
+
+    fn has_next_step(&self) -> bool {
+        self.step + 1 < self.script().captions.len()
+    }
+
+    /// Returns the story that follows the one that is shown.
+    fn next_story(&self) -> Option<Story> {
+        Story::all().skip_while(|story| story.short_link() != self.link).nth(1)
+    }
+
+    /// Returns the fragment that leads to this script and caption.
+    fn current_address(&self) -> String {
+        match self.step {
+            0 => self.link.clone(),
+            step => format!("{}{STEP}{}", self.link, step + 1),
+        }
+    }
+}

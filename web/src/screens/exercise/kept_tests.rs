@@ -1,0 +1,234 @@
+//! Attempts that outlast a visit, in tabs that share one browser's storage.
+
+use std::collections::BTreeMap;
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::lab::Choice;
+use lockstep_core::sim::process::NodeId;
+
+use super::kept::{MAX_SET_ASIDE, record_name};
+use super::tests::solving;
+use super::{Action, Note};
+use crate::app::action::{Action as Any, Open};
+use crate::app::effect::{Effect, Slot};
+use crate::app::features::trail::here;
+use crate::app::model::Model;
+use crate::app::update::tests::page;
+use crate::app::update::update;
+use crate::shared::run::Play;
+
+const ADDRESS: &str = "#exercise=lost-write";
+const STUDENT: &str = "A11.2021.13456";
+
+/// The browser's storage. It tells no tab of another's change, as if those tabs slept.
+#[derive(Default)]
+struct Browser {
+    records: BTreeMap<String, String>,
+    writes: usize,
+    is_full: bool,
+}
+
+impl Browser {
+    fn act(&mut self, tab: &mut Model, action: Any) {
+        for effect in update(tab, action) {
+            match effect {
+                Effect::Recall(Slot::Attempts(name)) => {
+                    let text = self.records.get(&name).cloned().unwrap_or_default();
+                    self.send(tab, Action::Recalled(name, text));
+                }
+                Effect::Store(..) if self.is_full => self.send(tab, Action::Refused),
+                Effect::Store(Slot::Attempts(name), text) => {
+                    self.records.insert(name, text);
+                    self.writes += 1;
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn send(&mut self, tab: &mut Model, action: Action) {
+        self.act(tab, Any::Exercise(action));
+    }
+
+    fn open(&mut self, open: Open) -> Model {
+        let mut tab = page();
+        self.act(&mut tab, Any::Open(open));
+        tab
+    }
+
+    fn start(&mut self, address: &str, student: &str) -> Model {
+        let mut tab = self.open(Open::Link(address.to_owned()));
+        self.send(&mut tab, Action::Number(student.to_owned()));
+        let start = if student.is_empty() { Action::StartWithoutNumber } else { Action::Start };
+        self.send(&mut tab, start);
+        tab
+    }
+
+    /// Crashes a server a little later, and replaces the explanation.
+    fn work(&mut self, tab: &mut Model, server: u8, reason: &str) {
+        self.act(tab, Any::Play(Play::SeekBy(10_000)));
+        self.send(tab, Action::Make(Choice::Crash(NodeId(server))));
+        self.send(tab, Action::Reason(reason.to_owned()));
+    }
+
+    /// Returns a tab with one move and the explanation "first".
+    fn begun(&mut self) -> Model {
+        let mut tab = self.start(ADDRESS, STUDENT);
+        self.work(&mut tab, 0, "first");
+        tab
+    }
+}
+
+/// Lists the number of moves and the explanation of the attempt, and of those that are set aside.
+fn attempts(tab: &Model) -> Vec<(usize, &str)> {
+    let solving = solving(tab);
+    let in_run = tab.run.session.choices().len() - solving.assignment.start().choices.len();
+    assert_eq!(in_run, solving.moves.len(), "the run has the attempt's moves");
+    let others = solving.kept.set_aside.iter().map(|it| (it.attempt.moves.len(), &*it.reason));
+    std::iter::once((in_run, &*solving.own.reason)).chain(others).collect()
+}
+
+fn history_entry(tab: &Model) -> Open {
+    Open::Visit(Some(here(tab).unwrap().text()), String::new())
+}
+
+#[test]
+fn the_same_exercise_and_number_continue_and_any_other_starts_empty() {
+    let mut browser = Browser::default();
+    let mut first = browser.begun();
+    browser.send(&mut first, Action::Check);
+    let again = browser.start(ADDRESS, "a11 2021 13456");
+    assert_eq!(attempts(&again), [(1, "first")]);
+    assert_eq!((solving(&again).own.tries, solving(&again).note), (1, Some(Note::Continued)));
+    for (address, student) in [(ADDRESS, "B7"), (ADDRESS, ""), ("#exercise=split-vote", STUDENT)] {
+        assert_eq!(attempts(&browser.start(address, student)), [(0, "")]);
+    }
+    assert_eq!(browser.records.len(), 1, "looking stores nothing");
+}
+
+#[test]
+fn practice_without_a_number_is_kept_and_each_number_keeps_its_own_attempt() {
+    let mut browser = Browser::default();
+    let mut tab = browser.start(ADDRESS, "");
+    browser.work(&mut tab, 1, "");
+    browser.begun();
+    for (student, expected) in [(STUDENT, (1, "first")), ("B7", (0, ""))] {
+        for action in [Action::ChangeNumber, Action::Number(student.into()), Action::Start] {
+            browser.send(&mut tab, action);
+        }
+        assert_eq!(attempts(&tab), [expected]);
+    }
+    assert_eq!(attempts(&browser.start(ADDRESS, "")), [(1, "")]);
+}
+
+#[test]
+fn a_lecturers_exercise_is_continued_also_after_its_text_is_corrected() {
+    let mut scenario = BuiltIn::named("lost-write").unwrap().scenario();
+    scenario.seed += 100;
+    let mut browser = Browser::default();
+    let mut tab = browser.start(&scenario.encode(), STUDENT);
+    browser.work(&mut tab, 0, "first");
+    // A reload knows only the variant.
+    let mut tab = browser.open(history_entry(&tab));
+    browser.work(&mut tab, 1, "second");
+    scenario.exercise.as_mut().unwrap().task.english.push_str(" Good luck!");
+    assert_eq!(attempts(&browser.start(&scenario.encode(), STUDENT)), [(2, "second")]);
+}
+
+#[test]
+fn starting_again_sets_the_attempt_aside_until_it_is_resumed_or_deleted() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    browser.send(&mut tab, Action::StartAgain);
+    let mut tab = browser.start(ADDRESS, STUDENT);
+    assert_eq!(attempts(&tab), [(0, ""), (1, "first")]);
+    browser.work(&mut tab, 1, "second");
+    browser.send(&mut tab, Action::Resume(0));
+    assert_eq!(attempts(&tab), [(1, "first"), (1, "second")]);
+    browser.send(&mut tab, Action::Discard(0));
+    assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(1, "first")]);
+}
+
+#[test]
+fn many_new_starts_do_not_push_out_an_explanation() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    for wait_ms in 1..=8 {
+        browser.send(&mut tab, Action::StartAgain);
+        browser.act(&mut tab, Any::Play(Play::SeekBy(wait_ms * 1_000)));
+        browser.work(&mut tab, 1, "");
+    }
+    assert_eq!(attempts(&tab).len(), 1 + MAX_SET_ASIDE);
+    assert_eq!(attempts(&tab).last(), Some(&(1, "first")));
+}
+
+#[test]
+fn a_tab_follows_another_without_writing_back() {
+    let mut browser = Browser::default();
+    let (mut one, mut other) = (browser.begun(), browser.start(ADDRESS, "a11202113456"));
+    browser.work(&mut other, 1, "second");
+    let writes = browser.writes;
+    browser.send(&mut one, Action::ChangedElsewhere);
+    assert_eq!((attempts(&one), solving(&one).note), (vec![(2, "second")], Some(Note::Followed)));
+    assert_eq!(browser.writes, writes);
+}
+
+#[test]
+fn a_tab_that_has_missed_a_change_does_not_destroy_it() {
+    let mut browser = Browser::default();
+    let (mut one, mut other) = (browser.begun(), browser.start(ADDRESS, STUDENT));
+    browser.work(&mut other, 1, "theirs");
+    browser.send(&mut one, Action::Reason("mine".into()));
+    assert_eq!(solving(&one).note, Some(Note::SetAside));
+    browser.send(&mut other, Action::ChangedElsewhere);
+    for tab in [&one, &other, &browser.start(ADDRESS, STUDENT)] {
+        assert_eq!(attempts(tab), [(1, "mine"), (2, "theirs")]);
+    }
+}
+
+#[test]
+fn an_older_entry_of_the_history_leads_to_the_last_attempt() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    let older = history_entry(&tab);
+    browser.work(&mut tab, 1, "first, and more");
+    assert_eq!(attempts(&browser.open(older.clone())), [(2, "first, and more")]);
+    browser.send(&mut tab, Action::Reason("reworded".into()));
+    assert_eq!(attempts(&browser.open(older.clone())), [(2, "reworded"), (1, "first")]);
+    // An earlier release stored no record.
+    assert_eq!(attempts(&Browser::default().open(older)), [(1, "first")]);
+}
+
+#[test]
+fn a_hand_in_is_shown_as_it_is_and_stored_only_once_it_is_changed() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    let link = solving(&tab).scenario().encode();
+    browser.work(&mut tab, 1, "second");
+    let (writes, mut reader) = (browser.writes, browser.open(Open::Link(link)));
+    browser.send(&mut reader, Action::Check);
+    browser.send(&mut reader, Action::ChangedElsewhere);
+    assert_eq!((attempts(&reader), browser.writes), (vec![(1, "first")], writes));
+    browser.send(&mut reader, Action::Reason("third".into()));
+    assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(1, "third"), (2, "second")]);
+}
+
+#[test]
+fn a_full_or_damaged_storage_does_not_take_the_work_from_the_page() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    browser.is_full = true;
+    browser.work(&mut tab, 1, "second");
+    browser.send(&mut tab, Action::ChangedElsewhere);
+    assert!(solving(&tab).kept.is_refused());
+    assert_eq!(attempts(&tab), [(2, "second")]);
+    let foreign = BuiltIn::named("split-vote").unwrap().scenario().encode();
+    browser.records.values_mut().for_each(|text| *text = format!("damaged {foreign}"));
+    assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(0, "")]);
+}
+
+#[test]
+fn the_name_of_a_record_never_changes() {
+    let variant = BuiltIn::named("lost-write").unwrap().assignment().for_student(STUDENT);
+    assert_eq!(record_name(&variant, STUDENT), "15722158131327639352:A11202113456");
+}

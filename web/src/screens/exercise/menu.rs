@@ -1,0 +1,84 @@
+//! The entries of a node's menu in an exercise: the allowed moves that start at that node.
+
+use lockstep_core::lab::Choice;
+use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::sim::process::NodeId;
+
+use crate::player::interventions::node_menu::Entry;
+use crate::player::interventions::{Verb, verb};
+use crate::screens::exercise::{Action, MoveForm, Solving, words};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+
+/// Lists the allowed verbs, and then the other allowed moves.
+pub(crate) fn entries(
+    solving: &Solving,
+    run: &Run,
+    page: &Page<Action>,
+    node: NodeId,
+    verbs: &[Verb],
+) -> Vec<Entry> {
+    let entry = |Offer { kind, action, verb }| match verb {
+        Some((verb, form)) => {
+            let open = page.on(Action::Form(Some(form)));
+            let change = verb.change.as_ref().map(|(arguments, _)| (arguments.clone(), open));
+            Entry::of_verb(page.language, &verb.label, page.on(action), change)
+        }
+        None => Entry::new(&words::move_kind(page.language, run.scene.lab, kind), page.on(action)),
+    };
+    offers(solving, run, node, verbs).into_iter().map(entry).collect()
+}
+
+/// An allowed move that starts at a node.
+pub(super) struct Offer<'a> {
+    pub(super) kind: &'a MoveKind,
+    /// The action that makes the move, or that opens its form if it needs more than the node.
+    pub(super) action: Action,
+    /// The verb that it stands for, with the form that changes its arguments.
+    verb: Option<(&'a Verb, MoveForm)>,
+}
+
+/// Lists the moves that can start at `node` now, the verbs first.
+pub(super) fn offers<'a>(
+    solving: &'a Solving,
+    run: &Run,
+    node: NodeId,
+    verbs: &'a [Verb],
+) -> Vec<Offer<'a>> {
+    let (assignment, allow) = (&solving.assignment, &solving.assignment.exercise().allow);
+    let is_open = (allow.from_us..run.until_us).contains(&run.scene.moment.time_us);
+    if !is_open || solving.moves_left() == 0 || solving.form.is_some() {
+        return Vec::new();
+    }
+    let form_at = |permission: &Permission, node| {
+        let mut form = MoveForm::new(permission, assignment);
+        form.picked.clear();
+        let is_whole_network = matches!(permission.kind, MoveKind::Partition | MoveKind::Heal);
+        let fits = !is_whole_network && form.nodes(assignment, &run.scene.view).contains(&node);
+        form.pick(node, assignment.config());
+        fits.then_some(form)
+    };
+    // Only an exercise by hand allows the `connect` that sends a request to one server.
+    let is_allowed = |verb: &&Verb| verb.call.server.is_none() || assignment.is_manual();
+    let verbs = verbs.iter().filter(is_allowed).filter_map(|verb| {
+        let choice = Choice::Operate { node: verb.call.node, operation: verb.call.ask.clone() };
+        let kind = MoveKind::of(&choice, assignment.config())?;
+        let permission = allow.moves.iter().find(|permission| permission.kind == kind)?;
+        let (_, text) = verb.call.ask.typed();
+        let form = MoveForm { text, ..form_at(permission, verb.call.node)? };
+        let action = match assignment.is_manual() {
+            true => Action::Tap(verb::choices(run, verb.call.clone())),
+            false => Action::Make(choice),
+        };
+        Some(Offer { kind: &permission.kind, action, verb: Some((verb, form)) })
+    });
+    let mut offers: Vec<Offer<'_>> = verbs.collect();
+    for permission in &allow.moves {
+        let is_offered = offers.iter().any(|offer| *offer.kind == permission.kind);
+        let Some(form) = form_at(permission, node).filter(|_| !is_offered) else { continue };
+        let choice = form.choice(assignment.config()).filter(|_| form.takes_one_pick());
+        let action = choice.map_or(Action::Form(Some(form)), Action::Make);
+        offers.push(Offer { kind: &permission.kind, action, verb: None });
+    }
+    offers
+}

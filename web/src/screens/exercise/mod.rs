@@ -1,0 +1,360 @@
+//! The student's side of an exercise: make a few moves, check the goal, hand in a link.
+//!
+//! The run has no branches here. It is always the variant's script with the student's moves, and is
+//! opened again whenever they change.
+//!
+//! - `form`: a move that is being put together;
+//! - `kept`: the attempts in the browser's storage;
+//! - `list`: the built-in exercises;
+//! - `update`: action handling;
+//! - `view`: the parts of the student's page;
+//! - `words`: the wording of moves and goals, which the editor and marking share.
+
+mod form;
+pub(crate) mod kept;
+#[cfg(test)]
+mod kept_tests;
+pub(crate) mod list;
+pub(crate) mod menu;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+pub(crate) mod words;
+
+use std::ops::Range;
+
+use lockstep_core::exercise::{Assignment, Attempt, BuiltIn, Verdict};
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::scenario::exercise::{HandIn, MoveKind};
+use lockstep_core::scenario::{Problem, Scenario, Wording};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+pub use crate::screens::exercise::form::MoveForm;
+use crate::screens::exercise::kept::Kept;
+use crate::shared::words::Language;
+
+/// An exercise that a student works on.
+#[derive(Debug)]
+pub struct Solving {
+    /// The student's variant; before the start, the exercise as handed out.
+    assignment: Assignment,
+    /// The exercise as handed out, unless only a variant of it was opened.
+    handout: Option<Assignment>,
+    /// The built-in exercise that this is, if any.
+    built_in: Option<BuiltIn>,
+    stage: Stage,
+    /// The text of the field for the student number.
+    number: String,
+    /// The moves, in the order in which the student made them.
+    moves: Vec<Timed>,
+    /// The moves as they are counted: in taps if the exercise is played by hand.
+    taps: Vec<Range<usize>>,
+    /// The moment at which the next tap is made, if the exercise is played by hand.
+    tap_moment: Option<Moment>,
+    own: HandIn,
+    form: Option<MoveForm>,
+    /// The result of the last check, until the attempt changes.
+    checked: Option<Checked>,
+    /// The moment that shows that result, unless it is the end.
+    decisive: Option<Moment>,
+    kept: Kept,
+    /// News about the stored attempts, until the moves change.
+    note: Option<Note>,
+    /// Whether this is a finished hand-in that is still to be judged for its reader.
+    is_received: bool,
+    /// The hand-in's whole link, and whether it is in the clipboard, until the hand-in changes.
+    link: Option<(String, bool)>,
+    /// Whether the exercise is an item of a list, with which it is then handed in.
+    pub(crate) is_listed: bool,
+    /// Whether it is that list's last item.
+    pub(crate) is_last_item: bool,
+}
+
+/// The part of the work that the page asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// The student number.
+    Number,
+    /// The moves.
+    Moves,
+    /// The reason, and then the link.
+    Reason,
+}
+
+/// The result of checking an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Checked {
+    Judged(Verdict),
+    /// The moves, which came in a link, break a rule.
+    NotAllowed,
+    TooLarge,
+}
+
+/// News about the stored attempts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Note {
+    /// The last attempt is continued.
+    Continued,
+    /// This tab has taken another tab's change.
+    Followed,
+    /// This tab's change has displaced a stored attempt, which is set aside.
+    SetAside,
+}
+
+/// An input of the student, or of the browser's storage.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// Changes the text of the student number.
+    Number(String),
+    /// Starts with the variant of that number.
+    Start,
+    /// Starts with the variant of a number as it is stored, which may not be plain.
+    StartAs(String),
+    /// Starts with the exercise as handed out.
+    StartWithoutNumber,
+    /// Asks for the student number again.
+    ChangeNumber,
+    /// Opens, changes or closes the form of a move.
+    Form(Option<MoveForm>),
+    /// Picks a node for the form.
+    Pick(NodeId),
+    /// Changes the form's text.
+    Type(String),
+    /// Makes the form's move, if it is complete. The action holds no move, because Enter can come
+    /// before the last keys are drawn.
+    Submit,
+    /// Makes a move at the cursor.
+    Make(Choice),
+    /// Makes the choices of one gesture. By hand, they count as one tap.
+    Tap(Vec<Choice>),
+    /// Takes back the last move or tap.
+    Undo,
+    /// Removes the move with this index.
+    Remove(usize),
+    /// Sets the attempt aside, and starts an empty one.
+    StartAgain,
+    /// Sets the attempt aside, and goes on with the other attempt with this index.
+    Resume(usize),
+    /// Deletes the other attempt with this index.
+    Discard(usize),
+    /// Moves the cursor.
+    GoTo(Moment),
+    /// Names the setting that the goal asks for.
+    Name(Option<(AnySetting, u64)>),
+    /// Evaluates the goal, and shows the moment that decides it.
+    Check,
+    /// Opens or closes the form for handing in.
+    HandingIn(bool),
+    /// Changes the text of the reason.
+    Reason(String),
+    /// Copies the hand-in's link.
+    CopyLink,
+    /// Goes on to the list's next item.
+    Next,
+    /// Shows the whole link, and whether the browser has copied it.
+    Copied(String, bool),
+    /// Delivers the name and the stored text of a record of attempts.
+    Recalled(String, String),
+    /// Reports that another tab has stored an attempt.
+    ChangedElsewhere,
+    /// Reports that the browser has refused to store the attempt.
+    Refused,
+}
+
+/// Work that an exercise needs from the rest of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// Show the attempt's run again, with the cursor at this moment.
+    Replay(Moment),
+    /// Record that the exercise with this name is solved.
+    Solved(&'static str),
+    /// Store this text as the record of attempts with this name.
+    Store(String, String),
+    /// Use the student number for the whole list.
+    UseNumber,
+    /// Open the list's next item.
+    Next,
+    /// Share this link.
+    Share(String),
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+}
+
+impl Solving {
+    /// Opens an exercise or a hand-in. `student` is the number that was last used on this page.
+    ///
+    /// # Errors
+    /// If a part of the exercise cannot be meant.
+    pub(crate) fn open(scenario: &Scenario, student: &str) -> Result<Self, Problem> {
+        let assignment = Assignment::new(scenario)?;
+        let handed_in = scenario.hand_in.as_deref().cloned();
+        let variant_of = handed_in.as_ref().map_or("", |own| &own.student);
+        let is_this = |other: &BuiltIn| {
+            other.lab == scenario.config.lab()
+                && other
+                    .assignment_in_english()
+                    .for_student(variant_of)
+                    .is_same_in_english(&assignment)
+        };
+        let built_in = BuiltIn::all().find(is_this);
+        let handout = variant_of.is_empty().then(|| assignment.clone());
+        let mut solving = Self {
+            handout: handout.or_else(|| built_in.map(BuiltIn::assignment_in_english)),
+            number: if handed_in.is_some() { variant_of } else { student }.to_owned(),
+            built_in,
+            assignment,
+            stage: if handed_in.is_some() { Stage::Moves } else { Stage::Number },
+            moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
+            taps: Vec::new(),
+            tap_moment: None,
+            own: handed_in.unwrap_or_default(),
+            form: None,
+            checked: None,
+            decisive: None,
+            kept: Kept::default(),
+            note: None,
+            link: None,
+            is_listed: false,
+            is_last_item: false,
+            // Work that the browser has kept has a cursor.
+            is_received: scenario.hand_in.is_some() && scenario.cursor.is_none(),
+        };
+        solving.detach();
+        solving.count_taps();
+        Ok(solving)
+    }
+
+    /// Prefers the stored attempt to this one, which is from the history and may be older.
+    pub(crate) fn come_back(&mut self) {
+        if self.stage != Stage::Number {
+            self.continue_last();
+        }
+    }
+
+    /// Returns the student number.
+    pub(crate) fn student(&self) -> &str {
+        &self.number
+    }
+
+    /// Returns the text that `part` picks, as it reads in the student's variant. It is translated
+    /// before the nodes are renamed, since a catalogue knows only the handout's texts.
+    fn text(&self, language: Language, part: impl Fn(&Assignment) -> &Wording) -> String {
+        let own = part(&self.assignment);
+        let shown = language.text(own);
+        // A hand-in may have a lecturer's own Indonesian, which the built-in handout lacks.
+        let is_authors = shown != own.english && shown == own.indonesian;
+        match self.handout.as_ref().filter(|_| !is_authors) {
+            Some(handout) => handout.text_for(&self.own.student, language.text(part(handout))),
+            None => shown.to_owned(),
+        }
+    }
+
+    /// Words line `index` of the goal.
+    fn goal_line(&self, language: Language, index: usize) -> String {
+        let written = self.text(language, |it| &it.exercise().goal[index].words);
+        words::written_or_condition(language, written, &self.assignment, index)
+    }
+
+    /// Tells whether the page asks for the student number for the first time.
+    pub(crate) fn awaits_number(&self) -> bool {
+        self.stage == Stage::Number && self.own.student.is_empty()
+    }
+
+    /// Tells whether this is the exercise of `handout`, or a student's variant of it.
+    pub(crate) fn is_variant_of(&self, handout: &Scenario) -> bool {
+        // The goal of another lab's exercise cannot be parsed until that lab has loaded.
+        handout.config.lab() == self.assignment.config().lab()
+            && Assignment::new(handout).is_ok_and(|it| {
+                it.for_student(&self.own.student).is_same_in_english(&self.assignment)
+            })
+    }
+
+    /// Tells whether the work is handed in with a list, which reads it from the browser's storage.
+    fn goes_with_list(&self) -> bool {
+        self.is_listed && self.kept.is_stored()
+    }
+
+    /// Returns the work so far, as the browser keeps it and as it is handed in.
+    pub(crate) fn scenario(&self) -> Scenario {
+        if self.awaits_number() && self.moves.is_empty() {
+            return self.assignment.handout();
+        }
+        self.assignment.hand_in(&self.moves, self.own.clone())
+    }
+
+    /// Tells whether a move is being put together.
+    pub(crate) const fn has_form(&self) -> bool {
+        self.form.is_some()
+    }
+
+    /// Closes the form of a move. Returns whether it was open.
+    pub(crate) fn close_form(&mut self) -> bool {
+        self.form.take().is_some()
+    }
+
+    /// Judges a finished hand-in once, without counting a try. The history checkers are loaded.
+    pub(crate) fn judge_received(&mut self) {
+        if std::mem::take(&mut self.is_received) {
+            self.judge();
+        }
+    }
+
+    fn judge(&mut self) {
+        let attempt = self.attempt();
+        self.checked = Some(match self.assignment.check(&attempt) {
+            Ok(()) => self.assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
+            Err(_) => Checked::NotAllowed,
+        });
+        self.decisive = match &self.checked {
+            Some(Checked::Judged(verdict)) => self.assignment.decisive_moment(&attempt, verdict),
+            _ => None,
+        };
+    }
+
+    fn attempt(&self) -> Attempt {
+        Attempt { moves: self.moves.clone(), setting: self.own.setting }
+    }
+
+    /// Returns the moment that shows the result of the last check.
+    fn result_moment(&self) -> Moment {
+        let start = self.assignment.start();
+        // By hand, nothing happens after the last tap unless the script goes on.
+        let last = self.tap_moment.filter(|last| start.choices.iter().all(|(at, _)| at < last));
+        self.decisive.or(last).unwrap_or_else(|| Moment::after(start.until_us))
+    }
+
+    fn moves_left(&self) -> usize {
+        usize::from(self.assignment.exercise().allow.max_moves).saturating_sub(self.taps.len())
+    }
+
+    /// Works out the taps again after the moves may have changed.
+    fn count_taps(&mut self) {
+        let Self { assignment, moves, .. } = self;
+        let each = |_| (0..moves.len()).map(|index| index..index + 1).collect();
+        self.taps = assignment.taps(moves).unwrap_or_else(each);
+        self.tap_moment = assignment.is_manual().then(|| assignment.cursor_after(moves));
+    }
+
+    /// Tells whether the exercise is played by hand, and a tap can be made at `moment`.
+    pub(crate) fn takes_taps(&self, moment: Moment) -> bool {
+        self.tap_moment == Some(moment) && self.moves_left() > 0
+    }
+
+    /// Returns the moment of the last tap, if `cursor` shows its result.
+    pub(crate) fn shown_tap(&self, cursor: Moment) -> Option<Moment> {
+        let tap = self.taps.last().filter(|_| self.tap_moment == Some(cursor))?;
+        Some(self.moves[tap.start].0)
+    }
+
+    /// Tells whether the exercise allows the loss of a message.
+    pub(crate) fn may_drop(&self) -> bool {
+        self.assignment.exercise().allow.moves.iter().any(|it| it.kind == MoveKind::Lose)
+    }
+
+    fn is_reached(&self) -> bool {
+        matches!(&self.checked, Some(Checked::Judged(verdict)) if verdict.is_reached())
+    }
+}

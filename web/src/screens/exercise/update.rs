@@ -1,0 +1,203 @@
+//! Action handling for the student's page.
+
+use lockstep_core::exercise::{plain_number, student_key, variant_key};
+use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+use crate::screens::exercise::form::valid;
+use crate::screens::exercise::kept::Work;
+use crate::screens::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NOTE, NUMBER, REASON, TASK};
+use crate::screens::exercise::{Action, Request, Solving, Stage};
+use crate::shared::run::Run;
+
+/// Applies an action, and returns the work that the rest of the page must do.
+pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    let is_stale = matches!(action, Action::ChangedElsewhere);
+    if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
+        solving.link = None;
+    }
+    let requests = apply(solving, run, action);
+    solving.count_taps();
+    solving.notice_change(is_stale);
+    requests
+}
+
+fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    match action {
+        Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
+        Action::Start if student_key(&solving.number).is_empty() => {
+            return vec![Request::Focus(NUMBER)];
+        }
+        Action::Start => {
+            let number = plain_number(&solving.number);
+            return apply(solving, run, Action::StartAs(number));
+        }
+        Action::StartAs(number) => {
+            let mut requests = start(solving, &number);
+            solving.number = number;
+            requests.extend(solving.is_listed.then_some(Request::UseNumber));
+            return requests;
+        }
+        Action::StartWithoutNumber => return start(solving, ""),
+        Action::ChangeNumber if solving.handout.is_some() => {
+            (solving.stage, solving.form) = (Stage::Number, None);
+            return vec![Request::Focus(NUMBER)];
+        }
+        Action::Form(form) => {
+            // The move is meant for the moment that the student sees.
+            run.player.playing = false;
+            let was_open = std::mem::replace(&mut solving.form, form).is_some();
+            if was_open != solving.form.is_some() {
+                return vec![Request::Focus(if was_open { MOVES } else { FORM })];
+            }
+        }
+        Action::Pick(node) => return pick(solving, run, node),
+        Action::Type(text) => {
+            if let Some(form) = &mut solving.form {
+                form.text = text;
+            }
+        }
+        Action::Submit => {
+            let choice = solving.form.as_ref().and_then(|form| form.choice(run.session.config()));
+            return choice.map(|choice| make(solving, run, choice)).unwrap_or_default();
+        }
+        Action::Make(choice) => return make(solving, run, choice),
+        Action::Tap(choices) if solving.tap_moment.is_some() => return tap(solving, run, &choices),
+        Action::Tap(choices) => {
+            return choices.into_iter().flat_map(|choice| make(solving, run, choice)).collect();
+        }
+        Action::Undo => {
+            let Some(first) = solving.taps.last().map(|tap| tap.start) else { return Vec::new() };
+            let (at, _) = solving.moves.split_off(first).swap_remove(0);
+            let before =
+                solving.tap_moment.map(|_| solving.assignment.cursor_after(&solving.moves));
+            return changed(solving, before.unwrap_or(at));
+        }
+        Action::Remove(index) if solving.tap_moment.is_none() && index < solving.moves.len() => {
+            let (at, _) = solving.moves.remove(index);
+            return changed(solving, at);
+        }
+        Action::StartAgain => return switch(solving, Work::default()),
+        Action::Resume(index) if index < solving.kept.set_aside.len() => {
+            let other = solving.kept.set_aside.remove(index);
+            return switch(solving, other);
+        }
+        Action::Discard(index) if index < solving.kept.set_aside.len() => {
+            solving.kept.set_aside.remove(index);
+            solving.note = None;
+            return vec![Request::Focus(GOAL)];
+        }
+        Action::GoTo(moment) => return vec![Request::Replay(moment)],
+        Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
+        Action::Check => return check(solving),
+        Action::HandingIn(is_open) => {
+            solving.stage = if is_open { Stage::Reason } else { Stage::Moves };
+            // The form's button gets the focus first, which scrolls the whole form into view.
+            let ids: &[_] = if is_open { &[COPY, REASON] } else { &[GOAL] };
+            return ids.iter().copied().map(Request::Focus).collect();
+        }
+        Action::Reason(text) => solving.own.reason = text.chars().take(MAX_REASON_CHARS).collect(),
+        Action::CopyLink | Action::Next if solving.own.reason.trim().is_empty() => {
+            return vec![Request::Focus(REASON)];
+        }
+        Action::CopyLink => return vec![Request::Share(solving.scenario().encode())],
+        Action::Next => return vec![Request::Next],
+        Action::Copied(link, is_copied) => {
+            solving.link = Some((link, is_copied));
+            return vec![Request::Focus(LINK)];
+        }
+        Action::Recalled(name, text) => return solving.merge(&name, text),
+        Action::Refused => solving.kept.refuse(),
+        Action::ChangeNumber
+        | Action::Remove(_)
+        | Action::Resume(_)
+        | Action::Discard(_)
+        | Action::ChangedElsewhere => {}
+    }
+    Vec::new()
+}
+
+/// Starts on the variant of `student`. It continues that student's last attempt.
+fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
+    let Some(handout) = &solving.handout else { return Vec::new() };
+    if variant_key(student) != variant_key(&solving.own.student) {
+        solving.assignment = handout.for_student(student);
+        (solving.moves, solving.own) = (Vec::new(), HandIn::default());
+        solving.detach();
+    }
+    student.trim().clone_into(&mut solving.own.student);
+    (solving.stage, solving.checked, solving.note) = (Stage::Moves, None, None);
+    solving.continue_last();
+    vec![Request::Replay(solving.assignment.cursor_after(&solving.moves)), Request::Focus(TASK)]
+}
+
+/// Sets the attempt aside, and goes on with `other`.
+fn switch(solving: &mut Solving, other: Work) -> Vec<Request> {
+    solving.kept.set_aside.insert(0, solving.work());
+    solving.show_work(other);
+    changed(solving, solving.assignment.cursor_after(&solving.moves))
+}
+
+fn pick(solving: &mut Solving, run: &Run, node: NodeId) -> Vec<Request> {
+    let Solving { form: Some(form), assignment, .. } = solving else { return Vec::new() };
+    if !form.nodes(assignment, &run.scene.view).contains(&node) {
+        return Vec::new();
+    }
+    form.pick(node, assignment.config());
+    match form.choice(assignment.config()).filter(|_| form.takes_one_pick()) {
+        Some(choice) => make(solving, run, choice),
+        None => Vec::new(),
+    }
+}
+
+/// Makes a move at the cursor, if the exercise allows it there. Later moves stay.
+fn make(solving: &mut Solving, run: &Run, choice: Choice) -> Vec<Request> {
+    let (at, assignment) = (run.session.moment(), &solving.assignment);
+    let Some(choice) = valid(choice, assignment.config()) else { return Vec::new() };
+    if solving.tap_moment.is_some() {
+        return tap(solving, run, &[choice]);
+    }
+    add(solving, vec![(at, choice)])
+}
+
+/// Makes a tap after the last one, in an exercise that is played by hand.
+fn tap(solving: &mut Solving, run: &Run, choices: &[Choice]) -> Vec<Request> {
+    if !solving.takes_taps(run.session.moment()) {
+        return Vec::new();
+    }
+    add(solving, solving.assignment.tap(&solving.moves, choices))
+}
+
+/// Adds moves to the attempt, if the exercise allows them.
+fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
+    let (mut attempt, assignment) = (solving.attempt(), &solving.assignment);
+    let is_in_time = moves.iter().all(|(at, _)| at.time_us <= assignment.start().until_us);
+    attempt.moves.extend(moves);
+    let is_open = solving.stage != Stage::Number && is_in_time;
+    if !is_open || assignment.check(&attempt).is_err() {
+        return Vec::new();
+    }
+    solving.moves = attempt.moves;
+    changed(solving, solving.assignment.cursor_after(&solving.moves))
+}
+
+/// Forgets the result of the attempt before, and asks for the run of the new one.
+fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
+    (solving.stage, solving.form, solving.checked, solving.note) = (Stage::Moves, None, None, None);
+    vec![Request::Replay(cursor), Request::Focus(MOVES)]
+}
+
+fn check(solving: &mut Solving) -> Vec<Request> {
+    if solving.checked.is_none() {
+        solving.own.tries = solving.own.tries.saturating_add(1);
+        solving.judge();
+    }
+    solving.form = None;
+    let solved = solving.built_in.filter(|_| solving.is_reached());
+    let solved = solved.map(|exercise| Request::Solved(exercise.name));
+    // On a phone, the note is above the picture, and the lines that are missing are far below it.
+    let focus = Request::Focus(if solving.is_reached() { NOTE } else { GOAL });
+    solved.into_iter().chain([Request::Replay(solving.result_moment()), focus]).collect()
+}

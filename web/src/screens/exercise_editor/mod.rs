@@ -1,0 +1,215 @@
+//! The exercise editor: a lecturer plays her own solution, and gets an exercise to hand out.
+//!
+//! The editor is a panel beside the laboratory's picture and timeline. Its [`Draft`] owns the run's
+//! choices, and the page shows the run that they give. The web worker proposes goal lines and runs
+//! the [trial](lockstep_core::exercise::trial).
+//!
+//! - `draft`: the exercise with its solution.
+//! - `update`: the effect of each action.
+//! - `view`: the four steps.
+//! - `words`: the texts.
+
+mod draft;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+pub(crate) mod words;
+
+use lockstep_core::exercise::Assignment;
+use lockstep_core::exercise::trial::{Flaw, Report};
+use lockstep_core::scenario::exercise::MoveKind;
+use lockstep_core::scenario::{Problem, Scenario, Wording};
+use lockstep_core::sim::process::NodeId;
+
+pub use draft::Draft;
+
+use crate::screens::story_editor::notes::as_typed;
+use crate::shared::words::Language;
+use crate::shared::worker::Answer;
+use crate::shared::worker::exercise::Job;
+
+/// The state of the editor.
+#[derive(Clone, Debug)]
+pub struct Editor {
+    /// The exercise and its solution.
+    pub draft: Draft,
+    step: Step,
+    /// The goal line that is being typed, and the reason why it was refused.
+    line: (String, Option<Problem>),
+    /// The number that is being typed, as typed.
+    number: Option<(Number, String)>,
+    /// The title, task or wording of a goal line that was typed last.
+    typed: String,
+    /// The proposed goal lines; `None` if the run is too large.
+    proposals: Work<Option<Vec<String>>>,
+    trial: Work<Result<Passed, Flaw>>,
+}
+
+/// A step of the editor. One is open at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// The set-up and the solution.
+    Solution,
+    /// The goal.
+    Goal,
+    /// The task and the allowed moves.
+    Task,
+    /// The trial and the link.
+    Trial,
+}
+
+/// A result that the web worker computes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Work<T> {
+    /// The draft has changed since the last request.
+    Stale,
+    /// The web worker has done this percentage.
+    Running(u64),
+    Done(T),
+    /// The web worker could not be reached.
+    Failed,
+}
+
+/// An exercise that has passed its trial.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Passed {
+    assignment: Assignment,
+    /// The fragment of the link to hand out.
+    link: String,
+    report: Report,
+}
+
+/// A number of the exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Number {
+    /// The greatest number of moves.
+    MaxMoves,
+    /// The earliest time of a move, in milliseconds.
+    From,
+    /// The end of the run, in milliseconds.
+    End,
+}
+
+/// A text of the exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Text {
+    /// The title.
+    Title,
+    /// The task.
+    Task,
+    /// The lecturer's words for the goal line with this index.
+    Words(usize),
+}
+
+/// An input of the editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Opens the editor on the run that is shown.
+    Begin,
+    /// Opens the editor on a fresh run, in the lab of the run that is shown.
+    MakeOwn,
+    /// Closes the editor, and keeps the run in the laboratory.
+    Close,
+    /// Opens a step.
+    Show(Step),
+    /// Makes the choice with this index a move of the solution, or a part of the set-up.
+    Classify(usize, bool),
+    /// Removes the choice with this index.
+    Remove(usize),
+    /// Adds a line to the goal, or removes it.
+    ToggleLine(String),
+    /// Replaces the goal line that is being typed.
+    TypeLine(String),
+    /// Adds that line to the goal.
+    AddLine,
+    /// Replaces a text.
+    Write(Text, String),
+    /// Replaces the text of a number's field.
+    TypeNumber(Number, String),
+    /// Ends the typing of a number.
+    LeaveNumber,
+    /// Allows a kind of move, or forbids it.
+    ToggleKind(MoveKind),
+    /// Allows a kind of move to name a node, or forbids it.
+    ToggleNode(MoveKind, NodeId),
+    /// Asks the web worker again after a failure.
+    Retry,
+    /// Reports the web worker's progress, in percent.
+    Progress(u64),
+    /// Delivers the web worker's answer.
+    Answered(Answer),
+    /// Copies the link to hand out.
+    CopyLink,
+    /// Saves the exercise as a file, without the solution.
+    SaveHandout,
+    /// Saves the draft as a file, with the solution.
+    SaveDraft,
+    /// Opens the link to hand out.
+    TryAsStudent,
+    /// Opens marking with this exercise.
+    Mark,
+}
+
+/// Work that the editor needs from the rest of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// Show the draft's run again, since it has changed.
+    Replay,
+    /// Move the focus to the element with this id.
+    Focus(&'static str),
+    /// Give the web worker a job for the link with this fragment.
+    Ask(Job, String),
+    /// Copy the link with this fragment.
+    Copy(String),
+    /// Save the link with this fragment as a file with this name.
+    Save(&'static str, String),
+    /// Open the link with this fragment.
+    Open(String),
+    /// Open marking with the exercise of this link.
+    Mark(String),
+}
+
+impl Step {
+    const ALL: [Self; 4] = [Self::Solution, Self::Goal, Self::Task, Self::Trial];
+
+    /// Returns the id of the button that opens the step.
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Solution => "editor-solution",
+            Self::Goal => "editor-goal",
+            Self::Task => "editor-task",
+            Self::Trial => "editor-trial",
+        }
+    }
+}
+
+impl Editor {
+    /// Opens a finished draft at its trial, and any other at the first step.
+    #[must_use]
+    pub fn new(draft: Draft) -> Self {
+        Self {
+            step: if draft.unfinished().is_none() { Step::Trial } else { Step::Solution },
+            draft,
+            line: Default::default(),
+            number: None,
+            typed: String::new(),
+            proposals: Work::Stale,
+            trial: Work::Stale,
+        }
+    }
+
+    /// Opens a scenario if it is a lecturer's draft: an exercise with moves, and no hand-in.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Option<Box<Self>> {
+        let is_solved = !scenario.by_hand.is_empty() && scenario.hand_in.is_none();
+        let exercise = scenario.exercise.as_deref().filter(|_| is_solved)?;
+        Some(Box::new(Self::new(Draft::restored(scenario, exercise))))
+    }
+
+    /// Returns the content of a text field. A built-in text is translated unless it was just typed.
+    fn shown<'a>(&self, text: &'a Wording, language: Language) -> &'a str {
+        let typed = as_typed(text, language);
+        if typed == self.typed { typed } else { language.text(text) }
+    }
+}

@@ -1,0 +1,92 @@
+//! The list that is played, and the place in it.
+
+use lockstep_core::list::{List, Target};
+use lockstep_core::sim::digest::Digest;
+
+use crate::screens::list::work::Gathering;
+
+/// A list that this tab plays.
+#[derive(Debug)]
+pub(crate) struct Following {
+    pub(crate) list: List,
+    /// The list's link, without `#`.
+    pub(crate) link: String,
+    /// The address of each item, without `#`.
+    pub(crate) fragments: Vec<String>,
+    /// The index of the item that was opened last.
+    pub(super) place: Option<usize>,
+    /// The index of the item that the page shows, if it shows one.
+    pub(crate) open: Option<usize>,
+    /// Whether `open` has been worked out for the run that is shown.
+    pub(crate) is_located: bool,
+    pub(crate) gathering: Gathering,
+    /// Whether the hand-in's link is shown, to be copied by hand.
+    pub(super) shows_hand_in: bool,
+}
+
+impl Following {
+    pub(crate) fn new(list: List) -> Self {
+        Self {
+            link: list.link(),
+            fragments: list.items.iter().map(|item| item.target.fragment()).collect(),
+            list,
+            place: None,
+            open: None,
+            is_located: false,
+            gathering: Gathering::Stale,
+            shows_hand_in: false,
+        }
+    }
+
+    /// Reads a [stored place](Self::stored).
+    pub(super) fn recalled(text: &str) -> Option<Self> {
+        let (place, link) = text.split_once(' ')?;
+        let list = List::read(link)?.ok()?;
+        let place = place.parse().ok().filter(|place| *place < list.items.len());
+        Some(Self { place, ..Self::new(list) })
+    }
+
+    /// Returns the text that restores the list and the place after a reload.
+    pub(crate) fn stored(&self) -> String {
+        let place = self.place.map_or("-".to_owned(), |place| place.to_string());
+        format!("{place} {}", self.link)
+    }
+
+    /// Finds the item that the page shows. Of several that fit, the one opened last wins. Returns
+    /// whether the place has changed.
+    pub(crate) fn locate(&mut self, is_shown: &dyn Fn(&Target, &str) -> bool) -> bool {
+        let mut indices = self.place.into_iter().chain(0..self.list.items.len());
+        self.open = indices.find(|&it| is_shown(&self.list.items[it].target, &self.fragments[it]));
+        self.open.is_some() && std::mem::replace(&mut self.place, self.open) != self.open
+    }
+
+    /// Has the student's work read again before it is handed in.
+    pub(crate) fn forget_work(&mut self) {
+        (self.gathering, self.shows_hand_in) = (Gathering::Stale, false);
+    }
+
+    /// Lists the indices of the items that this version can open, from `first` on.
+    pub(super) fn playable(&self, first: usize) -> impl Iterator<Item = usize> {
+        let is_known =
+            |index: &usize| !matches!(self.list.items[*index].target, Target::Unknown(..));
+        (first..self.list.items.len()).filter(is_known)
+    }
+
+    /// Tells whether an item is open, and none that can be opened follows it.
+    pub(crate) fn is_at_last_item(&self) -> bool {
+        self.open.is_some_and(|open| self.playable(open + 1).next().is_none())
+    }
+
+    /// Returns the name under which the reader's progress records an item that has no other.
+    pub(crate) fn record(&self, index: usize) -> String {
+        let mut digest = Digest::new();
+        digest.text(&self.fragments[index]);
+        format!("item-{}", digest.value())
+    }
+
+    /// Returns the student number, if the list stands for that student's hand-in.
+    pub(super) fn handed_in_by(&self) -> Option<&str> {
+        let Target::Scenario(first) = &self.list.items.first()?.target else { return None };
+        Some(&first.hand_in.as_ref()?.student)
+    }
+}

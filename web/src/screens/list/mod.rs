@@ -1,0 +1,124 @@
+//! Lists: a lecturer collects items in "My list" and hands out one link, which a student follows.
+//!
+//! The catalogue draws its part with a `view::Picker`, which `app` makes with
+//! `features::list::picker(model, page)` and passes to it:
+//!
+//! ```text
+//! picker.tick(Target::Story(story))    a box that adds or removes one item
+//! picker.add_all(targets)              a button that appends several items
+//! picker.start(name, targets)          a button that replaces the list, as for a course's week
+//! picker.panel()                       the list, as `aside.my-list`; nothing before the first tick
+//! ```
+//!
+//! The panel fills the width of its column. In a window of at most 60 em it is fixed to the bottom
+//! as a bar of 56 px, for which the catalogue leaves room.
+//!
+//! - `draft`: the lecturer's list, and the changes to it;
+//! - `following`: the list that is played, and the place in it;
+//! - `work`: a student's stored work, and the link that hands it in;
+//! - `update`, `view`, `words`: as in every feature.
+
+mod draft;
+mod following;
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+pub(crate) mod words;
+pub mod work;
+
+use lockstep_core::list::List;
+pub use lockstep_core::list::Target;
+
+use crate::screens::list::draft::Draft;
+pub use crate::screens::list::draft::Edit;
+pub(crate) use crate::screens::list::following::Following;
+pub(crate) use crate::screens::list::words::title;
+
+/// The state of both lists.
+#[derive(Debug, Default)]
+pub struct Lists {
+    draft: Draft,
+    /// The list that this tab plays.
+    pub(crate) following: Option<Box<Following>>,
+    /// The student number for every list; empty until it is given.
+    pub(crate) student: String,
+    /// The text in the field for the number, while it is being changed.
+    typed_number: Option<String>,
+}
+
+/// A text in the browser's storage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stored {
+    /// The link of "My list".
+    Draft,
+    /// The student number.
+    Student,
+    /// This tab's place: an item's index, a space, and the list's link.
+    Place,
+}
+
+/// An input of a lecturer, a student, or the browser's storage.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Changes "My list" or its panel.
+    Edit(Edit),
+    /// Copies the link of "My list".
+    CopyLink,
+    /// Opens marking for the list with this link.
+    Mark(String),
+    /// Opens the followed list's item with this index.
+    Open(usize),
+    /// Opens the item after the open one, or the list's page after the last.
+    Next,
+    /// Stops following the list.
+    Leave,
+    /// Makes the followed list "My list".
+    Adopt,
+    /// Changes the text in the field for the student number.
+    TypeNumber(String),
+    /// Takes that text as the student number.
+    UseNumber,
+    /// Copies the link that hands in the student's work.
+    CopyHandIn,
+    /// Saves that link as a file.
+    SaveHandIn,
+    /// Delivers a stored text.
+    Recalled(Stored, String),
+    /// Delivers the stored work for each task.
+    RecalledWork(Vec<String>),
+    /// Reports that another tab has stored some work.
+    WorkChanged,
+    /// Reports that the browser has refused to store "My list".
+    Refused,
+}
+
+/// Work that lists need from the rest of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// Store a text.
+    Store(Stored, String),
+    /// Copy the address with this fragment.
+    Copy(String),
+    /// Offer a file of this name, which holds the address with this fragment.
+    Save(String, String),
+    /// Go to the address with this fragment.
+    GoTo(String),
+    /// Open marking for the list with this link.
+    Mark(String),
+    /// Put the focus on the element with this id.
+    Focus(&'static str),
+}
+
+impl Lists {
+    /// Returns "My list".
+    pub(crate) const fn own(&self) -> &List {
+        &self.draft.list
+    }
+
+    /// Returns the followed list's item that is open.
+    pub(crate) fn open_target(&self) -> Option<&Target> {
+        let following = self.following.as_ref()?;
+        Some(&following.list.items[following.open?].target)
+    }
+}

@@ -1,0 +1,124 @@
+//! A list as its student sees it: the items with what is done, and the hand-in.
+
+use lockstep_core::list::{Item, Target};
+use yew::prelude::*;
+
+use super::{Picker, button, hand_in, mark_button};
+use crate::screens::list::work::Work;
+use crate::screens::list::{Action, Following, words};
+use crate::shared::ui::Page;
+use crate::shared::words::{say, tr};
+
+/// The id of the part that scrolls. It gets the focus, as in the catalogue.
+const BODY: &str = "found";
+
+/// Draws everything below the bar. `is_recorded` tells whether the reader's progress has the item
+/// with an index.
+pub(crate) fn page(
+    picker: &Picker<'_>,
+    following: &Following,
+    is_recorded: &dyn Fn(usize) -> bool,
+    notice: Html,
+) -> Html {
+    let (page, list, language) = (&picker.page, &following.list, picker.page.language);
+    // With a student number, an exercise is done only in that student's variant.
+    let is_done = |index: usize| match following.gathering.work(index) {
+        _ if picker.lists.student.is_empty() || !list.items[index].target.is_task() => {
+            is_recorded(index)
+        }
+        Some(Work::Moves { is_reached, .. }) => is_reached,
+        Some(Work::Code { .. }) => is_recorded(index),
+        _ => false,
+    };
+    let (count, done) = (list.items.len(), following.playable(0).filter(|it| is_done(*it)).count());
+    let handed_in_by = following.handed_in_by();
+    let summary = match handed_in_by {
+        Some(number) => say!(language, "Hand-in of student {number}"),
+        None => say!(language, "{done} of {count} done"),
+    };
+    let mut onward = following.playable(following.place.unwrap_or(0)).chain(following.playable(0));
+    let next = onward.find(|index| !is_done(*index));
+    let start = tr!(language, "Start", context = "begin a list");
+    let go_on = tr!(language, "Continue");
+    let adopt = tr!(language, "Edit as my own list");
+    let label = if following.place.is_none() && done == 0 { start } else { go_on };
+    let row = |(index, item)| row(following, index, item, is_done(index), page);
+    let has_tasks = list.tasks().next().is_some();
+    html! {
+        <main class="finder list-page">
+            <div id={BODY} tabindex="-1">
+                <header>
+                    <div>
+                        <h2><bdi>{ words::name(language, &list.name) }</bdi></h2>
+                        <p>{ summary }</p>
+                    </div>
+                    if let Some(next) = next {
+                        { button(page, "primary", label, Action::Open(next)) }
+                    }
+                </header>
+                <ol class="card list-items">{ for list.items.iter().enumerate().map(row) }</ol>
+                if has_tasks {
+                    { hand_in::card(picker, following) }
+                }
+                <footer>
+                    { button(page, "list-text-button", words::leave(language), Action::Leave) }
+                    if handed_in_by.is_none() {
+                        <span>{ tr!(language, "For lecturers:") }</span>
+                        { button(page, "list-text-button", adopt, Action::Adopt) }
+                        if has_tasks {
+                            { mark_button(page, following.link.clone()) }
+                        }
+                    }
+                </footer>
+            </div>
+            { notice }
+        </main>
+    }
+}
+
+fn row(
+    following: &Following,
+    index: usize,
+    item: &Item,
+    is_done: bool,
+    page: &Page<Action>,
+) -> Html {
+    let language = page.language;
+    let state = match following.gathering.work(index) {
+        _ if is_done && item.target.is_task() => tr!(language, "✓ solved"),
+        _ if is_done => tr!(language, "✓ seen"),
+        Some(Work::NotStarted) | None => "",
+        Some(_) => tr!(language, "started", context = "state of an exercise"),
+    };
+    let content = html! {
+        <>
+            <b>{ index + 1 }</b>{ " " }
+            <span>
+                <bdi>{ words::item(language, item) }</bdi>{ " " }
+                <small>{ words::kind(language, &item.target) }</small>
+            </span>
+            { " " }<em class={classes!(is_done.then_some("done"))}>{ state }</em>
+        </>
+    };
+    // A click with a modifier key is left to the browser.
+    let dispatch = page.dispatch.clone();
+    let onclick = move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            dispatch.emit(Action::Open(index));
+        }
+    };
+    let (fragment, is_place) = (&following.fragments[index], following.place == Some(index));
+    let current = is_place.then_some("step");
+    html! {
+        <li key={fragment.clone()}>
+            if matches!(item.target, Target::Unknown(..)) {
+                <div>{ content }</div>
+            } else {
+                <a href={format!("#{fragment}")} aria-current={current} {onclick}>
+                    { content }
+                </a>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,130 @@
+//! The titles of items, and the sentences that several views share.
+
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::list::{Item, List, MAX_ITEMS, MAX_TASKS, Refusal, Target};
+use lockstep_core::scenario::{Problem, Wrong};
+
+use crate::screens::code_editor;
+use crate::screens::exercise;
+use crate::shared::words::{Language, plural, say, tr};
+use crate::tools::saved::link::LONGEST_LINK;
+
+pub(super) fn my_list(language: Language) -> &'static str {
+    tr!(language, "My list")
+}
+
+pub(super) fn leave(language: Language) -> &'static str {
+    tr!(language, "Leave the list")
+}
+
+/// Returns a list's name, or a word in its place.
+pub(crate) fn name(language: Language, name: &str) -> &str {
+    if name.trim().is_empty() { tr!(language, "List") } else { name }
+}
+
+pub(super) fn count(language: Language, list: &List) -> String {
+    let count = list.items.len();
+    plural!(language, count, "{count} item", "{count} items")
+}
+
+/// Returns the lecturer's name for an item, or else its target's title.
+pub(super) fn item(language: Language, item: &Item) -> String {
+    if item.name.trim().is_empty() { title(language, &item.target) } else { item.name.clone() }
+}
+
+pub(crate) fn title(language: Language, target: &Target) -> String {
+    let title = match target {
+        Target::Story(story) => language.story_question(*story),
+        Target::Exercise(built_in) => {
+            let entries = exercise::list::entries();
+            let entry = entries.iter().find(|entry| entry.built_in.name == built_in.name);
+            entry.map(|entry| language.text(&entry.title).to_owned()).unwrap_or_default()
+        }
+        Target::Challenge(challenge) => code_editor::list::title(*challenge, language).to_owned(),
+        Target::Comparison(story) => language.text(&story.in_english().question).to_owned(),
+        Target::Scenario(own)
+            if let Some(challenge) =
+                Challenge::of(&own.config).filter(|_| own.title.is_empty()) =>
+        {
+            code_editor::list::title(challenge, language).to_owned()
+        }
+        Target::Scenario(scenario) => language.text(&scenario.title).to_owned(),
+        Target::Script(_, script) => language.text(&script.question).to_owned(),
+        Target::Unknown(..) => say!(language, "Unknown item"),
+    };
+    if title.is_empty() { say!(language, "Untitled") } else { title }
+}
+
+/// Names a target's lab and kind, or says why it does not open.
+pub(super) fn kind(language: Language, target: &Target) -> String {
+    let exercise = tr!(language, "exercise");
+    let story = tr!(language, "story");
+    let run = tr!(language, "run", context = "noun");
+    let hand_in = tr!(language, "hand-in", context = "noun");
+    let (lab, kind) = match target {
+        Target::Story(story) => return language.lab(story.section().lab()).to_owned(),
+        Target::Exercise(built_in) => (built_in.lab, exercise),
+        Target::Scenario(it) if it.hand_in.is_some() => (it.config.lab(), hand_in),
+        Target::Scenario(it) if it.exercise.is_some() => (it.config.lab(), exercise),
+        Target::Scenario(it) => (it.config.lab(), if it.captions.is_empty() { run } else { story }),
+        Target::Challenge(_) => return say!(language, "Code challenge"),
+        Target::Comparison(_) | Target::Script(..) => {
+            return say!(language, "Comparison");
+        }
+        Target::Unknown(_, problem) => return unknown(language, problem),
+    };
+    format!("{} · {kind}", language.lab(lab))
+}
+
+fn unknown(language: Language, problem: &Problem) -> String {
+    match &problem.wrong {
+        Wrong::NoSuchName(name) => {
+            say!(language, "This version of Lockstep has no “{name}”. A newer one may have it.")
+        }
+        _ => say!(language, "This item needs a newer version of Lockstep."),
+    }
+}
+
+/// Says why something is not added.
+pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
+    match refusal {
+        Refusal::NoLockstepLink => say!(
+            language,
+            "Only a Lockstep link to a run, story, exercise, challenge or comparison can be added.",
+        ),
+        Refusal::Link(problem) => {
+            let problem = language.problem(problem);
+            say!(language, "This cannot be added: {problem}.")
+        }
+        Refusal::Nested => say!(language, "A list cannot hold another list."),
+        Refusal::Solution => say!(
+            language,
+            "This link holds a solution. Add the link that the exercise editor gives for students.",
+        ),
+        Refusal::Repeated(index) => {
+            let number = index + 1;
+            say!(language, "This is item {number} already.")
+        }
+        Refusal::SameWording(index) => {
+            let number = index + 1;
+            say!(
+                language,
+                "Item {number} has the same title and task. Give this exercise another title, so \
+                 that marking can tell them apart.",
+            )
+        }
+        Refusal::TooManyItems => say!(language, "A list holds at most {MAX_ITEMS} items."),
+        Refusal::TooManyTasks => {
+            say!(language, "A list holds at most {MAX_TASKS} exercises and challenges.")
+        }
+        Refusal::TooLong => say!(language, "With this item, the list's link would be too long."),
+    }
+}
+
+/// Warns of a link that some programs would cut.
+pub(super) fn length_warning(language: Language, link: &str) -> Option<String> {
+    let count = link.len();
+    (count > LONGEST_LINK).then(|| {
+        say!(language, "The link has {count} characters. Some chats and forms cut such links.")
+    })
+}

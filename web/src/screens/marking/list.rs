@@ -1,0 +1,63 @@
+//! The marking of a list. The page shows all its columns, or one of them as a single task.
+
+use lockstep_core::labs::code::search::DEFAULT_RUNS;
+use lockstep_core::list::List;
+use lockstep_core::marking::{self, Class, CodeTest, Column, Homework, ListRefusal, ListTable};
+
+use crate::screens::marking::{Exercise, Task};
+
+/// The chosen list. The labs of its exercises are loaded.
+#[derive(Debug)]
+pub(super) struct Listed {
+    /// The link that is handed out, without `#`.
+    pub(super) link: String,
+    pub(super) homework: Homework,
+    pub(super) table: ListTable,
+    /// The index of the column that is shown alone.
+    pub(super) column: Option<usize>,
+    /// Whether the first seed for its challenges is still to be drawn.
+    pub(super) awaits_seed: bool,
+}
+
+impl Listed {
+    pub(super) fn new(list: &List) -> Result<Self, ListRefusal> {
+        let homework = Homework::new(list, 0, DEFAULT_RUNS)?;
+        let awaits_seed = homework.columns.iter().any(|column| column.test().is_some());
+        let table = ListTable::default();
+        Ok(Self { link: list.link(), homework, table, column: None, awaits_seed })
+    }
+
+    /// Returns the test of the first challenge. All challenges have the same seeds.
+    pub(super) fn test(&self) -> Option<&CodeTest> {
+        self.homework.columns.iter().find_map(Column::test)
+    }
+
+    /// Gives all challenges the seeds of `test`. Results with other seeds are void.
+    pub(super) fn use_seeds(&mut self, test: CodeTest, class: &mut Class) {
+        if self.test() != Some(&test) {
+            class.judgements.retain(|_, judgement| judgement.code.is_none());
+        }
+        for column in &mut self.homework.columns {
+            if let marking::Task::Code(own) = &mut column.task {
+                *own = CodeTest { challenge: own.challenge, ..test };
+            }
+        }
+        self.awaits_seed = false;
+    }
+
+    /// Returns the task of the column with this index.
+    pub(super) fn task(&self, index: usize) -> Task {
+        match &self.homework.columns[index].task {
+            marking::Task::Exercise(it) => Task::Exercise(Box::new(Exercise::new(*it.clone()))),
+            marking::Task::Code(test) => Task::Code(*test),
+        }
+    }
+
+    /// Returns the next task to be judged, with its unmarked links. Exercises take less time than
+    /// code, so they come first.
+    pub(super) fn next(&self) -> Option<(Task, &[String])> {
+        let open = self.table.unmarked.iter().enumerate().filter(|(_, links)| !links.is_empty());
+        let is_code = |(index, _): &(usize, _)| self.homework.columns[*index].test().is_some();
+        open.min_by_key(is_code).map(|(index, links)| (self.task(index), &links[..]))
+    }
+}

@@ -1,0 +1,46 @@
+//! The seeds with which homework in code is tested.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::forms::submit;
+use crate::screens::marking::list::Listed;
+use crate::screens::marking::{Action, Marking, words};
+use crate::shared::ui::Page;
+use crate::shared::words::Text;
+
+/// Draws the test of code, if there is one, and the form that changes its seeds. The browser checks
+/// the two numbers.
+pub(super) fn seeds(marking: &Marking, page: &Page<Action>) -> Html {
+    let Some(test) = marking.overview().map_or(marking.test(), Listed::test) else {
+        return Html::default();
+    };
+    let language = page.language;
+    let field = |label: Text, value: &str, pattern: &'static str, typed: fn(String) -> Action| {
+        let oninput = page.dispatch.reform(move |event: InputEvent| {
+            typed(event.target_unchecked_into::<HtmlInputElement>().value())
+        });
+        html! {
+            <label>
+                { language.translate(label) }
+                <input
+                    class="field"
+                    inputmode="numeric"
+                    autocomplete="off"
+                    required=true
+                    value={value.to_owned()}
+                    {pattern}
+                    {oninput}
+                />
+            </label>
+        }
+    };
+    html! {
+        <form class="marking-seeds" onsubmit={submit(page, Action::UseSeeds)}>
+            <p>{ words::code::test(language, test) }</p>
+            { field(words::code::SEED, &marking.seed_text, "[0-9]{1,19}", Action::TypeSeed) }
+            { field(words::code::RUNS, &marking.runs_text, "[1-9][0-9]{0,3}", Action::TypeRuns) }
+            <button class="button">{ language.translate(words::code::USE_SEEDS) }</button>
+        </form>
+    }
+}

@@ -1,0 +1,180 @@
+//! The forms in which the exercise is chosen and hand-ins are added.
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::list::List;
+use web_sys::{FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::{button, code};
+use crate::screens::list::words::name;
+use crate::screens::marking::{
+    Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files, words,
+};
+use crate::shared::ui::{Page, file};
+use crate::shared::words::{Language, Text};
+
+/// The things that a button lets the user choose.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Takes {
+    File,
+    Files,
+    Folder,
+}
+
+/// Draws the form for the exercise. It offers the lecturer's `own` list.
+pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::TypeExercise(event.target_unchecked_into::<HtmlInputElement>().value())
+    });
+    let onsubmit = submit(page, Action::Choose(marking.exercise_text.clone()));
+    let chosen = page.dispatch.reform(Action::ChooseFile);
+    let read =
+        move |list: &FileList| list.get(0).iter().for_each(|it| file::read(it, chosen.clone()));
+    let rejection = marking.rejection.as_ref().map(|it| words::rejection(language, it));
+    html! {
+        <section class="card marking-form">
+            <h3>{ language.translate(words::EXERCISE) }</h3>
+            { current(marking, page) }
+            { code::seeds(marking, page) }
+            if marking.list.is_none() && own.tasks().next().is_some() {
+                <button class="button strong" onclick={page.on(Action::Choose(own.link()))}>
+                    { words::list::use_own(language, &own.name) }
+                </button>
+            }
+            <label>{ language.translate(words::BUILT_IN) }{ built_ins(marking, page) }</label>
+            <form class="marking-link" {onsubmit}>
+                <label>
+                    { language.translate(words::OWN_LINK) }
+                    <input
+                        class="field"
+                        required=true
+                        autocomplete="off"
+                        spellcheck="false"
+                        value={marking.exercise_text.clone()}
+                        {oninput}
+                    />
+                </label>
+                <button class="button">{ language.translate(words::USE_LINK) }</button>
+            </form>
+            { file_button(language.translate(words::OWN_FILE), Takes::File, read) }
+            <p class="marking-rejection" role="alert">{ rejection.unwrap_or_default() }</p>
+        </section>
+    }
+}
+
+/// Shows the chosen task, or else the built-in one that the hand-ins match.
+fn current(marking: &Marking, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let content = match (&marking.task, marking.proposal) {
+        _ if let Some(listed) = &marking.list => {
+            let columns = listed.homework.columns.iter();
+            let tasks = Vec::from_iter(columns.map(|it| words::list::heading(language, it)));
+            html! { <p><b>{ name(language, &listed.homework.name) }</b>{ tasks.join(" · ") }</p> }
+        }
+        (Some(task), _) => html! {
+            <p>
+                <b>{ words::title(language, task) }</b>
+                if let Task::Exercise(exercise) = task {
+                    { language.text(&exercise.assignment.exercise().task) }
+                }
+            </p>
+        },
+        (None, Some(proposal)) => {
+            let (value, title) = choice(language, proposal);
+            html! {
+                <>
+                    <p>{ words::proposal(language, &title) }</p>
+                    { button(page, "primary", words::USE_EXERCISE, Action::Choose(value)) }
+                </>
+            }
+        }
+        (None, None) => Html::default(),
+    };
+    html! { <div class="marking-current" role="status">{ content }</div> }
+}
+
+/// Returns the text that chooses a built-in task, and its title.
+fn choice(language: Language, task: Proposal) -> (String, String) {
+    match task {
+        Proposal::Exercise(it) => (it.name.into(), language.text(&it.in_english().title).into()),
+        Proposal::Challenge(it) => (challenge_text(it), words::code::title(language, it)),
+    }
+}
+
+fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
+    let handout = marking.exercise().map(|exercise| exercise.assignment.handout());
+    let built_in = handout.and_then(|handout| BuiltIn::all().find(|it| it.in_english() == handout));
+    let challenge = marking.test().map(|test| challenge_text(test.challenge));
+    let chosen = built_in.map(|it| it.name.to_owned()).or(challenge).unwrap_or_default();
+    let option = |(value, title): (String, String)| {
+        let (key, selected, disabled) = (value.clone(), value == chosen, value.is_empty());
+        html! { <option {key} {value} {selected} {disabled}>{ title }</option> }
+    };
+    let all = BuiltIn::all().map(Proposal::Exercise).chain(Challenge::ALL.map(Proposal::Challenge));
+    let none = (String::new(), page.language.translate(words::CHOOSE).to_owned());
+    let options = [none].into_iter().chain(all.map(|task| choice(page.language, task)));
+    let onchange = page.dispatch.reform(|event: Event| {
+        Action::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
+    });
+    html! { <select class="field" {onchange}>{ for options.map(option) }</select> }
+}
+
+/// Draws the form for hand-ins.
+pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) -> Html {
+    let (language, dispatch) = (page.language, page.dispatch.clone());
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        Action::TypeHandIns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let for_folder = dispatch.clone();
+    let add_folder = move |list: &FileList| files::add_folder(list, for_folder.clone());
+    let add = move |list: &FileList| files::add(list, dispatch.clone());
+    html! {
+        <section class="card marking-form">
+            <h3>{ language.translate(heading) }</h3>
+            <div class="marking-drop">
+                <p>{ language.translate(words::DROP) }</p>
+                { file_button(language.translate(words::CHOOSE_FILES), Takes::Files, add) }
+                { file_button(language.translate(words::CHOOSE_FOLDER), Takes::Folder, add_folder) }
+            </div>
+            <label>
+                { language.translate(words::PASTE) }
+                <textarea
+                    id={PASTE_FIELD}
+                    class="field"
+                    rows="5"
+                    wrap="off"
+                    spellcheck="false"
+                    value={marking.pasted.clone()}
+                    {oninput}
+                />
+            </label>
+            { button(page, "primary", words::ADD_PASTED, Action::AddPasted) }
+        </section>
+    }
+}
+
+/// Returns a form's handler, which applies `action`.
+pub(super) fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
+    page.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        action.clone()
+    })
+}
+
+fn file_button(label: &'static str, takes: Takes, take: impl Fn(&FileList) + 'static) -> Html {
+    let (multiple, webkitdirectory) = (takes == Takes::Files, takes == Takes::Folder);
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        input.files().iter().for_each(&take);
+        // The same file can then be chosen again.
+        input.set_value("");
+    });
+    html! {
+        <label class="button file-button">
+            { label }
+            <input type="file" {multiple} {webkitdirectory} {onchange} />
+        </label>
+    }
+}

@@ -1,0 +1,107 @@
+//! The table of a list, and the buttons that choose between all its tasks and one.
+
+use lockstep_core::marking::{Group, ListRow, Missing, Outcome, Row};
+use yew::prelude::*;
+
+use super::row::{class, look, sign, student, watch};
+use crate::screens::marking::list::Listed;
+use crate::screens::marking::{Action, Marking, words};
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, sentences};
+
+/// Draws a button for all tasks, and one for the details of each.
+pub(super) fn switch(listed: &Listed, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let button = |(column, label): (Option<usize>, String)| {
+        let (key, pressed) = (column.map_or(0, |it| it + 1), (listed.column == column).to_string());
+        let onclick = page.on::<MouseEvent>(Action::ShowColumn(column));
+        html! { <button {key} class="button" aria-pressed={pressed} {onclick}>{ label }</button> }
+    };
+    let columns = listed.homework.columns.iter().enumerate();
+    let columns = columns.map(|(index, it)| (Some(index), words::list::heading(language, it)));
+    let all = [(None, language.translate(words::list::ALL).to_owned())].into_iter().chain(columns);
+    let label = language.translate(words::list::TASKS);
+    html! {
+        <div class="marking-tools marking-switch" role="group" aria-label={label}>
+            { for all.map(button) }
+        </div>
+    }
+}
+
+/// Draws the table. On a phone each row is a card, whose cells name their tasks.
+pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> Html {
+    let (language, rows) = (page.language, &listed.table.rows);
+    let headings = listed.homework.columns.iter().map(|it| words::list::heading(language, it));
+    let headings = Vec::from_iter(headings);
+    let head = |(key, heading): (usize, &String)| {
+        let solved = rows.iter().filter(|row| row.cells[key].outcome.is_success()).count();
+        html! {
+            <th {key} scope="col">
+                <bdi>{ heading }</bdi>{ " " }<small>{ format!("{solved}/{}", rows.len()) }</small>
+            </th>
+        }
+    };
+    let line = |(key, row): (usize, &ListRow)| {
+        let cell = |(index, cell): (usize, &Row)| {
+            let place = format!("{} {index}", row.entry.source);
+            let was_watched = marking.watched.as_ref() == Some(&place);
+            let result = words::row::result(language, &cell.outcome);
+            let is_skipped = cell.outcome == Outcome::Missing(Missing::Nothing);
+            let look = if is_skipped { Group::NotMarked } else { look(cell) };
+            let content = html! {
+                <div class={class(look)}>{ sign(look) }<span>{ result }</span></div>
+            };
+            let label = language
+                .with_label(&language.with_clause(&row.entry.label(), &headings[index]), &result);
+            let link = watch(cell, page, (place, was_watched), label, content.clone());
+            html! {
+                <td key={index} class="mark-result" data-label={headings[index].clone()}>
+                    { link.unwrap_or(content) }
+                </td>
+            }
+        };
+        html! {
+            <tr {key} class={classes!(row.needs_attention().then_some("needs-look"))}>
+                { student(&row.entry, row.is_late(), language) }
+                <>{ for row.cells.iter().enumerate().map(cell) }</>
+                <td class="mark-solved" data-label={language.translate(words::list::SOLVED)}>
+                    { format!("{}/{}", row.solved_count(), row.cells.len()) }
+                </td>
+                <td class="mark-deeds mark-flag">{ remarks(listed, row, language) }</td>
+            </tr>
+        }
+    };
+    let label = language.translate(words::list::TASKS);
+    html! {
+        <section class="card marking-table marking-list" aria-label={label} tabindex="0">
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{ language.translate(words::NAME) }</th>
+                        <>{ for headings.iter().enumerate().map(head) }</>
+                        <th scope="col">{ language.translate(words::list::SOLVED) }</th>
+                        <th scope="col">{ language.translate(words::list::REMARKS) }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for rows.iter().enumerate().map(line) }</tbody>
+            </table>
+        </section>
+    }
+}
+
+/// Words the reasons why a row needs attention, and a doubt about its name.
+fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
+    let of_cell = |index: usize, cell: &Row| {
+        let cause = match listed.homework.columns[index].exercise() {
+            _ if look(cell) != Group::Attention => None,
+            Some(exercise) => words::row::cause(language, cell, exercise),
+            None => words::row::code_cause(language, cell),
+        };
+        let flags = cell.flags.iter().map(|flag| words::row::flag(language, flag));
+        let doubts = cell.doubts.iter().map(|doubt| words::row::doubt(language, *doubt));
+        flags.chain(doubts).chain(cause).chain(words::row::encoding(language, cell)).collect()
+    };
+    let own = row.flags.iter().map(|flag| words::row::flag(language, flag));
+    let own = own.chain(words::list::strays(language, row));
+    sentences(own.chain(row.remarks(&listed.homework, &of_cell)))
+}

@@ -1,0 +1,55 @@
+//! The texts for the marking of a list.
+
+use lockstep_core::marking::{Column, ListRow, Task};
+
+use crate::screens::code_editor;
+use crate::shared::words::{Language, Text, plural, say, text};
+
+pub(in crate::screens::marking) const ALL: Text = text!("All tasks");
+pub(in crate::screens::marking) const SOLVED: Text = text!("Solved", context = "number of tasks");
+pub(in crate::screens::marking) const REMARKS: Text = text!("Needs a closer look");
+pub(in crate::screens::marking) const TASKS: Text = text!("The list's tasks");
+
+/// Returns a column's number in the list, and its title.
+pub(in crate::screens::marking) fn heading(language: Language, column: &Column) -> String {
+    let title = match &column.task {
+        _ if !column.name.trim().is_empty() => &column.name,
+        Task::Exercise(exercise) => language.text(&exercise.start().title),
+        Task::Code(test) => code_editor::list::title(test.challenge, language),
+    };
+    format!("{}. {title}", column.number)
+}
+
+/// Says how many students have solved every task.
+pub(in crate::screens::marking) fn headline(
+    language: Language,
+    complete: usize,
+    students: usize,
+) -> String {
+    plural!(
+        language,
+        students,
+        "{complete} of {students} student solved every task.",
+        "{complete} of {students} students solved every task."
+    )
+}
+
+pub(in crate::screens::marking) fn use_own(language: Language, name: &str) -> String {
+    match name.trim() {
+        "" => say!(language, "Use my list"),
+        name => say!(language, "Use my list “{name}”"),
+    }
+}
+
+/// Says that some of a student's hand-ins answer no task of the list, if so.
+pub(in crate::screens::marking) fn strays(language: Language, row: &ListRow) -> Option<String> {
+    let count = row.stray_count;
+    (count > 0).then(|| {
+        plural!(
+            language,
+            count,
+            "{count} hand-in answers no task of this list.",
+            "{count} hand-ins answer no task of this list."
+        )
+    })
+}

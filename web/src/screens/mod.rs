@@ -1,0 +1,19 @@
+//! The screens: each fills the window, and has its own state, actions, update and view.
+//!
+//! [`paper`] and [`side_by_side`] are further ways to show a run. They stand here because they draw
+//! the labs' pictures.
+
+pub mod catalogue;
+pub mod code_editor;
+pub mod comparison;
+pub mod exercise;
+pub mod exercise_editor;
+pub mod list;
+pub mod marking;
+pub mod paper;
+pub mod practice;
+pub mod recording;
+pub mod side_by_side;
+pub mod story;
+pub mod story_editor;
+pub mod tour;

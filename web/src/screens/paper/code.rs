@@ -1,0 +1,64 @@
+//! A link as a QR code (ISO/IEC 18004), for a handout or a wall.
+
+use std::fmt::Write as _;
+
+use qrcodegen::{QrCode, QrCodeEcc};
+use yew::prelude::*;
+
+use crate::screens::paper::words::PaperWord;
+use crate::shared::words::{Language, Word};
+use crate::tools::saved::link::is_local;
+
+/// The longest link, in bytes. The code of a longer one has over 120 squares a side, which are too
+/// small for a phone's camera on a handout or across a room.
+pub(super) const LONGEST: usize = 1_200;
+/// The white margin that the standard asks for, in squares.
+const MARGIN: i32 = 4;
+
+/// Draws the code, black on white in every theme. Returns `None` if a phone could not use it: the
+/// link is too long, or opens only on this computer.
+pub(crate) fn picture(language: Language, link: &str) -> Option<Html> {
+    if link.len() > LONGEST || is_local(link) {
+        return None;
+    }
+    // The least correction gives the largest squares. More is added where the same size has room.
+    let code = QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low).ok()?;
+    let mut path = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
+            // Writing into a string does not fail.
+            let _ = write!(path, "M{} {}h1v1h-1z", x + MARGIN, y + MARGIN);
+        }
+    }
+    let side = code.size() + 2 * MARGIN;
+    Some(html! {
+        <svg
+            class="qr"
+            viewBox={format!("0 0 {side} {side}")}
+            role="img"
+            aria-label={language.word(Word::Code)}
+        >
+            <rect width="100%" height="100%" fill="#fff" />
+            <path d={path} fill="#000" shape-rendering="crispEdges" />
+        </svg>
+    })
+}
+
+/// The code as large as the window, between what it leads to and its address.
+pub(crate) fn wall(language: Language, title: String, link: &str) -> Html {
+    let Some(code) = picture(language, link) else {
+        let reason = if is_local(link) {
+            language.paper(PaperWord::NoCodeForLocal).to_owned()
+        } else {
+            language.too_long_for_code(link.len())
+        };
+        return html! { <p class="trouble">{ reason }</p> };
+    };
+    html! {
+        <figure>
+            <h3>{ title }</h3>
+            { code }
+            <figcaption>{ link }</figcaption>
+        </figure>
+    }
+}

@@ -1,0 +1,52 @@
+//! The list of topics, with the student's standing in each.
+
+use yew::prelude::*;
+
+use crate::screens::catalogue::progress::Progress;
+use crate::screens::practice::pool::Topic;
+use crate::screens::practice::view::button;
+use crate::screens::practice::words::PracticeWord;
+use crate::screens::practice::{Action, HEADING, Selection};
+use crate::shared::ui::Page;
+
+pub(super) fn head(page: &Page<Action>) -> Html {
+    html! {
+        <header class="finder-head practice-title">
+            <h2 id={HEADING} tabindex="-1">{ page.language.practice(PracticeWord::Title) }</h2>
+            <p>{ page.language.practice(PracticeWord::Introduction) }</p>
+        </header>
+    }
+}
+
+pub(super) fn list(topics: &[Topic], progress: &Progress, page: &Page<Action>) -> Html {
+    let card = |(index, topic)| card(index, topic, progress, page);
+    html! {
+        <div class="practice-topics">
+            <ul>{ for topics.iter().enumerate().map(card) }</ul>
+            <p>{ page.language.practice(PracticeWord::Privacy) }</p>
+        </div>
+    }
+}
+
+fn card(index: usize, topic: &Topic, progress: &Progress, page: &Page<Action>) -> Html {
+    let (name, all) = (topic.name.text(page.language), topic.questions.len());
+    let [right, wrong] = [true, false].map(|is_right| topic.answered(progress, is_right).len());
+    let share = |count: usize| format!("{}%", 100 * count / all);
+    let start = |class, word, selection| button(page, class, word, Action::Start(selection));
+    html! {
+        <li key={index}>
+            <h3>{ &name }</h3>
+            <p>{ page.language.topic_standing(right, wrong, all) }</p>
+            <svg class="practice-standing" aria-hidden="true">
+                <rect class="is-wrong" width={share(right + wrong)} height="100%" />
+                <rect class="is-right" width={share(right)} height="100%" />
+            </svg>
+            <div class="practice-ways" role="group" aria-label={name}>
+                { start("button strong", PracticeWord::Start, Selection::Topic(index)) }
+                if wrong > 0 {
+                    { start("button", PracticeWord::RepeatMistakes, Selection::Mistakes(index)) }
+                }
+            </div>
+        </li>
+    }
+}

@@ -1,0 +1,102 @@
+//! Action handling, and how the variants follow the run that is shown.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::{LabConfig, Session};
+use lockstep_core::scenario::MAX_BESIDE;
+use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::player::map;
+use crate::screens::side_by_side::{Action, Request, Runs, SideBySide, Variant};
+use crate::shared::run::Run;
+use crate::shared::run::focus::Focus;
+use crate::tools::metrics::Metrics;
+use crate::tools::new_run::NewRun;
+
+/// The most steps that an update takes in each variant, and measures in each run.
+const STEPS: u64 = 3_000;
+
+/// Applies an action.
+pub(crate) fn update(state: &mut SideBySide, action: Action) -> Request {
+    let mut configs = state.configs.clone();
+    match action {
+        Action::Show(shown) => configs = shown,
+        Action::Add(config) => {
+            configs.truncate(MAX_BESIDE - 1);
+            configs.push(*config);
+        }
+        Action::Close(index) if index < configs.len() => drop(configs.remove(index)),
+        Action::Close(_) => {}
+        Action::OpenForm => return Request::OpenForm,
+    }
+    let stored = |config| LabConfig { rules: Rules::TODAY, ..config };
+    *state = SideBySide::of(configs.into_iter().map(stored).collect());
+    Request::Reveal
+}
+
+/// Takes the variants towards the cursor, and measures all runs. It is called after every action,
+/// and returns `true` if there is more to do.
+pub(crate) fn keep_up(state: &mut SideBySide, run: &mut Run) -> bool {
+    run.window.has_columns = !state.configs.is_empty();
+    if state.configs.is_empty() {
+        return false;
+    }
+    state.runs.take_if(|runs| runs.choices != run.session.choices());
+    let runs = state.runs.get_or_insert_with(|| {
+        Box::new(Runs {
+            choices: run.session.choices().to_vec(),
+            metrics: Metrics::default(),
+            variants: state.configs.iter().map(|config| Variant::of(config, run)).collect(),
+            lags: false,
+        })
+    });
+    runs.lags = !run.session.is_travelling() && runs.metrics.work(&run.session, None, STEPS);
+    for variant in &mut runs.variants {
+        runs.lags |= variant.follow(run);
+    }
+    runs.lags
+}
+
+impl Variant {
+    /// Starts a configuration with the seed and rules of `shown`, and those of its choices that
+    /// apply.
+    fn of(config: &LabConfig, shown: &Run) -> Self {
+        let config = LabConfig { rules: shown.session.config().rules, ..config.clone() };
+        let choices = NewRun::kept(&config, &shown.session);
+        let session = Session::open(&config, shown.session.seed(), choices);
+        let mut run = Run { session, captions: Rc::default(), ..shown.copy(shown.window.form) };
+        run.draw(shown.is_told());
+        Self { run, metrics: Metrics::default(), goal: None, model: None }
+    }
+
+    /// Goes on towards the time of `shown`, and takes over its kind of picture. Returns `true` if
+    /// there is more to do.
+    fn follow(&mut self, shown: &Run) -> bool {
+        let (run, layout) = (&mut self.run, &shown.scene.layout);
+        (run.window, run.player) = (shown.window, shown.player.clone());
+        let log_table = Some(layout.log_table().is_some());
+        run.focus = Focus { line: shown.focus.line, log_table, ..Focus::default() };
+        let is_moved = self.model.as_ref().is_none_or(|model| !Rc::ptr_eq(model, layout));
+        if is_moved {
+            run.lay_out_like(layout);
+            self.model = Some(Rc::clone(layout));
+        }
+        // Steps are counted differently in each run, so only the time is shared.
+        let moment = Moment::after(shown.scene.moment.time_us);
+        let is_new = self.goal.replace(moment) != Some(moment);
+        if is_new {
+            run.session.seek(Goal::Moment(moment));
+        }
+        let has_gone_on = is_new || run.session.is_travelling();
+        if has_gone_on && !run.session.work(STEPS) {
+            return true;
+        }
+        if has_gone_on || is_moved {
+            run.refresh();
+        }
+        map::arrange(run);
+        self.metrics.work(&run.session, None, STEPS)
+    }
+}

@@ -1,0 +1,89 @@
+//! The answers to what a step asks.
+
+use lockstep_core::lab::query::{Answers, NOBODY};
+use lockstep_core::scenario::{Answer, Words};
+use yew::prelude::*;
+
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Action, Telling};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+
+/// Next to the sentence, the answers to choose from, as long as a sentence asks.
+pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<Html> {
+    if telling.asked(run)?.words != Words::Sentence {
+        return None;
+    }
+    let guess = page.language.telling(TellWord::Guess);
+    Some(html! {
+        <div class="foot-row" role="group" aria-label={guess}>
+            <span class="guess">{ guess }</span>
+            { for buttons(page, options(telling, run, page.language)) }
+        </div>
+    })
+}
+
+/// Beside a question in a line of its own: what is in the picture is tapped there. Where not
+/// all of the picture is in sight, it has buttons too.
+pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    let tap = match telling.answers(run) {
+        Some(Answers::Server) => Some(TellWord::TapServer),
+        Some(Answers::Client) => Some(TellWord::TapClient),
+        _ => match telling.asked(run).map(|question| &question.answer) {
+            Some(Answer::Decided(_)) => Some(TellWord::TapTimeline),
+            Some(Answer::Possible(_)) => Some(TellWord::MarkAll),
+            _ => None,
+        },
+    };
+    let [is_hidden, _] = run.window.room().lacks(&run.scene.layout);
+    let nodes = if is_hidden { nodes(telling, run) } else { Vec::new() };
+    let tap = tap.filter(|_| nodes.is_empty());
+    html! {
+        <span class="answers" role="group" aria-label={page.language.telling(TellWord::Guess)}>
+            { for tap.map(|tap| html! { <b class="tap">{ page.language.telling(tap) }</b> }) }
+            { for buttons(page, nodes) }
+            { for buttons(page, others(telling, run, page.language)) }
+        </span>
+    }
+}
+
+/// Lists all answers, each with its text and the action that gives it.
+pub(crate) fn options(telling: &Telling, run: &Run, language: Language) -> Vec<(String, Action)> {
+    let mut all = nodes(telling, run);
+    all.extend(others(telling, run, language));
+    all
+}
+
+/// The answers that are in the picture.
+fn nodes(telling: &Telling, run: &Run) -> Vec<(String, Action)> {
+    let nodes = run.session.names().nodes();
+    let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
+    nodes.map(|name| (name.clone(), Action::Guess(name))).collect()
+}
+
+/// The answers that are not in the picture.
+fn others(telling: &Telling, run: &Run, language: Language) -> Vec<(String, Action)> {
+    let of_run = |answer: &&'static str| {
+        (language.told_option(run.scene.lab, answer), Action::Guess((*answer).to_owned()))
+    };
+    match telling.asked(run).map(|question| &question.answer) {
+        Some(Answer::Written { all, .. }) => {
+            let texts = all.iter().map(|answer| language.text(answer).to_owned());
+            texts.enumerate().map(|(nth, text)| (text, Action::Choose(nth))).collect()
+        }
+        _ => match telling.answers(run) {
+            Some(Answers::OneOf(words)) => words.iter().map(of_run).collect(),
+            Some(Answers::Server | Answers::Client) => vec![of_run(&NOBODY)],
+            Some(Answers::Open) | None => Vec::new(),
+        },
+    }
+}
+
+fn buttons(page: &Page<Action>, answers: Vec<(String, Action)>) -> Vec<Html> {
+    let button = |(text, answer): (String, Action)| {
+        let onclick = page.on::<MouseEvent>(answer);
+        html! { <button key={text.clone()} class="button" {onclick}>{ text }</button> }
+    };
+    answers.into_iter().map(button).collect()
+}

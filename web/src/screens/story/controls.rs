@@ -1,0 +1,54 @@
+//! Slower, once more, stop: for whoever wants to look closely, or to say something to a class.
+
+use yew::prelude::*;
+
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Action, Telling};
+use crate::shared::run::Run;
+use crate::shared::run::speed::Tempo;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+
+/// Three small buttons beside the way on. Each has its place, so that nothing moves when one of
+/// them is of no use. Where less motion is asked for there is no way to be watched.
+pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    if telling.is_home || run.window.reduced_motion {
+        return Html::default();
+    }
+    let tempo = run.player.tempo;
+    let next = if tempo == Tempo::Quarter { Tempo::Usual } else { tempo.slower() };
+    let (halt, picture) = match telling.is_moving() {
+        true => (TellWord::Halt, paths::PAUSE),
+        false => (TellWord::GoOn, paths::PLAY),
+    };
+    let button = |label: String, is_of_use: bool, action: Action, content: Html| {
+        html! {
+            <button
+                class={classes!("icon-button", (!is_of_use).then_some("spare"))}
+                aria-label={label.clone()}
+                title={label}
+                onclick={page.on::<MouseEvent>(action)}
+            >
+                { content }
+            </button>
+        }
+    };
+    let word = |word| page.language.telling(word).to_owned();
+    html! {
+        <div class="tempo">
+            { button(
+                page.language.tempo(tempo),
+                true,
+                Action::Tempo(next),
+                html! { tempo.text() },
+            ) }
+            { button(
+                word(TellWord::Again),
+                telling.way_behind(run).is_some(),
+                Action::Again,
+                icon(paths::AGAIN),
+            ) }
+            { button(word(halt), telling.is_on_its_way(), Action::Halt, icon(picture)) }
+        </div>
+    }
+}

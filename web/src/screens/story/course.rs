@@ -1,0 +1,348 @@
+//! The timeline of a story: a thin line for each node, and what it has come to in a few words.
+//!
+//! Nothing is shown of what is still ahead: it may be what is asked.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::session::Lane;
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::raft::store::Operation;
+use lockstep_core::sim::history::Band;
+use lockstep_core::sim::order::arrange;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::player::timeline::ruler::horizon_us;
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Action, Telling};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths, state_class};
+use crate::shared::words::number::{fraction, real, tenths, whole};
+use crate::shared::words::{Language, Word, columns, say};
+
+/// From a node's line to the next, in pixels, where there are few.
+const PITCH: f64 = 7.0;
+/// How high all lines are at most, so that the picture keeps its size.
+const MAX_LINES: f64 = 42.0;
+/// How much of its pitch a line takes.
+const LINE: f64 = 0.72;
+/// The height of the words above.
+const WORDS: f64 = 22.0;
+/// How many bands of a lane are drawn at most.
+const MAX_BANDS: u64 = 500;
+/// The width of a letter, in pixels.
+const LETTER: i64 = 9;
+/// The width at the end of the words that the button which pulls the timeline up takes.
+const PULL: i64 = 14;
+
+/// Says an intervention in a word or two, if that can be said already.
+pub(crate) type SayChoice<'a> = &'a dyn Fn(&Choice) -> Option<String>;
+
+/// What the first program cannot say or draw by itself.
+pub(crate) struct Drawn<'a> {
+    /// The lanes with their messages, where the timeline is pulled up.
+    pub(crate) lanes: Option<Html>,
+    /// The names of the thin lines' colours.
+    pub(crate) legend: Html,
+    /// Says an intervention.
+    pub(crate) say: SayChoice<'a>,
+    /// What the run is asked, and when it answers, in microseconds.
+    pub(crate) asked: Option<(u64, String)>,
+}
+
+/// The timeline; it can be pulled up.
+pub(crate) fn course(
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    Drawn { lanes, legend, say, asked }: Drawn<'_>,
+) -> Html {
+    let is_tall = lanes.is_some();
+    // It can be pulled, too: a pointer that is held leaves it upwards or downwards.
+    let dispatch = page.dispatch.clone();
+    let pull = Callback::from(move |event: PointerEvent| {
+        let Some(handle) = event.target_dyn_into::<Element>() else { return };
+        let (area, y) = (handle.get_bounding_client_rect(), f64::from(event.client_y()));
+        if event.buttons() & 1 == 1 && (y < area.top() || y >= area.bottom()) {
+            dispatch.emit(Action::Taller(y < area.top()));
+        }
+    });
+    // A browser keeps a finger on what it has touched first: it would never leave.
+    let set_free = |event: PointerEvent| {
+        if let Some(touched) = event.target_dyn_into::<Element>() {
+            let _ = touched.release_pointer_capture(event.pointer_id());
+        }
+    };
+    let label = page.language.telling(TellWord::Taller);
+    html! {
+        <section
+            class={classes!("course", is_tall.then_some("tall"))}
+            aria-label={page.word(Word::Timeline)}
+        >
+            <button
+                class="pull"
+                aria-label={label}
+                title={label}
+                aria-expanded={is_tall.to_string()}
+                onclick={page.on::<MouseEvent>(Action::Taller(!is_tall))}
+                onpointerdown={set_free}
+                onpointerleave={pull}
+            >
+                { icon(if is_tall { paths::DOWN } else { paths::UP }) }
+            </button>
+            { lanes.unwrap_or_else(|| thin(telling, run, page, say, asked)) }
+            if !is_tall {
+                { legend }
+            }
+        </section>
+    }
+}
+
+/// Which part of the run the line shows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Extent {
+    /// Its end, in microseconds.
+    pub(crate) end_us: u64,
+    /// Up to where it says what happens.
+    pub(crate) seen_us: u64,
+    /// From a node's line to the next, in pixels; `None`: as thin as usual.
+    pub(crate) pitch: Option<f64>,
+}
+
+/// How far down the middle of the first line is, in pixels.
+pub(crate) const fn first_middle(pitch: f64) -> f64 {
+    WORDS + pitch * LINE / 2.0
+}
+
+/// A thin line for each node, up to where the run is.
+fn thin(
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    say: SayChoice<'_>,
+    asked: Option<(u64, String)>,
+) -> Html {
+    let now_us = run.scene.moment.time_us;
+    // A story ends soon after its last step, however long its run is worth watching. There must be
+    // room for what is asked of it.
+    let rest = if asked.is_some() { 3 } else { 16 };
+    let last_us = telling.steps(run).last().map(|step| step.at.time_us + step.at.time_us / rest);
+    let horizon_us = horizon_us(run);
+    let end_us = last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(now_us);
+    line(run, page.language, Extent { end_us, seen_us: now_us, pitch: None }, say, asked)
+}
+
+/// A thin line for each node. `asked`: what the run will answer, and when.
+pub(crate) fn line(
+    run: &Run,
+    language: Language,
+    extent: Extent,
+    say: SayChoice<'_>,
+    asked: Option<(u64, String)>,
+) -> Html {
+    let Extent { end_us, pitch, .. } = extent;
+    let place = |time_us: u64| fraction(0, end_us, time_us) * 100.0;
+    let percent = |share: f64| format!("{}%", tenths(share));
+    let lanes = run.session.lanes(run.focus.line);
+    let count = real(lanes.len() as u64);
+    let pitch = pitch.unwrap_or(PITCH.min(MAX_LINES / count.max(1.0)));
+    let height = tenths(WORDS + pitch * count);
+    let lane = |(nth, lane): (u64, &Lane<'_>)| {
+        let y = tenths(WORDS + pitch * real(nth));
+        let bands = drawn_bands(lane.bands, extent).into_iter();
+        let band = |(band, to_us): (&Band, u64)| {
+            let (from, to) = (place(band.from_us), place(to_us));
+            html! {
+                <rect
+                    key={band.from_us}
+                    class={classes!("band", state_class(Lane::state(band)))}
+                    x={percent(from)}
+                    width={percent(to - from)}
+                    y={y.clone()}
+                    height={tenths(pitch * LINE)}
+                />
+            }
+        };
+        html! { <g key={lane.name.to_string()}>{ for bands.map(band) }</g> }
+    };
+    let word = |phase: Phase| {
+        let Phase { at_us, text, class, .. } = phase;
+        let x = percent(place(at_us));
+        html! {
+            <g key={format!("{at_us}{text}")} {class}>
+                <line x1={x.clone()} x2={x.clone()} y1="3" y2={height.clone()} />
+                <text {x} dx="4" y="14">{ text }</text>
+            </g>
+        }
+    };
+    let now = percent(place(run.scene.moment.time_us));
+    html! {
+        <svg class="thin" width="100%" height={height.clone()} aria-hidden="true">
+            <g>{ for (0..).zip(&lanes).map(lane) }</g>
+            <line class="stem" x1={now.clone()} x2={now} y1={tenths(WORDS)} y2={height.clone()} />
+            <g class="phases">
+                { for phases(run, language, &lanes, extent, say, asked).into_iter().map(word) }
+            </g>
+        </svg>
+    }
+}
+
+/// Selects the bands of a lane that are drawn, each with the time at which it ends.
+///
+/// A lane with more than [`MAX_BANDS`] is sampled at even times, so that the cost of a frame does
+/// not grow with the run.
+fn drawn_bands(bands: &[Band], Extent { end_us, seen_us, .. }: Extent) -> Vec<(&Band, u64)> {
+    let seen = &bands[..bands.partition_point(|band| band.from_us < seen_us)];
+    let mut drawn: Vec<(&Band, u64)> = Vec::new();
+    let mut place = 0;
+    while let Some(band) = seen.get(place) {
+        if let Some((_, to_us)) = drawn.last_mut() {
+            *to_us = band.from_us;
+        }
+        drawn.push((band, seen_us));
+        let is_sampled = seen.len() as u64 > MAX_BANDS;
+        let next_us = band.from_us + if is_sampled { end_us.div_ceil(MAX_BANDS) } else { 0 };
+        place += 1 + seen[place + 1..].partition_point(|band| band.from_us < next_us);
+    }
+    // A band of no length would share its key, the start time, with the next one.
+    drawn.retain(|(band, to_us)| band.from_us < *to_us);
+    drawn
+}
+
+/// A word or two on the timeline.
+struct Phase {
+    at_us: u64,
+    /// What happened.
+    text: String,
+    /// What it came to, where there is room for that.
+    came_to: Option<String>,
+    class: &'static str,
+}
+
+/// What has happened so far, in words, where there is room: who was elected, what was done, and
+/// which writes were committed.
+fn phases(
+    run: &Run,
+    language: Language,
+    lanes: &[Lane<'_>],
+    Extent { end_us, seen_us, .. }: Extent,
+    say: SayChoice<'_>,
+    asked: Option<(u64, String)>,
+) -> Vec<Phase> {
+    let now_us = run.scene.moment.time_us;
+    let servers = if run.scene.lab.has_raft() { run.session.names().servers } else { 0 };
+    let elected = lanes.iter().take(servers.into()).flat_map(|lane| {
+        let leading = lane.bands.iter().filter(|band| Lane::state(band) == LaneState::Leader);
+        leading.map(move |band| {
+            let node = lane.name;
+            let text = say!(language, "{node} elected");
+            Phase { at_us: band.from_us, text, came_to: None, class: "elected" }
+        })
+    });
+    let mut all: Vec<Phase> = elected.chain(done(run, language, say)).collect();
+    all.retain(|phase| phase.at_us <= seen_us);
+    if let Some((at_us, question)) = asked {
+        let time = |at_us| format!("{} s", language.brief(at_us));
+        let now = time(now_us);
+        let text = say!(language, "now: {now}");
+        all.push(Phase { at_us: now_us, text, came_to: None, class: "now" });
+        let came_to = Some(lowered(&question));
+        all.push(Phase { at_us, text: time(at_us), came_to, class: "asked-then" });
+    }
+    arrange(&mut all, |phase| (phase.at_us, 0));
+    let width = f64::from(run.window.line_px);
+    let right = whole(width) - PULL;
+    let place = |at_us| whole(fraction(0, end_us, at_us) * width);
+    let places: Vec<i64> = all.iter().map(|phase| place(phase.at_us)).collect();
+    let length = |text: &str| {
+        // An "m" is about twice as wide as other letters.
+        LETTER * i64::try_from(columns(text) + text.matches('m').count()).unwrap_or(0) + 6
+    };
+    let (mut free_from, mut nth) = (0, 0);
+    all.retain_mut(|phase| {
+        nth += 1;
+        let at = places[nth - 1];
+        let next = places.get(nth).copied().unwrap_or(right).min(right);
+        let longer = phase.came_to.take().map(|came_to| language.with_label(&phase.text, &came_to));
+        if let Some(longer) = longer.filter(|longer| at + length(longer) <= next) {
+            phase.text = longer;
+        }
+        let end = at + length(&phase.text);
+        let fits = at >= free_from && end <= right;
+        if fits {
+            free_from = end;
+        }
+        fits
+    });
+    all
+}
+
+/// Lowers the first letter of a question, for use inside a sentence. Only ASCII letters change,
+/// because Unicode's case table would add 5 KB to the first chunk. In Chinese, a Latin letter is
+/// part of a name, and stays.
+fn lowered(question: &str) -> String {
+    if columns(question) > question.chars().count() {
+        return question.to_owned();
+    }
+    let mut letters = question.chars();
+    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
+    first.into_iter().chain(letters).collect()
+}
+
+/// What somebody has done.
+fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item = Phase> {
+    // Timers that an author lets run out are no news: what they begin is.
+    let choices = run.session.choices().iter();
+    let choices = choices.filter(|(_, choice)| !matches!(choice, Choice::Fire { .. }));
+    choices.filter_map(move |(at, choice)| {
+        let text = say(choice)?;
+        // A client hears of its write once that is committed. Without consensus, nothing is.
+        let is_committed = !run.session.config().only_puts_and_gets()
+            && matches!(choice, Choice::Operate { node, .. }
+            if run.session.operations_begun(*node, at.time_us).any(|one| is_answered_write(&one)));
+        let came_to = is_committed.then(|| language.telling(TellWord::Committed).to_owned());
+        Some(Phase { at_us: at.time_us, text, came_to, class: "done" })
+    })
+}
+
+/// Checks whether an operation is a write that was answered.
+fn is_answered_write(view: &OperationView) -> bool {
+    !matches!(view.operation, Operation::Get(_)) && view.outcome == OutcomeView::Ok
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_at_the_start_of_a_chinese_question_keeps_its_capital() {
+        assert_eq!([lowered("Who wins?"), lowered("R 够大吗？")], ["who wins?", "R 够大吗？"]);
+    }
+
+    /// Draws a lane that changes every 10 µs, and returns where each band begins and ends.
+    fn drawn(count: u64, seen_us: u64) -> Vec<(u64, u64)> {
+        let band = |step| Band { from_us: 10 * step, step, state: 0 };
+        let bands: Vec<Band> = (0..count).map(band).collect();
+        let drawn = drawn_bands(&bands, Extent { end_us: 10 * count, seen_us, pitch: None });
+        drawn.into_iter().map(|(band, to_us)| (band.from_us, to_us)).collect()
+    }
+
+    #[test]
+    fn a_short_lane_is_drawn_whole_up_to_what_has_been_seen() {
+        assert_eq!(drawn(5, 25), [(0, 10), (10, 20), (20, 25)]);
+    }
+
+    #[test]
+    fn of_bands_that_begin_together_only_the_last_is_drawn() {
+        let bands = [0, 1].map(|step| Band { from_us: 0, step, state: 0 });
+        let drawn = drawn_bands(&bands, Extent { end_us: 10, seen_us: 10, pitch: None });
+        assert_eq!(drawn.iter().map(|(band, _)| band.step).collect::<Vec<_>>(), [1]);
+    }
+
+    #[test]
+    fn a_long_lane_is_sampled_without_gaps() {
+        let expected: Vec<_> = (0..MAX_BANDS).map(|nth| (nth * 2_000, (nth + 1) * 2_000)).collect();
+        assert_eq!(drawn(100_000, 1_000_000), expected);
+    }
+}

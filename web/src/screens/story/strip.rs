@@ -1,0 +1,216 @@
+//! The sentence of a story, where one is in it, and the way on.
+
+use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
+use yew::prelude::*;
+
+use crate::screens::story::source::source;
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Action, Detour, Telling, answers, controls};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, columns, is_wide, say};
+
+/// Longer sentences are written a little smaller, so that the strip keeps its height.
+pub(crate) const LONG: usize = 125;
+
+/// The width of a row of answers on a phone. Answers that need more take room from other parts.
+const PHONE_ROW_PX: usize = 366;
+
+/// What is written in the strip.
+#[derive(Clone, Debug)]
+pub(crate) struct Texts {
+    /// What the story is called, or what it is about.
+    pub(crate) title: String,
+    /// The sentence.
+    pub(crate) sentence: String,
+    /// What is asked in a line of its own.
+    pub(crate) question: Option<String>,
+    /// The note beside the title, if the sentence reports a failed check.
+    pub(crate) failure: Option<Html>,
+}
+
+/// The strip above the picture; on a phone, below it.
+pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
+    let Texts { title, sentence, question, failure } = texts;
+    let failed = failure.is_some().then_some("failed");
+    let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(telling)).map(|verdict| {
+        let class = match verdict.said == verdict.found || verdict.said.is_empty() {
+            true => "right",
+            false => "wrong",
+        };
+        let is_caption = telling.sentence(run, page.language) == Some(sentence.as_str());
+        let english = telling.sentence(run, Language::ENGLISH).filter(|_| is_caption);
+        let (lab, english) = (run.scene.lab, english.unwrap_or_default());
+        (class, page.language.verdict_before_caption(lab, verdict, &sentence, english))
+    });
+    let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
+    let long = (said + columns(&sentence) > LONG).then_some("long");
+    let past = is_leaving(telling).then_some("past");
+    // A question may stand alone.
+    let is_silent = verdict.is_none() && sentence.is_empty();
+    let class = classes!("sentence", long, past, failed);
+    let asks = question.is_some().then_some("questioning");
+    let stacked = (!telling.is_home).then_some("stacked");
+    let answers = answers::options(telling, run, page.language);
+    let answers_px: usize = answers.iter().map(|(text, _)| 8 * columns(text) + 30).sum();
+    let crowded = (answers_px > PHONE_ROW_PX && !telling.defers_question(run)).then_some("crowded");
+    html! {
+        <section class={classes!("strip", asks, stacked, crowded)} aria-labelledby="sentence">
+            <div
+                class="saying"
+                onpointerdown={finger(page, Action::Press)}
+                onpointerup={finger(page, Action::Lift)}
+            >
+                <div class="above">
+                    <p class="asked">{ above(telling, run, page, title) }</p>
+                    { for run.source.as_ref().map(|report| source(report, page.language)) }
+                    { failure.unwrap_or_default() }
+                </div>
+                if !is_silent {
+                    <h2 id="sentence" {class} aria-live="polite">
+                        if let Some((class, verdict)) = verdict {
+                            <span {class}>{ &verdict }</span>
+                            { if verdict.ends_with(is_wide) { "" } else { " " } }
+                        }
+                        { sentence }
+                    </h2>
+                }
+                if let Some(question) = question {
+                    <div class="question" aria-live="polite">
+                        <h2 id={is_silent.then_some("sentence")}>{ question }</h2>
+                        { answers::beside(telling, run, page) }
+                    </div>
+                }
+            </div>
+            <div class="ways">
+                { controls::row(telling, run, page) }
+                { dots(telling, run, page) }
+                { buttons(telling, run, page) }
+            </div>
+        </section>
+    }
+}
+
+/// Whether the run is on its way to the next step: the sentence is of the one before.
+fn is_leaving(telling: &Telling) -> bool {
+    telling.way.as_ref().is_some_and(|way| way.to.is_some())
+}
+
+/// A finger that goes sideways turns the page. A mouse selects the text.
+fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: PointerEvent| {
+        if event.pointer_type() == "touch" {
+            dispatch.emit(tell(event.client_x()));
+        }
+    })
+}
+
+/// The title of the story; on another branch, what that is called.
+fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Html {
+    let is_left = telling.is_left(run);
+    if is_left && run.session.has_acted(Moment::START, Moment::after(LONGEST_RUN_US)) {
+        return html! { page.language.telling(TellWord::OwnWay) };
+    }
+    if is_left || telling.came_from.is_some() {
+        return html! { branch_name(run, page, run.scene.branch) };
+    }
+    html! { title }
+}
+
+/// What a branch is called, after the word.
+pub(crate) fn branch_name(run: &Run, page: &Page<Action>, branch: usize) -> String {
+    let name = run.branch_names(page.language)[branch];
+    say!(page.language, "Branch {name}")
+}
+
+/// A dot for each step: those that have been are filled.
+fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    let step = telling.step(run).filter(|_| !telling.is_left(run) && !telling.is_home);
+    let Some(current) = step else { return Html::default() };
+    let dot = |nth: usize| {
+        let class = match nth.cmp(&current) {
+            std::cmp::Ordering::Less => "dot past",
+            std::cmp::Ordering::Equal => "dot now",
+            std::cmp::Ordering::Greater => "dot",
+        };
+        html! {
+            <li key={nth}>
+                <button
+                    {class}
+                    aria-label={(nth + 1).to_string()}
+                    aria-current={(nth == current).then_some("step")}
+                    onclick={page.on::<MouseEvent>(Action::To(nth))}
+                />
+            </li>
+        }
+    };
+    html! {
+        <ol class="dots" aria-label={page.language.telling(TellWord::Steps)}>
+            { for (0..telling.steps(run).len()).map(dot) }
+        </ol>
+    }
+}
+
+/// Whether a guess is wanted before all else. The page that welcomes wants to be begun.
+pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
+    let asks = telling.asked(run).is_some() && !telling.defers_question(run);
+    asks && !telling.is_home && telling.detour != Detour::Guessed
+}
+
+/// The second click of a double click is not heard: it would skip a sentence.
+fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            dispatch.emit(Action::Next);
+        }
+    })
+}
+
+/// Back, and on: each says what it does.
+fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    let (is_left, at_end) = (telling.is_left(run), telling.is_at_end(run));
+    // Nothing competes with a guess.
+    let asks = asks_quietly(telling, run);
+    let next = match is_left || telling.steps(run).is_empty() {
+        _ if telling.is_on_its_way() && telling.is_moving() => TellWord::Skip,
+        _ if telling.is_on_its_way() => TellWord::GoOn,
+        _ if telling.detour == Detour::Guessed => TellWord::Check,
+        _ if telling.detour == Detour::Ahead => TellWord::ShowOther,
+        _ if telling.detour == Detour::Taken => TellWord::Next,
+        _ if asks => TellWord::ShowMe,
+        true => TellWord::GoOn,
+        false if telling.is_home => TellWord::Start,
+        false if at_end && telling.came_from.is_some() => TellWord::Return,
+        false if at_end && telling.is_last_item => TellWord::BackToList,
+        false if at_end && telling.is_listed => TellWord::NextInList,
+        false if at_end && telling.of_gallery(run).is_some() => TellWord::NextStory,
+        false if at_end => TellWord::GoOn,
+        false => TellWord::Next,
+    };
+    // One button that leads back is enough.
+    let is_away = is_left || telling.detour == Detour::Taken;
+    let returns = is_away || telling.is_at_parting(run) && next != TellWord::Return;
+    let back = if returns { TellWord::Return } else { TellWord::Back };
+    let at_start = telling.step(run).unwrap_or(0) == 0 && !returns;
+    html! {
+        <div class="on">
+            if !telling.is_home {
+                <button
+                    class="button back"
+                    aria-disabled={at_start.to_string()}
+                    onclick={page.on::<MouseEvent>(Action::Back)}
+                >
+                    { page.language.telling(back) }
+                </button>
+            }
+            <button
+                class={classes!("primary", "next", asks.then_some("quiet"))}
+                onclick={next_once(page)}
+            >
+                { page.language.telling(next) }
+            </button>
+        </div>
+    }
+}

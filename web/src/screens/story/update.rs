@@ -1,0 +1,412 @@
+//! What an action does to a story: how it goes on from step to step, and what becomes of a guess.
+
+use std::cmp::Ordering;
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{Answer, Caption, Scenario, Wording, Words};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
+
+use crate::player::playback::update as playback;
+use crate::screens::story::pace::Pace;
+use crate::screens::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict, Way};
+use crate::shared::run::stories;
+use crate::shared::run::{Origin, Run};
+
+/// How far a branch of one's own is played at a time, in microseconds: an election, and a little.
+const STRETCH_US: u64 = 600 * MILLISECOND_US;
+/// A frame that comes later than this does not make the run jump.
+const LONGEST_FRAME_MS: f64 = 100.0;
+/// While only timers run, the stage is drawn so often, each time as it will be by the next: the
+/// style sheet draws what is between.
+pub(crate) const TIMERS_FRAME_MS: u32 = 1_000;
+/// How long the rest of a way takes in fast motion, in milliseconds.
+const HURRY_MS: f64 = 400.0;
+/// How far a finger goes that turns the page, in pixels.
+const SWIPE: i32 = 60;
+/// How many steps a frame takes at most.
+const PLAYED_STEPS: u64 = 6_000;
+
+/// Carries an action out.
+pub(crate) fn update(
+    story: &mut Option<Telling>,
+    run: &mut Run,
+    action: Action,
+) -> Option<Request> {
+    if let Action::Tell(on) = action {
+        tell(story, run, on);
+        return Some(Request::PreferLaboratory(!on));
+    }
+    let telling = story.as_mut()?;
+    match action {
+        Action::Next => return next(telling, run),
+        Action::Back => return leave_or_back(telling, run),
+        Action::Halt => halt(telling, run),
+        Action::Again => again(telling, run),
+        Action::Tempo(tempo) => run.player.tempo = tempo,
+        Action::To(step) => go(telling, run, step),
+        Action::Branch(branch) => return turn_off(telling, run, branch),
+        Action::Guess(answer) => return guess(telling, run, answer),
+        Action::Choose(nth) => return choose(telling, run, nth),
+        Action::RunTimers => run_timers(telling, run),
+        Action::Press(at) => telling.pressed = Some(at),
+        Action::Lift(at) => {
+            let way = telling.pressed.take().map_or(0, |from| at - from);
+            match way.cmp(&0) {
+                _ if way.abs() < SWIPE => {}
+                Ordering::Less => return next(telling, run),
+                _ => return leave_or_back(telling, run),
+            }
+        }
+        Action::Taller(on) => telling.is_tall = on,
+        Action::LookInside => return Some(Request::LookInside),
+        Action::Tell(_) => {}
+    }
+    None
+}
+
+/// The page's first question is asked.
+pub(crate) fn welcome(run: &mut Run) -> Telling {
+    // A room is shown the story itself.
+    let telling = Telling { is_home: !run.window.projector, ..Telling::default() };
+    if let Some(first) = telling.moment_of(run, 0) {
+        run.session.go(Goal::Moment(first));
+    }
+    run.draw(true);
+    telling
+}
+
+/// The run is told from now on, or is in the laboratory, at the same moment.
+fn tell(story: &mut Option<Telling>, run: &mut Run, on: bool) {
+    let branch = run.session.current_branch();
+    let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
+    *story = on.then(|| Telling { story: told, branch, ..Telling::default() });
+    run.player.playing = false;
+    draw(run, on);
+}
+
+/// The run is told from where it is, on the branch where it is.
+pub(crate) fn tell_here(story: &mut Option<Telling>, run: &mut Run) {
+    let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
+    let branch = run.session.current_branch();
+    *story = Some(Telling { story: told, branch, ..Telling::default() });
+    run.player.playing = false;
+    draw(run, true);
+}
+
+/// Draws the run anew, where everything stands in a story or in the laboratory.
+fn draw(run: &mut Run, is_told: bool) {
+    run.lay_out(is_told);
+    if !run.session.is_travelling() {
+        run.refresh();
+    }
+}
+
+/// Another run was opened, and is told too: it begins where its author begins.
+pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool) {
+    let Some(telling) = story else { return };
+    let (told, branch) = match run.origin {
+        // The gallery's stories are told on their first branch: on another one somebody has acted.
+        Origin::Gallery(story) => (Some(story), 0),
+        _ => (told_in(run.session.config().lab(), &run.captions), run.session.current_branch()),
+    };
+    *telling = Telling { story: told, branch, ..Telling::default() };
+    if let Some(first) = telling.moment_of(run, 0).filter(|_| !has_cursor) {
+        run.session.seek(Goal::Moment(first));
+    }
+}
+
+/// The story of the gallery that says this, if there is one: a link does not tell where it comes
+/// from. Only the English is compared.
+fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
+    let told = Scenario { captions: captions.to_vec(), ..Scenario::default() }.in_english();
+    let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+    of_lab.find(|story| stories::scenario(*story).captions == told.captions)
+}
+
+/// On another branch, what would have been had something else been done is played from where it
+/// parts.
+fn turn_off(telling: &mut Telling, run: &mut Run, branch: usize) -> Option<Request> {
+    let (here, step) = (telling.branch, telling.step(run).unwrap_or(0));
+    let [parent, own] = [branch, here].map(|branch| run.scene.branches.get(branch)?.parent);
+    // One of them has grown from the other, or both from a third.
+    let parting = own.filter(|(from, _)| *from == branch).or(parent);
+    telling.way = None;
+    playback::switch(run, branch);
+    if let Some((_, at)) = parting {
+        playback::set_out(run, Goal::Moment(at));
+    }
+    if run.captions.iter().any(|caption| caption.branch == branch) {
+        (telling.branch, telling.came_from) = (branch, Some((here, step)));
+    } else {
+        telling.left_at = Some(step);
+    }
+    next(telling, run)
+}
+
+/// Back from there, to the step where one was.
+fn return_to(telling: &mut Telling, run: &mut Run, (branch, step): (usize, usize)) {
+    (telling.way, telling.came_from, telling.branch) = (None, None, branch);
+    playback::switch(run, branch);
+    go(telling, run, step);
+}
+
+/// Somebody goes on without a guess: the answer is told all the same, where there is one. A
+/// sentence that asks is answered by the next one. `true`: the question was at the end, and is
+/// answered here.
+fn show_answer(telling: &mut Telling, run: &Run) -> bool {
+    let asked = telling.asked(run).filter(|question| question.words != Words::Sentence);
+    let truth = asked.and_then(|question| match &question.answer {
+        Answer::Run(query) => Some(Truth::Run(query.clone())),
+        Answer::Written { all, right } => Some(Truth::Written(all[*right].clone())),
+        Answer::Decided(_) | Answer::Possible(_) => None,
+    });
+    telling.guess = truth.map(|truth| Guess { said: Wording::default(), truth });
+    let is_last = telling.guess.is_some() && telling.is_at_end(run);
+    if is_last {
+        telling.answered = telling.step(run);
+    }
+    is_last
+}
+
+fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
+    if run.session.is_travelling() {
+        return None;
+    }
+    if telling.is_on_its_way() {
+        hurry(telling, run);
+        return None;
+    }
+    if telling.guess.is_none() && telling.defers_question(run) {
+        telling.verdict = None;
+        return None;
+    }
+    match std::mem::take(&mut telling.detour) {
+        Detour::Ahead => return Some(Request::ShowOther),
+        Detour::Taken => return Some(Request::Return { goes_on: true }),
+        // Futures answer where they are asked.
+        _ if telling.asks_futures(run) => {
+            (telling.answered, telling.verdict) = (telling.step(run), None);
+            return None;
+        }
+        _ => {}
+    }
+    if telling.guess.is_none() && show_answer(telling, run) {
+        return None;
+    }
+    (telling.is_home, telling.verdict, telling.way) = (false, None, None);
+    if telling.is_left(run) || telling.steps(run).is_empty() {
+        play_on(telling, run);
+        return None;
+    }
+    let to = telling.steps(run).partition_point(|caption| caption.at <= run.scene.moment);
+    let Some(moment) = telling.moment_of(run, to) else {
+        if let Some(from) = telling.came_from {
+            return_to(telling, run, from);
+            return None;
+        }
+        if telling.is_listed {
+            return Some(Request::OpenNextItem);
+        }
+        // After its last step, a story of the gallery leads to the next one.
+        let story = telling.of_gallery(run);
+        if story.is_none() {
+            play_on(telling, run);
+        }
+        return story.map(Request::OpenNext);
+    };
+    if run.window.reduced_motion {
+        set_out(telling, run, to);
+    } else {
+        let pace = Pace::ahead(&run.session, moment.time_us);
+        set_way(telling, run, pace, Some(to));
+    }
+    None
+}
+
+/// What is under way comes to its end in fast motion. Who presses twice has meant it once: a class
+/// would miss what happens, or the next sentence.
+fn hurry(telling: &mut Telling, run: &mut Run) {
+    let is_too_soon = telling.has_just_set_out(run);
+    let Some(way) = &mut telling.way else { return };
+    if way.is_stopped {
+        halt(telling, run);
+    } else if !is_too_soon && way.hurry.is_none() {
+        way.hurry = Some((way.pace.lasts_ms() - way.watched_ms) / HURRY_MS);
+    }
+}
+
+/// The way on stops, or goes on.
+fn halt(telling: &mut Telling, run: &mut Run) {
+    if let Some(way) = &mut telling.way {
+        (way.is_stopped, way.hurry) = (!way.is_stopped, None);
+        run.player.last_frame_ms = None;
+    }
+}
+
+/// What led to this step is played once more. Where less motion is asked for, there is no way to be
+/// seen.
+fn again(telling: &mut Telling, run: &mut Run) {
+    if run.window.reduced_motion || telling.is_home || run.session.is_travelling() {
+        return;
+    }
+    let Some((from, to_us, to)) = telling.way_behind(run) else { return };
+    run.session.go(Goal::Moment(from));
+    run.refresh();
+    let pace = Pace::ahead(&run.session, to_us);
+    set_way(telling, run, pace, to);
+}
+
+fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) {
+    run.player.last_frame_ms = None;
+    telling.way = Some(Way { pace, watched_ms: 0.0, is_stopped: false, hurry: None, to });
+}
+
+/// A branch of one's own, or a run of which nobody tells anything, goes on for a while.
+fn play_on(telling: &mut Telling, run: &mut Run) {
+    let to_us = (run.session.moment().time_us + STRETCH_US).min(LONGEST_RUN_US);
+    play_to(telling, run, to_us);
+}
+
+/// A future is played from where it parts to its end.
+pub(crate) fn play_through(telling: &mut Telling, run: &mut Run, from: Moment, to_us: u64) {
+    run.session.go(Goal::Moment(from));
+    run.refresh();
+    play_to(telling, run, to_us);
+}
+
+fn play_to(telling: &mut Telling, run: &mut Run, to_us: u64) {
+    if run.window.reduced_motion {
+        playback::set_out(run, Goal::Moment(Moment::after(to_us)));
+    } else {
+        let pace = Pace::ahead(&run.session, to_us);
+        set_way(telling, run, pace, None);
+    }
+}
+
+/// Out of a future, or else one step back.
+fn leave_or_back(telling: &mut Telling, run: &mut Run) -> Option<Request> {
+    if telling.detour == Detour::Taken {
+        return Some(Request::Return { goes_on: false });
+    }
+    back(telling, run);
+    None
+}
+
+fn back(telling: &mut Telling, run: &mut Run) {
+    if telling.is_left(run) {
+        telling.way = None;
+        playback::switch(run, telling.branch);
+        let step = telling.left_at.take().unwrap_or(0);
+        return go(telling, run, step);
+    }
+    if let Some(from) = telling.came_from.filter(|_| telling.is_at_parting(run)) {
+        return return_to(telling, run, from);
+    }
+    let before = |at| telling.moment_of(run, at).is_some_and(|at| at < run.scene.moment);
+    // From between two steps it goes back to the one that is shown.
+    let step = telling.step(run).unwrap_or(0);
+    let to = if before(step) { step } else { step.saturating_sub(1) };
+    go(telling, run, to);
+}
+
+/// The cursor goes to a step.
+fn go(telling: &mut Telling, run: &mut Run, step: usize) {
+    (telling.way, telling.guess, telling.verdict) = (None, None, None);
+    (telling.is_home, telling.answered) = (false, None);
+    set_out(telling, run, step);
+}
+
+fn set_out(telling: &Telling, run: &mut Run, step: usize) {
+    let moment = telling.moment_of(run, step).unwrap_or(Moment::START);
+    playback::set_out(run, Goal::Moment(moment));
+}
+
+/// Somebody says what will be; then the run does.
+fn guess(telling: &mut Telling, run: &mut Run, answer: String) -> Option<Request> {
+    let truth = Truth::Run(telling.asked(run)?.query()?.clone());
+    telling.guess = Some(Guess { said: Wording::one(answer), truth });
+    next(telling, run)
+}
+
+/// The same, where the answers are written. After the last step there is nothing to wait for.
+fn choose(telling: &mut Telling, run: &mut Run, nth: usize) -> Option<Request> {
+    let Answer::Written { all, right } = &telling.asked(run)?.answer else { return None };
+    let guess = Guess { said: all.get(nth)?.clone(), truth: Truth::Written(all[*right].clone()) };
+    if telling.is_at_end(run) {
+        telling.answered = telling.step(run);
+    }
+    telling.guess = Some(guess);
+    if telling.answered.is_some() { None } else { next(telling, run) }
+}
+
+/// After every action: where the run has come to where it was going, what was guessed is compared
+/// with what is so.
+pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
+    if telling.way.is_some() || run.session.is_travelling() {
+        return;
+    }
+    if let Some(Guess { said, truth }) = telling.guess.take() {
+        let (is_of_run, said, found) = match truth {
+            Truth::Run(query) => (true, said, Wording::one(run.session.answer(&query))),
+            Truth::Written(right) => (false, said, right),
+        };
+        telling.verdict = Some(Verdict { is_of_run, said, found });
+    }
+}
+
+/// Timers run, slowly, until one of them would run out.
+fn run_timers(telling: &mut Telling, run: &mut Run) {
+    let now_us = run.session.moment().time_us;
+    let next_us = run.session.next_time_us().unwrap_or(now_us);
+    let to_us = next_us.saturating_sub(10 * MILLISECOND_US);
+    if !run.window.reduced_motion && to_us > now_us {
+        set_way(telling, run, Pace::slow(now_us, to_us), None);
+    }
+}
+
+/// The browser is about to draw, and the run is on its way.
+pub(crate) fn advance(telling: &mut Telling, run: &mut Run, now_ms: f64) {
+    let runs_timers = telling.runs_timers();
+    let Some(way) = telling.way.as_mut().filter(|way| !way.is_stopped) else { return };
+    let passed_ms = run.player.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
+    let longest_ms = if runs_timers { f64::from(2 * TIMERS_FRAME_MS) } else { LONGEST_FRAME_MS };
+    run.player.last_frame_ms = Some(now_ms);
+    let tempo = if runs_timers { 1.0 } else { run.player.tempo.share() };
+    way.watched_ms += passed_ms.clamp(0.0, longest_ms) * way.hurry.unwrap_or(tempo);
+    let ahead_ms = if runs_timers { f64::from(TIMERS_FRAME_MS) } else { 0.0 };
+    let (time_us, to) = (way.pace.time_us(way.watched_ms + ahead_ms), way.to);
+    if way.watched_ms >= way.pace.lasts_ms() {
+        telling.way = None;
+        if let Some(step) = to {
+            set_out(telling, run, step);
+            return;
+        }
+    }
+    if time_us > run.session.moment().time_us {
+        run.session.seek(Goal::Moment(Moment::after(time_us)));
+        run.session.work(PLAYED_STEPS);
+    }
+    if !run.session.is_travelling() {
+        run.refresh();
+    }
+}
+
+/// Somebody is about to act. The story stays as it is: what comes next in it is looked at, so that
+/// a branch grows.
+pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
+    if telling.is_left(run) {
+        return;
+    }
+    telling.left_at = telling.step(run);
+    let (moment, steps) = (run.session.moment(), run.session.steps());
+    run.session.go(Goal::Steps(steps + 1));
+    run.session.go(Goal::Moment(moment));
+}
+
+/// Somebody has acted: what follows from it is shown.
+pub(crate) fn follow(telling: &mut Telling, run: &mut Run) {
+    (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
+    play_on(telling, run);
+}

@@ -1,0 +1,95 @@
+//! The row below a story's picture: hints, other branches, and the actions for a selected message.
+
+use lockstep_core::lab::session::usual_name;
+use yew::prelude::*;
+
+use crate::player::interventions::Command;
+use crate::screens::story::strip::branch_name;
+use crate::screens::story::words::TellWord;
+use crate::screens::story::{Action, Telling};
+use crate::shared::run;
+use crate::shared::run::{Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
+
+/// The row below the picture. `command`: intervenes; `signs`: what letters and numbers in the
+/// picture mean; `offer`: what else can be asked here.
+pub(crate) fn row(
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    command: &Callback<Command>,
+    signs: &'static str,
+    offer: Option<Html>,
+) -> Html {
+    selected(run, page, command).unwrap_or_else(|| {
+        let hint = page.language.telling(TellWord::Hint);
+        // A phone has room for one of them: first for what one can do, then for what one sees.
+        let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
+        html! {
+            <>
+                <span class={classes!("hint", later.then_some("known"))}>{ hint }</span>
+                { for heal(run, page, command) }
+                { for others(telling, run, page) }
+                { for offer }
+                <span class="hint letters">{ signs }</span>
+            </>
+        }
+    })
+}
+
+/// Draws the button that heals all links, if any is cut.
+fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
+    let is_cut = !run.scene.view.cuts.is_empty();
+    is_cut.then(|| button(page.word(Word::Heal), command.reform(|_| Command::Heal)))
+}
+
+/// Draws the actions for the selected message, if there is one. A node has its menu instead.
+pub(crate) fn selected(
+    run: &Run,
+    page: &Page<Action>,
+    command: &Callback<Command>,
+) -> Option<Html> {
+    let Selection::Message(id) = run.selection? else { return None };
+    let look = page.language.telling(TellWord::LookInside);
+    Some(html! {
+        <>
+            <b class="chosen-name">{ run.session.names().message(id).to_string() }</b>
+            { button(page.word(Word::Lose), command.reform(|_| Command::Lose)) }
+            { for heal(run, page, command) }
+            { button(look, page.on(Action::LookInside)) }
+            { button(page.word(Word::ClearSelection), page.act(run::Action::Select(None))) }
+        </>
+    })
+}
+
+/// At its end, a story leads to its other branches: what would have been, had something else been
+/// done.
+fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
+    if !telling.is_at_end(run) || telling.is_left(run) || telling.came_from.is_some() {
+        return Vec::new();
+    }
+    let button = |branch: usize| {
+        html! {
+            <button
+                key={branch}
+                class="button"
+                onclick={page.on::<MouseEvent>(Action::Branch(branch))}
+            >
+                { branch_name(run, page, branch) }
+            </button>
+        }
+    };
+    // Somebody has something to say there: by its name, or by sentences of its own.
+    let is_told = |branch: &usize| {
+        let is_named = run.session.branch_names()[*branch] != usual_name(*branch);
+        let speaks = || run.captions.iter().any(|caption| caption.branch == *branch);
+        is_named || *branch > 0 && speaks()
+    };
+    let others = (0..run.scene.branches.len()).filter(|branch| *branch != run.scene.branch);
+    others.filter(is_told).map(button).collect()
+}
+
+fn button(label: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button key={label} class="button" {onclick}>{ label }</button> }
+}

@@ -1,0 +1,266 @@
+//! What the page says around a story.
+
+use crate::shared::words::words;
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::query::{NOBODY, NOTHING};
+
+use crate::screens::story::Verdict;
+use crate::shared::run::speed::Tempo;
+use crate::shared::words::{Language, say, tr};
+
+/// A fixed text around a story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TellWord {
+    /// A button: the run as a story.
+    Story,
+    /// A button: the run in the laboratory.
+    Laboratory,
+    /// What the page begins with.
+    First,
+    /// A button: the first story begins.
+    Start,
+    /// A button: on.
+    Next,
+    /// The same, while the run is on its way: to its end at once.
+    Skip,
+    /// A button: back.
+    Back,
+    /// Where one is in the story.
+    Steps,
+    /// A button: the list of all questions.
+    All,
+    /// Before the answers that one can choose.
+    Guess,
+    /// The same, where servers are answers; the others follow.
+    TapServer,
+    /// The same, where clients are.
+    TapClient,
+    /// The same, where a moment is.
+    TapTimeline,
+    /// The same, where several answers may be right.
+    MarkAll,
+    /// A button: these are all.
+    Check,
+    /// A button: on without a guess.
+    ShowMe,
+    /// A button: a run that ends otherwise.
+    ShowOther,
+    /// A button: the story after this one.
+    NextStory,
+    /// A button: whatever follows the story in a list.
+    NextInList,
+    /// A button at the end of the last item of a list.
+    BackToList,
+    /// Where somebody has acted.
+    OwnWay,
+    /// A button: back to the story.
+    Return,
+    /// A button: time goes on.
+    GoOn,
+    /// A button: time stands still.
+    Halt,
+    /// A button: the way to this step is played once more.
+    Again,
+    /// A button: a node hears from nobody any more.
+    CutOff,
+    /// A button: what is selected, in the laboratory.
+    LookInside,
+    /// How to act.
+    Hint,
+    /// A button: the timeline with its messages.
+    Taller,
+    /// What became of a write.
+    Committed,
+    /// A link: the public report of what has happened.
+    Report,
+}
+
+impl Language {
+    /// A fixed text around a story.
+    #[must_use]
+    pub fn telling(self, word: TellWord) -> &'static str {
+        match word {
+            TellWord::Story => tr!(self, "Show as a story"),
+            TellWord::Laboratory => tr!(self, "Laboratory"),
+            TellWord::First => tr!(self, "How does a cluster get its first leader?"),
+            TellWord::Start => tr!(self, "Start the election"),
+            TellWord::Next => tr!(self, "Next", context = "button in a story"),
+            TellWord::Skip => tr!(self, "Skip ahead"),
+            TellWord::Back => tr!(self, "Back", context = "button in a story"),
+            TellWord::Steps => tr!(self, "Steps"),
+            TellWord::All => tr!(self, "Stories"),
+            TellWord::Guess => tr!(self, "Your guess:"),
+            // Translators: Buttons with the other answers follow.
+            TellWord::TapServer => tr!(self, "Tap a server, or"),
+            // Translators: Buttons with the other answers follow.
+            TellWord::TapClient => tr!(self, "Tap a client, or"),
+            TellWord::TapTimeline => {
+                tr!(self, "Tap the timeline.")
+            }
+            TellWord::ShowOther => tr!(self, "Show the other outcome"),
+            TellWord::MarkAll => {
+                tr!(self, "Mark all that are possible.")
+            }
+            TellWord::Check => tr!(self, "Check my guess"),
+            TellWord::ShowMe => tr!(self, "Just show me"),
+            TellWord::NextStory => tr!(self, "Next story"),
+            TellWord::BackToList => tr!(self, "Back to the list"),
+            TellWord::NextInList => tr!(self, "Next in the list"),
+            TellWord::OwnWay => tr!(self, "You changed the run. The original story is unchanged."),
+            TellWord::Return => tr!(self, "Back to the story"),
+            TellWord::GoOn => tr!(self, "Go on"),
+            TellWord::Halt => tr!(self, "Stop", context = "button in a story"),
+            TellWord::Again => tr!(self, "Once more"),
+            TellWord::CutOff => tr!(self, "Cut off", context = "button in a story"),
+            TellWord::LookInside => tr!(self, "Look inside"),
+            TellWord::Hint => tr!(
+                self,
+                "Tap anything in the picture: you can crash it, cut it off, or look inside.",
+            ),
+            TellWord::Taller => {
+                tr!(self, "Timeline with messages")
+            }
+            TellWord::Report => tr!(self, "Report", context = "noun"),
+            TellWord::Committed => tr!(self, "committed"),
+        }
+    }
+
+    /// How fast the story is told.
+    #[must_use]
+    pub fn tempo(self, tempo: Tempo) -> String {
+        let tempo = tempo.text();
+        say!(self, "Speed: {tempo}")
+    }
+
+    /// A question that is answered later, and when: "Who leads at 2 s?"
+    #[must_use]
+    pub fn asked_at(self, question: &str, at_us: u64) -> String {
+        let (question, time) = (question.trim_end_matches(['?', '？']), self.brief(at_us));
+        // Translators: {question} is a question without its question mark.
+        say!(self, "{question} at {time} s?")
+    }
+
+    /// Translates one of a query's possible answers, with a declared lab's own word if it has one.
+    #[must_use]
+    pub fn told_option(self, lab: Lab, answer: &str) -> String {
+        let is_own = lab.manifest().is_some() && answer != NOBODY;
+        let own = is_own.then(|| words(lab).translated(self, answer));
+        own.filter(|own| *own != answer).map_or_else(|| self.told_answer(answer), str::to_owned)
+    }
+
+    /// An answer that a query can have. Names are the same in every language.
+    #[must_use]
+    pub fn told_answer(self, answer: &str) -> String {
+        match answer {
+            NOBODY => tr!(self, "nobody", context = "answer"),
+            NOTHING => tr!(self, "nothing", context = "answer"),
+            "yes" => tr!(self, "yes", context = "answer"),
+            "no" => tr!(self, "no", context = "answer"),
+            "more" => tr!(self, "more", context = "answer"),
+            "down" => tr!(self, "down", context = "answer"),
+            "up" => tr!(self, "up", context = "answer"),
+            "paused" => tr!(self, "paused", context = "answer"),
+            "cut off" => tr!(self, "cut off", context = "answer"),
+            "waiting" => tr!(self, "waiting", context = "answer"),
+            "alive" => tr!(self, "alive", context = "answer"),
+            "suspect" => tr!(self, "suspect", context = "answer"),
+            "failed" => tr!(self, "failed", context = "answer"),
+            "forgotten" => tr!(self, "forgotten", context = "answer"),
+            "out" => tr!(self, "with a consumer", context = "answer"),
+            "done" => tr!(self, "done", context = "answer"),
+            "dead" => tr!(self, "dead letter", context = "answer"),
+            "lost" => tr!(self, "lost", context = "answer"),
+            other => other,
+        }
+        .to_owned()
+    }
+
+    /// Returns the guess and the answer of a verdict in words.
+    fn told_answers(self, lab: Lab, verdict: &Verdict) -> [String; 2] {
+        [&verdict.said, &verdict.found].map(|answer| match verdict.is_of_run {
+            true => self.told_option(lab, &answer.english),
+            false => self.told_answer(self.text(answer)),
+        })
+    }
+
+    /// Says what became of a guess in a story of `lab`.
+    #[must_use]
+    pub fn verdict(self, lab: Lab, verdict: &Verdict) -> String {
+        let [said, found] = self.told_answers(lab, verdict);
+        if verdict.said.is_empty() {
+            return say!(self, "The answer: {found}.");
+        }
+        if verdict.said == verdict.found {
+            return say!(self, "✓ Right: {found}.");
+        }
+        if !verdict.is_of_run {
+            return say!(self, "✕ You said {said}. The answer: {found}.");
+        }
+        say!(self, "✕ You said {said}. The run says {found}.")
+    }
+
+    /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that
+    /// opens with it.
+    pub(crate) fn verdict_before(self, lab: Lab, verdict: &Verdict, sentence: &str) -> String {
+        match self.opens_with_answer(lab, verdict, sentence) {
+            true => self.verdict_without_answer(lab, verdict),
+            false => self.verdict(lab, verdict),
+        }
+    }
+
+    /// Works like [`Self::verdict_before`], for a caption whose English is known. A translation
+    /// often gives the answer in other words, so the English caption decides too. Indonesian
+    /// captions may be an author's own, and are judged by themselves.
+    pub(crate) fn verdict_before_caption(
+        self,
+        lab: Lab,
+        verdict: &Verdict,
+        caption: &str,
+        english: &str,
+    ) -> String {
+        if !self.is_indonesian() && Self::ENGLISH.opens_with_answer(lab, verdict, english) {
+            return self.verdict_without_answer(lab, verdict);
+        }
+        self.verdict_before(lab, verdict, caption)
+    }
+
+    /// Tells whether a sentence opens with the answer of a verdict.
+    fn opens_with_answer(self, lab: Lab, verdict: &Verdict, sentence: &str) -> bool {
+        let [_, found] = self.told_answers(lab, verdict);
+        let opens_with = |answer: &str| {
+            sentence.split_at_checked(answer.len()).is_some_and(|(opening, rest)| {
+                // A full stop or a comma can also stand within a number.
+                let after = rest.strip_prefix(['.', ',', ':']);
+                let ends = after.is_some_and(|it| it.is_empty() || it.starts_with(' '))
+                    || rest.starts_with(['。', '，', '：']);
+                ends && opening.eq_ignore_ascii_case(answer)
+            })
+        };
+        opens_with(&found) || self.spelled_out(&found).is_some_and(opens_with)
+    }
+
+    /// Returns a verdict up to the colon before its answer.
+    fn verdict_without_answer(self, lab: Lab, verdict: &Verdict) -> String {
+        let [said, _] = self.told_answers(lab, verdict);
+        if verdict.said.is_empty() {
+            say!(self, "The answer:")
+        } else if verdict.said == verdict.found {
+            say!(self, "✓ Right:")
+        } else {
+            say!(self, "✕ You said {said}. The answer:")
+        }
+    }
+
+    /// Returns a small number as the word that a caption may open with.
+    fn spelled_out(self, number: &str) -> Option<&'static str> {
+        Some(match number {
+            "0" => tr!(self, "none", context = "number"),
+            "1" => tr!(self, "one", context = "number"),
+            "2" => tr!(self, "two", context = "number"),
+            "3" => tr!(self, "three", context = "number"),
+            "4" => tr!(self, "four", context = "number"),
+            "5" => tr!(self, "five", context = "number"),
+            _ => return None,
+        })
+    }
+}

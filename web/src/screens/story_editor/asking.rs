@@ -1,0 +1,181 @@
+//! What the class can be asked at a moment, and what the run will answer.
+//!
+//! All of it is found out on a copy of the run, so the cursor stays where it is.
+
+use lockstep_core::lab::Session;
+use lockstep_core::lab::query::topic;
+use lockstep_core::scenario::{ANSWERS, Answer, Question, Wording, Words};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{Moment, SECOND_US};
+
+use crate::player::timeline::ruler::{horizon_us, tick_us};
+use crate::screens::story_editor::notes::{at, only_answers, place};
+use crate::shared::run::Run;
+
+/// At how many places it is looked since when an answer has been what it is.
+const SAMPLES: u64 = 64;
+
+/// What is being asked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Asking {
+    /// When the class is asked.
+    pub at: Moment,
+    /// When the run answers.
+    pub later: Moment,
+    /// What it can be asked.
+    pub offers: Vec<Offer>,
+    /// Since when the answer to what is asked has been what it is, in microseconds; `None`: it was
+    /// so already.
+    pub since_us: Option<u64>,
+    /// Whether the cursor is there, and not where the class is asked.
+    pub looks: bool,
+    /// The question that the author writes.
+    pub own: Option<Own>,
+}
+
+/// A question to which the run knows the answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Offer {
+    /// The query.
+    pub query: String,
+    /// What the run answers later.
+    pub answer: String,
+    /// Whether it has few answers, so that the class can choose one. Else they are to be written.
+    pub is_closed: bool,
+}
+
+/// A question as its author is writing it: there may be no answers yet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Own {
+    /// The question.
+    pub words: Wording,
+    /// Its answers.
+    pub answers: Vec<Wording>,
+    /// The place of the right one.
+    pub right: usize,
+}
+
+impl Default for Own {
+    fn default() -> Self {
+        Self { words: Wording::default(), answers: vec![Wording::default(); ANSWERS.0], right: 0 }
+    }
+}
+
+impl Own {
+    /// A question that was written before.
+    fn of(question: &Question) -> Option<Self> {
+        let Answer::Written { all, right } = &question.answer else { return None };
+        let words = question.written().cloned().unwrap_or_default();
+        Some(Self { words, answers: all.clone(), right: *right })
+    }
+
+    /// The question, as soon as the class can be asked it. Answers that are not written yet are
+    /// left out.
+    pub(crate) fn question(&self) -> Option<Question> {
+        let written = |answer: &&Wording| !answer.is_empty();
+        let right = self.answers[..self.right].iter().filter(written).count();
+        let all = self.answers.iter().filter(written).cloned().collect();
+        let answer = Answer::Written { all, right };
+        let question = Question { words: Words::Written(self.words.clone()), answer };
+        let is_whole = !self.answers[self.right].is_empty() && question.check("").is_ok();
+        is_whole.then_some(question)
+    }
+}
+
+/// What is asked where the run is.
+fn asked(run: &Run) -> Option<&Question> {
+    run.captions[at(run, run.scene.moment)?].ask.as_ref()
+}
+
+impl Asking {
+    /// What can be asked where the run is.
+    pub(crate) fn of(run: &Run) -> Self {
+        let here = run.scene.moment;
+        let mut asking = Self {
+            at: here,
+            later: here,
+            offers: Vec::new(),
+            since_us: None,
+            looks: false,
+            own: asked(run).and_then(Own::of),
+        };
+        let moments = asking.moments(run);
+        // A second later, unless something is said there already.
+        let soon = moments.iter().find(|at| at.time_us >= here.time_us + SECOND_US);
+        let said = next(run, here).map(|nth| run.captions[nth].at);
+        asking.later = said.or(soon.copied()).or(moments.last().copied()).unwrap_or(here);
+        asking.look(run);
+        asking
+    }
+
+    /// The moments at which the run can answer: up to the next sentence.
+    pub(crate) fn moments(&self, run: &Run) -> Vec<Moment> {
+        let (from_us, sentence) = (self.at.time_us, next_sentence(run, self.at));
+        let to_us = sentence.map_or(horizon_us(run).max(from_us + SECOND_US), |at| at.time_us);
+        let step_us = tick_us(to_us - from_us);
+        let ticks = (from_us / step_us + 1..).map(|tick| tick * step_us);
+        let ticks = ticks.take_while(|tick| *tick < to_us).map(Moment::before);
+        let last = sentence.unwrap_or(Moment::before(to_us));
+        let mut moments: Vec<Moment> = ticks.chain([last]).collect();
+        // It may have been chosen when another sentence followed.
+        if self.later > self.at && !moments.contains(&self.later) {
+            moments.insert(moments.partition_point(|at| *at < self.later), self.later);
+        }
+        moments
+    }
+
+    /// Finds out what the run answers.
+    pub(crate) fn look(&mut self, run: &Run) {
+        let mut session = run.session.clone();
+        session.go(Goal::Moment(self.at));
+        let (first, queries) = (session.steps(), session.queries());
+        session.go(Goal::Moment(self.later));
+        let (lab, names) = (session.config().lab(), session.names());
+        let offer = |query: String| Offer {
+            answer: session.answer(&query),
+            is_closed: topic(lab, names, &query, true).is_ok(),
+            query,
+        };
+        // What the class can choose comes first.
+        let offers = queries.into_iter().map(offer);
+        let (closed, open): (Vec<_>, Vec<_>) = offers.partition(|offer| offer.is_closed);
+        self.offers = closed.into_iter().chain(open).collect();
+        let chosen = at(run, self.at).and_then(|nth| run.captions[nth].ask.as_ref());
+        let query = chosen.and_then(Question::query);
+        self.since_us = query.and_then(|query| since_us(&mut session, query, first));
+    }
+}
+
+/// The note after a moment.
+fn next(run: &Run, at: Moment) -> Option<usize> {
+    let told = run.told_on(run.scene.branch);
+    let next = told.into_iter().find(|note| note.at > at)?;
+    place(run, next)
+}
+
+/// When the next sentence is, past the moment that only answers.
+fn next_sentence(run: &Run, at: Moment) -> Option<Moment> {
+    let nth = next(run, at)?;
+    let note = &run.captions[nth];
+    if only_answers(&run.captions, nth) { next_sentence(run, note.at) } else { Some(note.at) }
+}
+
+/// Since when the answer to a query has been what it is where the session stands. It was another
+/// one after so many steps, or it is `None`.
+fn since_us(session: &mut Session, query: &str, first: u64) -> Option<u64> {
+    let (last, answer) = (session.steps(), session.answer(query));
+    let mut differs = |steps: u64| {
+        session.go(Goal::Steps(steps));
+        session.answer(query) != answer
+    };
+    let stride = (last - first) / SAMPLES + 1;
+    let places = (0..).map(|nth| first + nth * stride).take_while(|steps| *steps < last);
+    let mut other = places.filter(|steps| differs(*steps)).last()?;
+    let mut same = (other + stride).min(last);
+    while other + 1 < same {
+        let middle = u64::midpoint(other, same);
+        if differs(middle) { other = middle } else { same = middle }
+    }
+    differs(same);
+    Some(session.moment().time_us)
+}

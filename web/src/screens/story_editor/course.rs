@@ -1,0 +1,269 @@
+//! The timeline of a story that is written: all of the run, and each sentence at its time. A press
+//! goes to a moment; a sentence can be dragged to another.
+
+use lockstep_core::scenario::Caption;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::player::timeline::ruler::{horizon_us, tick_us};
+use crate::screens::story::course::{Extent, SayChoice, line};
+use crate::screens::story_editor::notes::place;
+use crate::screens::story_editor::words::AuthorWord;
+use crate::screens::story_editor::{Action, Author};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::scale::{ems, view_box};
+use crate::shared::words::number::{fraction, microseconds, real, tenths};
+use crate::shared::words::{Language, Word, columns};
+
+/// The height of a sentence on the timeline.
+const HEIGHT: f64 = 30.0;
+/// The height of their row.
+const ROW: u32 = 36;
+/// The width of one that says only its time.
+const LEAST: f64 = 58.0;
+/// The room that the last one has at least.
+const LAST: f64 = 96.0;
+/// The width of one for whose time there is no room.
+const HANDLE: f64 = 22.0;
+/// The width of a letter.
+const LETTER: f64 = 7.4;
+/// A line that is narrower than this has room for fewer places, in pixels.
+const NARROW_PX: u32 = 600;
+
+/// The line with the sentences below it. `say`: says an intervention.
+pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayChoice<'_>) -> Html {
+    let seen = if author.hides_answers() { run.scene.moment } else { run.scene.edge };
+    let extent = Extent { end_us: horizon_us(run), seen_us: seen.time_us, pitch: None };
+    let axis = Axis::of(extent.end_us, run.window.line_px);
+    html! {
+        <section class="course hung" aria-label={page.word(Word::Timeline)}>
+            <div class="axis" onpointerdown={seek(page, axis)} onpointermove={seek(page, axis)}>
+                { line(run, page.language, extent, say, None) }
+            </div>
+            { sentences(author, run, page, axis) }
+        </section>
+    }
+}
+
+/// The times that a pointer can be at, in microseconds.
+#[derive(Clone, Copy, Debug)]
+struct Axis {
+    end_us: u64,
+    /// From one round time to the next.
+    step_us: u64,
+}
+
+impl Axis {
+    fn of(end_us: u64, width_px: u32) -> Self {
+        let parts = if width_px < NARROW_PX { 10 } else { 50 };
+        Self { end_us, step_us: (tick_us(end_us) / parts).max(1) }
+    }
+
+    /// The nearest time that is worth going to.
+    const fn rounded(self, time_us: u64) -> u64 {
+        (time_us + self.step_us / 2) / self.step_us * self.step_us
+    }
+}
+
+/// The time that a pointer is at.
+fn time_us(event: &PointerEvent, axis: Axis) -> Option<u64> {
+    let target = event.target_dyn_into::<Element>()?;
+    let around = target.closest(".hung").ok()??.query_selector("svg").ok()??;
+    let area = around.get_bounding_client_rect();
+    let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+    Some(microseconds(share.clamp(0.0, 1.0) * real(axis.end_us)))
+}
+
+/// A pointer on the line takes the cursor along.
+fn seek(page: &Page<Action>, axis: Axis) -> Callback<PointerEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: PointerEvent| {
+        if event.buttons() & 1 == 1
+            && let Some(time_us) = time_us(&event, axis)
+        {
+            dispatch.emit(Action::Seek(axis.rounded(time_us)));
+        }
+    })
+}
+
+/// Each sentence at its time, as much of it as there is room for before the next one.
+fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Html {
+    let width = f64::from(run.window.line_px);
+    let x = |time_us: u64| fraction(0, axis.end_us, time_us) * width;
+    let told = run.told_on(run.scene.branch);
+    let told = told.into_iter().filter_map(|note| Some((place(run, note)?, note)));
+    let time_of = |nth: usize, note: &Caption| match author.dragged {
+        Some(drag) if drag.nth == nth => drag.at_us,
+        _ => note.at.time_us,
+    };
+    let hung: Vec<_> = told.map(|(nth, note)| (nth, note, time_of(nth, note))).collect();
+    let first = hung.iter().map(|(_, _, time_us)| x(*time_us)).fold(width, f64::min);
+    let chip = |(nth, note, time_us): &(usize, &Caption, u64)| {
+        let at = x(*time_us);
+        let later = hung.iter().map(|(_, _, other)| x(*other)).filter(|other| *other > at);
+        // The last one has room for its time, wherever it is.
+        let room = later.fold(width.max(at + LAST), f64::min) - at - 6.0;
+        let is_here = note.at == run.scene.moment;
+        // A later caption may state the answer.
+        let is_hidden = author.hides_answers() && note.at > run.scene.moment;
+        let said = if is_hidden { String::new() } else { said(note, page.language) };
+        chip(Chip { nth: *nth, said, time_us: *time_us, at, room, width, is_here }, page, axis)
+    };
+    let hint = page.language.author(AuthorWord::Hint);
+    let has_room = first > real(columns(hint) as u64) * LETTER + 12.0;
+    html! {
+        <svg
+            class="sentences"
+            width="100%"
+            height={ems(ROW)}
+            viewBox={view_box(run.window.line_px, ROW)}
+            role="group"
+            aria-label={page.language.author(AuthorWord::Hung)}
+        >
+            if has_room {
+                <text class="quiet" x="0" y="25">{ hint }</text>
+            }
+            <g>{ for hung.iter().map(chip) }</g>
+        </svg>
+    }
+}
+
+/// A sentence on the timeline.
+struct Chip {
+    /// Its place in the list.
+    nth: usize,
+    said: String,
+    time_us: u64,
+    /// Where it is, in pixels.
+    at: f64,
+    /// The width up to the next one.
+    room: f64,
+    /// The width of the line.
+    width: f64,
+    /// Whether the run is there.
+    is_here: bool,
+}
+
+/// As much of a text as has room, and its width.
+fn fitted(text: &str, room: f64) -> String {
+    let letters = columns(text);
+    let most = (0..letters).take_while(|nth| real(*nth as u64 + 1) * LETTER <= room).count();
+    match most {
+        _ if most == letters => text.to_owned(),
+        0..4 => String::new(),
+        _ => {
+            let starts = text.char_indices().map(|(end, _)| &text[..end]);
+            let start = starts.take_while(|start| columns(start) < most).last();
+            format!("{}…", start.unwrap_or_default())
+        }
+    }
+}
+
+fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
+    let Chip { nth, said, time_us, at, room, width, is_here } = chip;
+    let time = format!("{} s", page.language.brief(time_us));
+    let before = 30.0 + real(columns(&time) as u64) * LETTER;
+    let text = fitted(&said, room - before - 10.0);
+    let wide = before + real(columns(&text) as u64) * LETTER + 8.0;
+    let (is_tight, least) = (room < before, LEAST.max(before).min(room.max(HANDLE)));
+    let wide = if text.is_empty() { least } else { wide };
+    // At the end of the line it stands back, so that all of it can be seen.
+    let left = at.min(width - wide).max(0.0);
+    html! {
+        <g
+            key={nth}
+            class={classes!("hung-note", is_here.then_some("here"))}
+            transform={format!("translate({} 0)", tenths(left))}
+            role="button"
+            tabindex="0"
+            aria-label={is_tight.then(|| page.language.with_label(&time, &said))}
+            aria-pressed={is_here.to_string()}
+            onpointerdown={hold(page, axis, nth)}
+            onpointermove={drag(page, axis)}
+            onpointerup={page.on::<PointerEvent>(Action::Let)}
+            onpointercancel={page.on::<PointerEvent>(Action::Let)}
+            onkeydown={by_key(page, axis, nth)}
+        >
+            <line x1={tenths(at - left)} x2={tenths(at - left)} y1="-16" y2="6" />
+            <rect x="0.5" y="4.5" width={tenths(wide - 1.0)} height={tenths(HEIGHT - 1.0)} rx="7" />
+            <path d="M9 13v13M13 13v13" />
+            if !is_tight {
+                <text x="20" y="24">
+                    <tspan class="note-time">{ format!("{time} ") }</tspan>
+                    <tspan dx="7">{ text }</tspan>
+                </text>
+            }
+        </g>
+    }
+}
+
+/// What a note says, or asks.
+fn said(note: &Caption, language: Language) -> String {
+    let said = language.caption(&note.english, &note.indonesian);
+    let written = note.ask.as_ref().and_then(|question| question.written());
+    match (said, &note.ask) {
+        ("", Some(_)) => written.map_or("?", |words| language.text(words)).to_owned(),
+        _ => said.to_owned(),
+    }
+}
+
+/// A press on a sentence goes there, and takes it in hand.
+fn hold(page: &Page<Action>, axis: Axis, nth: usize) -> Callback<PointerEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: PointerEvent| {
+        let Some(time_us) = time_us(&event, axis) else { return };
+        if let Some(chip) = event.target_dyn_into::<Element>() {
+            // It stays in hand where the pointer leaves it.
+            let _ = chip.set_pointer_capture(event.pointer_id());
+        }
+        dispatch.emit(Action::Hold(nth, time_us));
+    })
+}
+
+fn drag(page: &Page<Action>, axis: Axis) -> Callback<PointerEvent> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: PointerEvent| {
+        if event.buttons() & 1 == 1
+            && let Some(time_us) = time_us(&event, axis)
+        {
+            dispatch.emit(Action::Drag { time_us, step_us: axis.step_us });
+        }
+    })
+}
+
+/// Enter goes to a sentence, an arrow moves it, and Delete takes it away.
+fn by_key(page: &Page<Action>, axis: Axis, nth: usize) -> Callback<KeyboardEvent> {
+    let dispatch = page.dispatch.clone();
+    let step_us = i64::try_from(tick_us(axis.end_us) / 10).unwrap_or(1);
+    Callback::from(move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "Enter" | " " => Action::GoTo(nth),
+            "ArrowRight" => Action::Shift(nth, step_us),
+            "ArrowLeft" => Action::Shift(nth, -step_us),
+            "Delete" => Action::Drop(nth),
+            _ => return,
+        };
+        event.prevent_default();
+        dispatch.emit(action);
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sentence_is_cut_where_the_next_one_begins() {
+        assert_eq!(fitted("n1 is cut off.", 200.0), "n1 is cut off.");
+        assert_eq!(fitted("n1 is cut off.", 60.0), "n1 is c…");
+        assert_eq!(fitted("领导者崩溃了。", 60.0), "领导者…");
+        assert_eq!(fitted("n1 is cut off.", 20.0), "", "only its time is said");
+    }
+
+    #[test]
+    fn a_press_goes_to_a_round_time() {
+        assert_eq!(Axis::of(2_800_000, 1_280).rounded(1_003_217), 1_000_000);
+        assert_eq!(Axis::of(2_800_000, 390).rounded(1_018_217), 1_000_000);
+    }
+}

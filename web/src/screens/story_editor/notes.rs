@@ -1,0 +1,180 @@
+//! Changes to what is said at some moments. Each leaves the list whole: in order, and with a later
+//! moment for whatever the run is asked.
+
+use lockstep_core::scenario::{Caption, Question, Wording, Words};
+use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment, SECOND_US};
+
+use crate::shared::run::Run;
+use crate::shared::words::{INDONESIAN, Language};
+
+/// The place of the note at a moment of the branch that is shown.
+pub(crate) fn at(run: &Run, moment: Moment) -> Option<usize> {
+    let told = run.told_on(run.scene.branch);
+    let note = told.into_iter().rfind(|note| note.at == moment)?;
+    place(run, note)
+}
+
+/// The branch on which something is said at a moment: that of the note which is there already.
+pub(crate) fn branch(run: &Run, moment: Moment) -> usize {
+    at(run, moment).map_or(run.scene.branch, |nth| run.captions[nth].branch)
+}
+
+/// The place of a note in the list.
+pub(crate) fn place(run: &Run, note: &Caption) -> Option<usize> {
+    run.captions.iter().position(|other| std::ptr::eq(other, note))
+}
+
+/// Whether the run is to answer something at this note, and nothing else is there.
+pub(crate) fn only_answers(notes: &[Caption], nth: usize) -> bool {
+    let asks_run = |before: usize| {
+        let asked = notes[before].ask.as_ref().and_then(Question::query);
+        asked.is_some() && notes[before].branch == notes[nth].branch
+    };
+    !notes[nth].says_something()
+        && notes[nth].ask.is_none()
+        && nth.checked_sub(1).is_some_and(asks_run)
+}
+
+/// The place of the note at a moment; it is made if there is none.
+pub(crate) fn open(notes: &mut Vec<Caption>, branch: usize, at: Moment) -> usize {
+    let found = notes.iter().rposition(|note| note.place() == (branch, at));
+    found.unwrap_or_else(|| {
+        let place = notes.partition_point(|note| note.place() <= (branch, at));
+        notes.insert(place, Caption { branch, ..Caption::new(at, String::new(), String::new()) });
+        place
+    })
+}
+
+/// The part of a [`Wording`] that a language writes. Links hold exactly English and Indonesian.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Slot {
+    English,
+    Indonesian,
+    /// Any other language has no slot of its own, and fills both alike.
+    Both,
+}
+
+impl Slot {
+    /// Returns the slot of a language.
+    pub(crate) fn of(language: Language) -> Self {
+        Self::of_tag(language.tag())
+    }
+
+    pub(super) fn of_tag(tag: &str) -> Self {
+        match tag {
+            "en" => Self::English,
+            INDONESIAN => Self::Indonesian,
+            _ => Self::Both,
+        }
+    }
+}
+
+/// Stores a text of the page as if an author had written it. `text` gives it in a language.
+pub(crate) fn worded(language: Language, text: impl Fn(Language) -> String) -> Wording {
+    match Slot::of(language) {
+        Slot::Indonesian => {
+            Wording { english: text(Language::ENGLISH), indonesian: text(language) }
+        }
+        Slot::English | Slot::Both => Wording::one(text(language)),
+    }
+}
+
+/// Returns a text as it was typed in a language, even if a built-in text has the same English.
+pub(crate) fn as_typed(text: &Wording, language: Language) -> &str {
+    match Slot::of(language) {
+        Slot::Indonesian => &text.indonesian,
+        Slot::English | Slot::Both => &text.english,
+    }
+}
+
+/// Writes a text into a slot. A text that is written only in the `first` slot is said in both.
+pub(crate) fn write(text: &mut Wording, written: String, slot: Slot, first: Slot) {
+    let is_one = text.english == text.indonesian;
+    let [own, other] = match slot {
+        Slot::English => [&mut text.english, &mut text.indonesian],
+        Slot::Indonesian => [&mut text.indonesian, &mut text.english],
+        Slot::Both => {
+            *text = Wording::one(written);
+            return;
+        }
+    };
+    if slot == first && (is_one || written.is_empty()) || other.is_empty() {
+        // An emptied text is gone in both.
+        other.clone_from(&written);
+    }
+    // What is not said in this language any more is said in the other.
+    *own = if written.is_empty() { other.clone() } else { written };
+}
+
+/// Writes the sentence of a note. An emptied one is gone, unless there is more in it.
+pub(crate) fn say(notes: &mut Vec<Caption>, nth: usize, text: Wording) {
+    let note = &mut notes[nth];
+    (note.english, note.indonesian) = (text.english, text.indonesian);
+    // That was taken for granted by another sentence.
+    note.expect.clear();
+    let asks = note.ask.as_ref().is_some_and(|question| question.words == Words::Sentence);
+    if !note.says_something() && asks {
+        // The question stood in the sentence.
+        ask(notes, nth, None);
+    }
+    let note = &notes[nth];
+    if !note.says_something() && note.ask.is_none() && !only_answers(notes, nth) {
+        notes.remove(nth);
+    }
+}
+
+/// Takes a note away. What the run was asked there needs no answer any more.
+pub(crate) fn remove(notes: &mut Vec<Caption>, nth: usize) {
+    ask(notes, nth, None);
+    notes.remove(nth);
+    repair(notes);
+}
+
+/// Asks something at a note, or nothing. The moment of the answer stays where it says something.
+pub(crate) fn ask(notes: &mut Vec<Caption>, nth: usize, question: Option<Question>) {
+    if nth + 1 < notes.len() && only_answers(notes, nth + 1) {
+        notes.remove(nth + 1);
+    }
+    notes[nth].ask = question;
+}
+
+/// Puts a note at another time. No two are at one moment: one of them would not be seen.
+pub(crate) fn put(notes: &mut Vec<Caption>, nth: usize, time_us: u64) -> Moment {
+    let only_answered = only_answers(notes, nth);
+    // What it asks is answered at another time, too.
+    let question = notes[nth].ask.clone();
+    ask(notes, nth, question);
+    let mut note = notes.remove(nth);
+    note.at = Moment::before(time_us.min(LONGEST_RUN_US));
+    note.expect.clear();
+    while notes.iter().any(|other| other.place() == note.place()) {
+        note.at.time_us += MILLISECOND_US;
+    }
+    let at = note.at;
+    let place = notes.partition_point(|other| other.place() < note.place());
+    notes.insert(place, note);
+    if only_answered && !only_answers(notes, place) {
+        notes.remove(place);
+    }
+    repair(notes);
+    at
+}
+
+/// Sees to it that whatever the run is asked has a moment at which it answers.
+pub(crate) fn repair(notes: &mut Vec<Caption>) {
+    let mut nth = 0;
+    while nth < notes.len() {
+        let Caption { branch, at, .. } = notes[nth];
+        let asks_run = notes[nth].ask.as_ref().and_then(Question::query).is_some();
+        let is_answered = notes.get(nth + 1).is_some_and(|next| next.branch == branch);
+        if asks_run && !is_answered {
+            if at.time_us < LONGEST_RUN_US {
+                let later_us = (at.time_us + SECOND_US).min(LONGEST_RUN_US);
+                open(notes, branch, Moment::before(later_us));
+            } else {
+                notes[nth].ask = None;
+            }
+        }
+        nth += 1;
+    }
+}

@@ -1,0 +1,240 @@
+//! What the class can be asked: each question with the answer that the run will give, so that its
+//! author chooses by what will surprise.
+
+use lockstep_core::lab::query::{Answers, topic};
+use lockstep_core::scenario::{ANSWERS, Question, Wording};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::player::stage::message::translate;
+use crate::screens::story_editor::asking::{Asking, Offer, Own};
+use crate::screens::story_editor::notes::at;
+use crate::screens::story_editor::view::{button, field, title};
+use crate::screens::story_editor::words::AuthorWord;
+use crate::screens::story_editor::{Action, Author, Field, Stage};
+use crate::shared::geometry::Point;
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::number::tenths;
+
+/// What is asked there: a query.
+fn query<'a>(asking: &Asking, run: &'a Run) -> Option<&'a String> {
+    run.captions[at(run, asking.at)?].ask.as_ref().and_then(Question::query)
+}
+
+/// The strip while a question is chosen: the sentence, and the question with its time to choose.
+pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
+    let note = at(run, asking.at).map(|nth| &run.captions[nth]);
+    let said = note.map(|note| page.language.caption(&note.english, &note.indonesian));
+    let (lab, names) = (run.session.config().lab(), run.session.names());
+    let usual = query(asking, run).map(|query| {
+        let answers = topic(lab, names, query, true).map(|topic| topic.answers);
+        let how = match answers {
+            Ok(Answers::Server) => AuthorWord::TapsServer,
+            Ok(Answers::Client) => AuthorWord::TapsClient,
+            _ => AuthorWord::Chooses,
+        };
+        (page.language.asked_until(&page.language.question(lab, query)), how)
+    });
+    let written = note.and_then(|note| note.ask.as_ref()?.written());
+    html! {
+        <>
+            <p class="asked">{ page.language.text(&title(run, page.language)) }</p>
+            <p class="plain">{ said }</p>
+            <div class="question">
+                if let Some(([before, after], how)) = usual {
+                    <h2>{ before }{ times(asking, run, page) }{ after }</h2>
+                    <span class="hint">{ page.language.author(how) }</span>
+                } else {
+                    <h2>
+                        { written.map_or_else(
+                            || page.language.author(AuthorWord::Ask),
+                            |written| page.language.text(written),
+                        ) }
+                    </h2>
+                }
+            </div>
+        </>
+    }
+}
+
+/// The moments at which the run can answer.
+fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
+    let dispatch = page.dispatch.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let select = event.target_dyn_into::<HtmlSelectElement>();
+        if let Some(time_us) = select.and_then(|select| select.value().parse().ok()) {
+            dispatch.emit(Action::Answer(time_us));
+        }
+    });
+    let option = |time_us: u64| {
+        html! {
+            <option
+                key={time_us}
+                value={time_us.to_string()}
+                selected={time_us == asking.later.time_us}
+            >
+                { format!("{} s", page.language.brief(time_us)) }
+            </option>
+        }
+    };
+    let moments = asking.moments(run);
+    html! {
+        <select class="gap" aria-label={page.language.author(AuthorWord::When)} {onchange}>
+            { for moments.iter().map(|at| option(at.time_us)) }
+        </select>
+    }
+}
+
+/// The list of questions; or the form for one's own.
+pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
+    let word = |word| page.language.author(word);
+    if author.hides_answers() {
+        return html! {
+            <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
+                <p class="answers-hidden">{ word(AuthorWord::AnswersHidden) }</p>
+                { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+            </section>
+        };
+    }
+    let (own, other) = match asking.own {
+        Some(_) => (false, AuthorWord::OfRun),
+        None => (true, AuthorWord::Own),
+    };
+    html! {
+        <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
+            <button class="offer other" onclick={page.on::<MouseEvent>(Action::Own(own))}>
+                { word(other) }
+            </button>
+            if let Some(question) = &asking.own {
+                { form(author, question, run, page) }
+            } else {
+                <div class="ask-head">
+                    <b>{ word(AuthorWord::Ask) }</b>
+                    <b>{ page.language.answer_at(asking.later.time_us) }</b>
+                </div>
+                <ul>{ for asking.offers.iter().map(|one| offer(asking, one, run, page)) }</ul>
+            }
+        </section>
+    }
+}
+
+/// A question, and what the run will answer.
+fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html {
+    let Offer { query: asked, answer, .. } = offer;
+    let is_chosen = query(asking, run) == Some(asked);
+    let question = page.language.question(run.session.config().lab(), asked);
+    let since = asking.since_us.map(|since_us| page.language.since(since_us));
+    let look = if asking.looks { AuthorWord::LookBack } else { AuthorWord::Look };
+    html! {
+        <li key={asked.clone()} class={classes!(is_chosen.then_some("chosen"))}>
+            <button
+                class="offer"
+                aria-pressed={is_chosen.to_string()}
+                onclick={page.on::<MouseEvent>(Action::Choose(asked.clone()))}
+            >
+                <span>{ question }</span>
+                <b>{ page.language.told_answer(answer) }</b>
+            </button>
+            if is_chosen {
+                <p class="since">
+                    { since }
+                    { " " }
+                    <button class="look" onclick={page.on::<MouseEvent>(Action::Look)}>
+                        { page.language.author(look) }
+                    </button>
+                    { " " }
+                    <button
+                        class="look"
+                        onclick={page.on::<MouseEvent>(Action::Choose(asked.clone()))}
+                    >
+                        { page.language.author(AuthorWord::AskNot) }
+                    </button>
+                </p>
+            }
+        </li>
+    }
+}
+
+/// A question with its answers, as the author is writing it.
+fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
+    let right = page.language.author(AuthorWord::Right);
+    let answer = |(nth, answer): (usize, &Wording)| {
+        let label = page.language.answer_number(nth);
+        html! {
+            <li key={nth} class="own-answer">
+                <input
+                    type="radio"
+                    name="right"
+                    aria-label={page.language.with_label(&label, &right)}
+                    title={right}
+                    checked={nth == own.right}
+                    onchange={page.on::<Event>(Action::Right(nth))}
+                />
+                { field(author, run, page, Field::Answer(nth), answer, label.into()) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            { field(author, run, page, Field::Question, &own.words, AuthorWord::Question.into()) }
+            <p class="since">{ page.language.author(AuthorWord::MarkRight) }</p>
+            <ul>{ for own.answers.iter().enumerate().map(answer) }</ul>
+            if own.answers.len() < ANSWERS.1 {
+                { button(page, "button", AuthorWord::More, Action::More) }
+            }
+        </>
+    }
+}
+
+/// The right answer, where it is in the picture.
+pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Html> {
+    let asking = author.asking.as_ref().filter(|_| !author.hides_answers())?;
+    let asked = query(asking, run)?;
+    let answer = &asking.offers.iter().find(|offer| offer.query == *asked)?.answer;
+    let names = run.session.names();
+    let (node, _) = names.nodes().find(|(_, name)| name.to_string() == *answer)?;
+    let statement = page.language.statement(run.session.config().lab(), asked, answer);
+    // The node has its name written on it.
+    let statement = statement.strip_prefix(&format!("{answer} ")).unwrap_or(&statement);
+    let layout = &run.scene.layout;
+    let (corner, middle) = (layout.corner(node.index()), layout.place(node.index()));
+    let at = Point::new(2.0 * middle.x - corner.x + 4.0, corner.y);
+    // Where there is no room at the right, the words stand at the left.
+    let is_left = at.x > layout.width * 0.72;
+    let (x, aside) = if is_left { (-17.0, Some("leftwards")) } else { (17.0, None) };
+    let text = page.language.stated_at(statement, asking.later.time_us);
+    Some(html! {
+        <g class={classes!("right-mark", aside)} transform={translate(at)}>
+            <circle r="11" />
+            <path d="M-5 0l3.5 4L5-3.5" />
+            <text x={tenths(x)} y="0">{ text }</text>
+            <text class="quiet" x={tenths(x)} y="16">
+                { page.language.author(AuthorWord::OnlyYou) }
+            </text>
+        </g>
+    })
+}
+
+/// The button that opens the form, in the bar of a story.
+pub(crate) fn pencil(author: &Author, page: &Page<Action>) -> Html {
+    let writes = author.writes();
+    let is_preview = author.stage == Stage::Preview;
+    let word = if is_preview { AuthorWord::WriteOn } else { AuthorWord::Write };
+    let label = page.language.author(word);
+    html! {
+        <button
+            class={classes!("pencil", is_preview.then_some("button strong"))}
+            aria-label={label}
+            aria-pressed={writes.to_string()}
+            title={label}
+            onclick={page.on::<MouseEvent>(Action::Write(!writes))}
+        >
+            { icon(paths::EDIT) }
+            if is_preview {
+                <span class="wide-only">{ label }</span>
+            }
+        </button>
+    }
+}

@@ -1,0 +1,390 @@
+//! What an action does to what is written.
+
+use lockstep_core::lab::{Choice, LabConfig};
+use lockstep_core::scenario::{
+    ANSWERS, Answer, Caption, Problem, Question, Scenario, Wording, Words,
+};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::player::playback::update as playback;
+use crate::screens::story_editor::asking::{Asking, Offer, Own};
+use crate::screens::story_editor::notes::{
+    Slot, ask, at, only_answers, open, put, remove, repair, say, worded, write,
+};
+use crate::screens::story_editor::view::title;
+use crate::screens::story_editor::{
+    Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing,
+};
+use crate::screens::story_editor::{faults, notes};
+use crate::shared::run::{Origin, Run};
+use crate::shared::words::Language;
+
+/// How many changes can be taken back.
+const MAX_UNDONE: usize = 100;
+/// How many steps are taken at most to see what lies ahead when the form opens.
+const MAX_AHEAD: u64 = 60_000;
+
+/// Carries an action out.
+pub(crate) fn update(
+    author: &mut Author,
+    run: &mut Run,
+    language: Language,
+    action: Action,
+) -> Vec<Request> {
+    match action {
+        Action::Write(true) => return begin(author, run, language),
+        Action::Write(false) => author.close(),
+        Action::New => {
+            let config = LabConfig::usual(run.scene.lab);
+            return vec![Request::Open(Box::new(Scenario { config, ..Scenario::default() }))];
+        }
+        Action::MakeExercise => {
+            let first = author.undo.iter().find_map(|draft| Some(draft.run.as_ref()?.open()));
+            return vec![Request::MakeExercise(
+                first.as_ref().unwrap_or(&run.session).choices().into(),
+            )];
+        }
+        Action::ShowAnswers => {
+            author.answers = Answers::Shown;
+            look_ahead(run);
+        }
+        Action::Preview => {
+            (author.stage, author.asking) = (Stage::Preview, None);
+            author.left_at = Some(run.scene.moment);
+            // The class begins with the first sentence.
+            if let Some(first) = run.told_on(run.scene.branch).first().map(|note| note.at) {
+                playback::set_out(run, Goal::Moment(first));
+            }
+            return vec![Request::Tell];
+        }
+        Action::Type(field, text) => type_text(author, run, language, field, text),
+        Action::Seek(time_us) => leave(author, run, Moment::after(time_us)),
+        Action::GoTo(nth) => {
+            if let Some(at) = run.captions.get(nth).map(|note| note.at) {
+                leave(author, run, at);
+            }
+        }
+        Action::Hold(nth, held_us) => {
+            if let Some(at) = run.captions.get(nth).map(|note| note.at) {
+                leave(author, run, at);
+                author.dragged = Some(Dragged { nth, held_us, at_us: at.time_us });
+            }
+        }
+        Action::Drag { time_us, step_us } => drag(author, run, time_us, step_us),
+        Action::Let => {
+            if let Some(Dragged { nth, at_us, .. }) = author.dragged.take() {
+                shift(author, run, nth, at_us);
+            }
+        }
+        Action::Shift(nth, by_us) => {
+            if let Some(note) = run.captions.get(nth) {
+                let time_us = note.at.time_us.saturating_add_signed(by_us);
+                shift(author, run, nth, time_us);
+            }
+        }
+        Action::Drop(nth) if nth < run.captions.len() => {
+            change(author, run, None, |notes, _| remove(notes, nth));
+        }
+        Action::Drop(_) => {}
+        Action::Undo => return undo(author, run).into_iter().collect(),
+        Action::Ask(on) => {
+            let at = author.asking.as_ref().map_or(run.scene.moment, |asking| asking.at);
+            leave(author, run, at);
+            author.asking = on.then(|| Asking::of(run));
+        }
+        Action::AskOwn => {
+            author.typing = None;
+            author.asking.get_or_insert_with(|| Asking::of(run)).own.get_or_insert_default();
+        }
+        Action::Choose(query) => choose(author, run, language, query),
+        Action::Answer(time_us) => answer(author, run, time_us),
+        Action::Look => look(author, run),
+        Action::Own(on) => {
+            if let Some(asking) = &mut author.asking {
+                asking.own = on.then(Own::default);
+            }
+            ask_own(author, run, None);
+        }
+        Action::Right(nth) => {
+            own(author, |own| own.right = nth);
+            ask_own(author, run, None);
+        }
+        Action::More => own(author, |own| own.answers.push(Wording::default())),
+    }
+    Vec::new()
+}
+
+/// Opens the form at the cursor.
+fn begin(author: &mut Author, run: &mut Run, language: Language) -> Vec<Request> {
+    run.player.playing = false;
+    if author.stage == Stage::Closed {
+        let is_borrowed = matches!(run.origin, Origin::Gallery(_));
+        let answers = author.answers;
+        *author = Author { first: language, is_borrowed, answers, ..Author::default() };
+    }
+    if author.answers == Answers::Undecided {
+        let asks = run.captions.iter().any(|note| note.ask.is_some());
+        let is_received = run.origin != Origin::Own;
+        author.answers = if asks && is_received { Answers::Hidden } else { Answers::Shown };
+    }
+    if let Some(at) = author.left_at.take() {
+        playback::set_out(run, Goal::Moment(at));
+    }
+    (author.stage, author.typing) = (Stage::Form, None);
+    if !author.hides_answers() {
+        look_ahead(run);
+    }
+    vec![Request::Tell, Request::Focus]
+}
+
+/// Simulates the rest of the run, so that the timeline shows the author how it goes on.
+pub(crate) fn look_ahead(run: &mut Run) {
+    if run.session.edge().time_us < run.until_us && !run.session.is_travelling() {
+        let here = run.session.moment();
+        run.session.seek(Goal::Moment(Moment::after(run.until_us)));
+        run.session.work(MAX_AHEAD);
+        run.session.go(Goal::Moment(here));
+        run.refresh();
+    }
+}
+
+/// Returns the story with `choice` made at the cursor, and records the change for undoing.
+///
+/// # Errors
+/// The story has outgrown what a link can hold.
+pub(crate) fn inject(author: &mut Author, run: &Run, choice: Choice) -> Result<Scenario, Problem> {
+    let titled = |story| Scenario { title: title(run, author.first), ..story };
+    let before = titled(faults::story(run, &run.session, run.captions.to_vec()));
+    before.check()?;
+    let changed = titled(faults::with_fault(run, choice));
+    changed.check()?;
+    remember(author, run, Some(Box::new(before)));
+    (author.typing, author.asking) = (None, None);
+    Ok(changed)
+}
+
+/// Records the story before a change. `whole`: its run, if the change affects that too.
+fn remember(author: &mut Author, run: &Run, whole: Option<Box<Scenario>>) {
+    author.undo.push(Draft {
+        title: run.title.clone(),
+        captions: run.captions.clone(),
+        run: whole,
+    });
+    let surplus = author.undo.len().saturating_sub(MAX_UNDONE);
+    author.undo.drain(..surplus);
+}
+
+/// The cursor goes to a moment. What was asked where it was is no longer looked at.
+fn leave(author: &mut Author, run: &mut Run, at: Moment) {
+    (author.typing, author.asking) = (None, None);
+    if run.scene.moment != at {
+        playback::set_out(run, Goal::Moment(at));
+    }
+}
+
+/// Changes what is written, so that it can be taken back. What is typed into one field is one
+/// change.
+fn change(
+    author: &mut Author,
+    run: &mut Run,
+    typing: Option<Typing>,
+    change: impl FnOnce(&mut Vec<Caption>, &mut Wording),
+) {
+    if typing.is_none() || author.typing != typing {
+        remember(author, run, None);
+    }
+    author.typing = typing;
+    // From the first change on, a story of the gallery is one's own.
+    run.title = title(run, author.first);
+    run.origin = Origin::Own;
+    let mut notes = run.captions.to_vec();
+    change(&mut notes, &mut run.title);
+    run.captions = notes.into();
+    run.judge();
+}
+
+fn undo(author: &mut Author, run: &mut Run) -> Option<Request> {
+    author.typing = None;
+    if let Some(Draft { title, captions, run: whole }) = author.undo.pop() {
+        if let Some(scenario) = whole {
+            author.asking = None;
+            return Some(Request::Replace(scenario));
+        }
+        (run.title, run.captions) = (title, captions);
+        run.judge();
+    }
+    if author.asking.is_some() {
+        author.asking = Some(Asking::of(run));
+    }
+    None
+}
+
+fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Field, text: String) {
+    // A text in a language without a slot cannot be kept beside a translation.
+    if Slot::of(author.first) == Slot::Both {
+        author.first = language;
+    }
+    let (slot, first) = (Slot::of(language), Slot::of(author.first));
+    let (here, branch) = (run.scene.moment, run.scene.branch);
+    let typing = Some(Typing { field, at: here, language });
+    let place = (field, if field == Field::Title { Moment::START } else { here });
+    if slot != first {
+        author.translated.push(place);
+    }
+    let is_stale = author.is_borrowed && !author.translated.contains(&place);
+    let rewrite = |said: &mut Wording, text: String| {
+        if is_stale {
+            *said = Wording::one(language.text(said).to_owned());
+        }
+        write(said, text, slot, first);
+    };
+    match field {
+        Field::Title => {
+            change(author, run, typing, |_, title| rewrite(title, text));
+        }
+        Field::Sentence => {
+            let found = at(run, here);
+            if found.is_none() && text.is_empty() {
+                return;
+            }
+            change(author, run, typing, |notes, _| {
+                let nth = found.unwrap_or_else(|| open(notes, branch, here));
+                let Caption { english, indonesian, .. } = notes[nth].clone();
+                let mut said = Wording { english, indonesian };
+                rewrite(&mut said, text);
+                say(notes, nth, said);
+            });
+        }
+        Field::Question => {
+            own(author, |own| write(&mut own.words, text, slot, first));
+            ask_own(author, run, typing);
+        }
+        Field::Answer(nth) => {
+            own(author, |own| {
+                if let Some(answer) = own.answers.get_mut(nth) {
+                    write(answer, text, slot, first);
+                }
+            });
+            ask_own(author, run, typing);
+        }
+    }
+}
+
+/// What is in hand follows the pointer, from one round time to the next. Where that has hardly
+/// moved it stays: it was only pressed.
+fn drag(author: &mut Author, run: &Run, time_us: u64, step_us: u64) {
+    let Some(dragged) = &mut author.dragged else { return };
+    let Some(note) = run.captions.get(dragged.nth) else { return };
+    let (from_us, way_us) = (note.at.time_us, time_us.abs_diff(dragged.held_us));
+    let to_us = (from_us + time_us).saturating_sub(dragged.held_us);
+    let round_us = (to_us + step_us / 2) / step_us * step_us;
+    dragged.at_us = if way_us < step_us { from_us } else { round_us };
+}
+
+/// A sentence goes to another time, and the cursor with it.
+fn shift(author: &mut Author, run: &mut Run, nth: usize, time_us: u64) {
+    let Some(mut moved) = run.captions.get(nth).map(|note| note.at) else { return };
+    if moved.time_us == time_us {
+        return leave(author, run, moved);
+    }
+    change(author, run, None, |notes, _| moved = put(notes, nth, time_us));
+    leave(author, run, moved);
+}
+
+/// The class is asked what the run will answer. What has too many answers is a question for which
+/// its author writes some: the right one is there already.
+fn choose(author: &mut Author, run: &mut Run, language: Language, query: String) {
+    let Some(asking) = author.asking.clone() else { return };
+    if let Some(offer) = asking.offers.iter().find(|one| one.query == query && !one.is_closed) {
+        let own = with_answer(run, language, offer, asking.later);
+        author.asking = Some(Asking { own: Some(own), ..asking });
+        return;
+    }
+    let asked = at(run, asking.at).and_then(|nth| run.captions[nth].ask.as_ref());
+    let is_taken_back = asked.and_then(Question::query) == Some(&query);
+    let question = Question { words: Words::Usual, answer: Answer::Run(query) };
+    let question = (!is_taken_back).then_some(question);
+    let branch = notes::branch(run, asking.at);
+    change(author, run, None, |notes, _| {
+        let nth = open(notes, branch, asking.at);
+        let is_asked = question.is_some();
+        ask(notes, nth, question);
+        if is_asked {
+            open(notes, branch, asking.later);
+        } else if !notes[nth].says_something() && !only_answers(notes, nth) {
+            notes.remove(nth);
+        }
+        repair(notes);
+    });
+    if let Some(asking) = &mut author.asking {
+        asking.own = None;
+        asking.look(run);
+    }
+}
+
+/// A question with the one answer that the run gives. Its author writes the wrong ones.
+fn with_answer(run: &Run, language: Language, offer: &Offer, later: Moment) -> Own {
+    let lab = run.session.config().lab();
+    let asked = |language: Language| {
+        language.asked_at(&language.question(lab, &offer.query), later.time_us)
+    };
+    let words = worded(language, asked);
+    let answer = worded(language, |language| language.told_answer(&offer.answer));
+    Own { words, answers: vec![answer, Wording::default()], right: 0 }
+}
+
+/// The run answers at another time.
+fn answer(author: &mut Author, run: &mut Run, time_us: u64) {
+    let Some(mut asking) = author.asking.clone() else { return };
+    let later = asking.moments(run).into_iter().find(|at| at.time_us == time_us);
+    asking.later = later.unwrap_or(asking.later);
+    let branch = notes::branch(run, asking.at);
+    let asks_run =
+        |nth: &usize| run.captions[*nth].ask.as_ref().and_then(Question::query).is_some();
+    if let Some(nth) = at(run, asking.at).filter(asks_run) {
+        change(author, run, None, |notes, _| {
+            let question = notes[nth].ask.clone();
+            ask(notes, nth, question);
+            open(notes, branch, asking.later);
+        });
+    }
+    asking.look(run);
+    author.asking = Some(asking);
+}
+
+/// The cursor goes to where the answer becomes so, and back.
+fn look(author: &mut Author, run: &mut Run) {
+    let Some(asking) = &mut author.asking else { return };
+    asking.looks ^= true;
+    let there = asking.since_us.map_or(asking.later, Moment::after);
+    let goal = if asking.looks { there } else { asking.at };
+    playback::set_out(run, Goal::Moment(goal));
+}
+
+fn own(author: &mut Author, change: impl FnOnce(&mut Own)) {
+    if let Some(own) = author.asking.as_mut().and_then(|asking| asking.own.as_mut()) {
+        change(own);
+        own.answers.truncate(ANSWERS.1);
+        own.right = own.right.min(own.answers.len() - 1);
+    }
+}
+
+/// The class is asked what the author has written, as soon as there is something to choose from.
+fn ask_own(author: &mut Author, run: &mut Run, typing: Option<Typing>) {
+    let Some(asking) = &author.asking else { return };
+    let Some(own) = &asking.own else { return };
+    let (at, question) = (asking.at, own.question());
+    let branch = notes::branch(run, at);
+    let has_none = notes::at(run, at).is_none_or(|nth| run.captions[nth].ask.is_none());
+    if question.is_none() && has_none {
+        author.typing = typing;
+        return;
+    }
+    change(author, run, typing, |notes, _| {
+        let nth = open(notes, branch, at);
+        ask(notes, nth, question);
+        let Caption { english, indonesian, .. } = notes[nth].clone();
+        say(notes, nth, Wording { english, indonesian });
+    });
+}

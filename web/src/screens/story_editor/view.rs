@@ -1,0 +1,200 @@
+//! The strip as a form, and what stands below the picture.
+
+use lockstep_core::scenario::{
+    Caption, LONGEST_ANSWER, LONGEST_CAPTION, LONGEST_QUESTION, LONGEST_TITLE, Wording,
+};
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use crate::screens::story_editor::notes::{at, worded};
+use crate::screens::story_editor::words::AuthorWord;
+use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel};
+use crate::shared::run::{Origin, Run};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::Language;
+
+/// What the story is called. One of the gallery is called by what it asks.
+pub(crate) fn title(run: &Run, language: Language) -> Wording {
+    match run.origin {
+        Origin::Gallery(story) if run.title.is_empty() => {
+            worded(language, |language| language.story_question(story))
+        }
+        _ => run.title.clone(),
+    }
+}
+
+/// The strip: title, and the sentence at this moment.
+pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
+    let here = run.scene.moment;
+    let note = at(run, here).map(|nth| &run.captions[nth]);
+    let said = note.map(|Caption { english, indonesian, .. }| Wording {
+        english: english.clone(),
+        indonesian: indonesian.clone(),
+    });
+    let title = title(run, page.language);
+    let form = html! {
+        <>
+            { field(author, run, page, Field::Title, &title, AuthorWord::Title.into()) }
+            { field(
+                author,
+                run,
+                page,
+                Field::Sentence,
+                &said.unwrap_or_default(),
+                page.language.say_at(here.time_us).into(),
+            ) }
+        </>
+    };
+    let (word, next) = match author.asking {
+        Some(_) => (AuthorWord::Done, Action::Ask(false)),
+        None => (AuthorWord::Preview, Action::Preview),
+    };
+    html! {
+        <section class="strip form" aria-label={page.language.author(AuthorWord::Write)}>
+            <div class="saying">
+                { author.asking.as_ref().map_or(form, |asking| panel::head(asking, run, page)) }
+            </div>
+            <button class="primary next" onclick={page.on::<MouseEvent>(next)}>
+                { page.language.author(word) }
+            </button>
+        </section>
+    }
+}
+
+/// What a field is called.
+pub(crate) enum Label {
+    Word(AuthorWord),
+    Text(String),
+}
+
+impl From<AuthorWord> for Label {
+    fn from(word: AuthorWord) -> Self {
+        Self::Word(word)
+    }
+}
+
+impl From<String> for Label {
+    fn from(text: String) -> Self {
+        Self::Text(text)
+    }
+}
+
+/// A field for a text. What is written in the other language alone stands in it in grey.
+pub(crate) fn field(
+    author: &Author,
+    run: &Run,
+    page: &Page<Action>,
+    field: Field,
+    text: &Wording,
+    label: Label,
+) -> Html {
+    let label = match label {
+        Label::Word(word) => page.language.author(word).to_owned(),
+        Label::Text(text) => text,
+    };
+    let (value, other) = author.shown(run, field, text, page.language);
+    let placeholder = if other.is_empty() { label.clone() } else { other.to_owned() };
+    let (value, dispatch) = (value.to_owned(), page.dispatch.clone());
+    if field == Field::Sentence {
+        let oninput = Callback::from(move |event: InputEvent| {
+            if let Some(input) = event.target_dyn_into::<HtmlTextAreaElement>() {
+                // A sentence has no lines of its own.
+                dispatch.emit(Action::Type(field, input.value().replace('\n', " ")));
+            }
+        });
+        return html! {
+            <textarea
+                id={SENTENCE_FIELD}
+                class="field"
+                rows="1"
+                aria-label={label}
+                {placeholder}
+                maxlength={LONGEST_CAPTION.to_string()}
+                {value}
+                {oninput}
+            />
+        };
+    }
+    let (class, longest) = match field {
+        Field::Title => ("field title", LONGEST_TITLE),
+        Field::Question => ("field", LONGEST_QUESTION),
+        Field::Sentence | Field::Answer(_) => ("field", LONGEST_ANSWER),
+    };
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            dispatch.emit(Action::Type(field, input.value()));
+        }
+    });
+    html! {
+        <input
+            {class}
+            aria-label={label}
+            {placeholder}
+            maxlength={longest.to_string()}
+            {value}
+            {oninput}
+        />
+    }
+}
+
+/// What the class is asked at this moment.
+fn asked(run: &Run, language: Language) -> Option<String> {
+    let question = run.captions[at(run, run.scene.moment)?].ask.as_ref()?;
+    let written = question.written().map(|words| language.text(words).to_owned());
+    written.or_else(|| Some(language.question(run.session.config().lab(), question.query()?)))
+}
+
+/// Draws the tools below the picture. `faults`: the buttons for what is selected, if anything is.
+pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Option<Html>) -> Html {
+    let hint = || {
+        let fault = || page.language.author(AuthorWord::FaultHint).to_owned();
+        asked(run, page.language).unwrap_or_else(fault)
+    };
+    let has_selection = faults.is_some();
+    let tools = match faults {
+        _ if author.asking.is_some() => Html::default(),
+        Some(faults) => faults,
+        None => html! {
+            <>
+                { button(page, "button strong", AuthorWord::Ask, Action::Ask(true)) }
+                if author.hides_answers() {
+                    { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+                } else {
+                    { button(page, "button", AuthorWord::Own, Action::AskOwn) }
+                }
+                <span class="hint">{ hint() }</span>
+            </>
+        },
+    };
+    html! {
+        <div class="foot">
+            <div class="foot-row author-tools">
+                { tools }
+                <button
+                    class="button undo"
+                    aria-disabled={author.undo.is_empty().to_string()}
+                    onclick={page.on::<MouseEvent>(Action::Undo)}
+                >
+                    { icon(paths::UNDO) }
+                    { page.language.author(AuthorWord::Undo) }
+                </button>
+                if !has_selection {
+                    { button(page, "button", AuthorWord::New, Action::New) }
+                    { button(page, "button", AuthorWord::MakeExercise, Action::MakeExercise) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Draws a button with a fixed label.
+pub(crate) fn button(
+    page: &Page<Action>,
+    class: &'static str,
+    word: AuthorWord,
+    action: Action,
+) -> Html {
+    let onclick = page.on::<MouseEvent>(action);
+    html! { <button {class} {onclick}>{ page.language.author(word) }</button> }
+}

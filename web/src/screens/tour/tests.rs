@@ -1,0 +1,143 @@
+//! What a person does in the tour, without a browser.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::{ShortLink, Story, TourPart, Unknown};
+use lockstep_core::sim::process::NodeId;
+use yew::Callback;
+
+use crate::app::action::{Action, Open};
+use crate::app::effect::Effect;
+use crate::app::model::{Model, Notice};
+use crate::app::update::tests::{act, page, settle};
+use crate::player::interventions::Command;
+use crate::screens::story;
+use crate::screens::tour;
+use crate::shared::geometry::Form;
+use crate::shared::run::{Origin, Selection};
+use crate::shared::words::Language;
+use crate::tools::inspect::Tab;
+use crate::tools::quiz;
+
+fn visit(fragment: &str) -> Action {
+    Action::Open(Open::Visit(None, fragment.to_owned()))
+}
+
+fn go_to_end(model: &mut Model) {
+    settle(model);
+    let last = model.run.told_on(0).len() - 1;
+    act(model, [Action::Story(story::Action::To(last))]);
+    settle(model);
+}
+
+fn at_end_of(fragment: &str) -> Model {
+    let mut model = page();
+    act(&mut model, [visit(fragment)]);
+    go_to_end(&mut model);
+    model
+}
+
+#[test]
+fn each_part_has_an_address_and_leads_to_the_next() {
+    let mut model = at_end_of("tour=1");
+    for story in TourPart::ALL.map(Story::of_tour) {
+        assert_eq!(model.run.origin, Origin::Gallery(story));
+        let fragment = ShortLink::to(story).to_string();
+        let telling = model.story.as_ref().expect("it is told");
+        let claims = tour::view::claims(telling, &model.run, Language::ENGLISH, &Callback::noop());
+        assert_eq!(claims.is_some(), fragment == "tour=10");
+        act(&mut model, [Action::Story(story::Action::Next)]);
+        go_to_end(&mut model);
+    }
+}
+
+#[test]
+fn a_part_that_does_not_exist_is_a_bad_link() {
+    let mut model = page();
+    act(&mut model, [visit("tour=11")]);
+    assert_eq!(model.notice, Some(Notice::Unknown(Unknown::Part("11".to_owned()))));
+}
+
+#[test]
+fn the_part_that_was_told_last_is_remembered() {
+    let mut model = page();
+    let remember = Effect::RememberTour("6a");
+    assert!(act(&mut model, [visit("tour=6A")]).contains(&remember));
+    assert!(!act(&mut model, [Action::Select(None)]).contains(&remember));
+    act(&mut model, [Action::Open(Open::Welcome)]);
+    assert_eq!(model.tour.last, "6a");
+}
+
+#[test]
+fn part_4_leads_to_failures_and_recoveries_in_every_language() {
+    let mut model = at_end_of("tour=4");
+    act(&mut model, [Action::Tour(tour::Action::Events)]);
+    settle(&mut model);
+    assert!(model.story.is_none() && model.tab == Tab::Events);
+    let (listing, names) = (&model.search.listing, model.run.session.names());
+    for words in ["n3 declares n1 failed", "n3 trusts n1 again"] {
+        let says = |event| Language::ENGLISH.sentence(names, event).contains(words);
+        assert!(listing.rows().iter().any(says), "{words}");
+    }
+    let sieve = listing.filter.sieve(Language::indonesian(), names);
+    assert!(listing.rows().iter().all(|event| sieve.admits(event)));
+}
+
+#[test]
+fn part_8_leads_to_its_metrics_and_stories_stay_preferred() {
+    let mut model = at_end_of("tour=8");
+    act(&mut model, [Action::Tour(tour::Action::Metrics)]);
+    assert!(model.story.is_none() && model.metrics.is_open && !model.preferences.laboratory);
+}
+
+#[test]
+fn part_9_leads_to_a_bug_that_has_not_shown_yet() {
+    for action in [Action::Tour(tour::Action::Quiz), Action::Quiz(quiz::Action::Show)] {
+        let mut model = at_end_of("tour=9");
+        act(&mut model, [action]);
+        assert!(model.story.is_none() && model.tab == Tab::Checks);
+        assert!(model.quiz.is_some_and(|quiz| quiz.broken.is_none()));
+    }
+}
+
+#[test]
+fn each_part_shows_the_layer_that_it_is_about() {
+    for (part, lab) in [
+        ("3", Lab::Raft),
+        ("4", Lab::Detectors),
+        ("5", Lab::System),
+        ("6a", Lab::Locks),
+        ("6b", Lab::Brokers),
+        ("6c", Lab::Cache),
+    ] {
+        let mut model = at_end_of(&format!("tour={part}"));
+        assert_eq!((model.run.scene.layout.lab, model.run.is_told()), (lab, true), "{part}");
+        act(&mut model, [Action::Story(story::Action::Tell(false))]);
+        assert_eq!((model.run.scene.layout.lab, model.run.is_told()), (Lab::System, false));
+    }
+}
+
+#[test]
+fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
+    let mut model = at_end_of("tour=6b");
+    act(&mut model, [Action::Story(story::Action::To(2))]);
+    settle(&mut model);
+    act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2)))), Command::Crash.into()]);
+    settle(&mut model);
+    let said = crate::app::view::said(&model, Language::ENGLISH);
+    assert!(said.starts_with("You crashed n3. The story crashes n1 and n2"), "{said}");
+    assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
+}
+
+#[test]
+fn a_phone_shows_the_cache_as_an_open_row_of_the_table() {
+    let mut model = at_end_of("tour=1");
+    model.run.window.form = Form::Narrow;
+    model.run.lay_out(true);
+    let closed = model.run.scene.layout.clone();
+    for (step, is_open) in [(2, true), (3, false)] {
+        act(&mut model, [Action::Story(story::Action::To(step))]);
+        settle(&mut model);
+        let layout = &model.run.scene.layout;
+        assert_eq!((layout.lab, layout.others != closed.others), (Lab::System, is_open));
+    }
+}

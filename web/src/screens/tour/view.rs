@@ -1,0 +1,62 @@
+//! What the tour adds to a story's page.
+
+use lockstep_core::scenario::gallery::{Story, TourPart};
+use yew::prelude::*;
+
+use crate::screens::story::Telling;
+use crate::screens::tour::{Action, Tour};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+
+/// The way into the tour from the first page.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Entry {
+    pub(crate) title: String,
+    /// The first part, or the part that the user saw last.
+    pub(crate) story: Story,
+}
+
+/// Returns the way into the tour.
+pub(crate) fn entry(tour: &Tour, language: Language) -> Entry {
+    let last = TourPart::of_number(&tour.last);
+    let story = Story::of_tour(last.unwrap_or(TourPart::Introduction));
+    Entry { title: language.tour_entry(last), story }
+}
+
+/// Below the picture: opens what this part is about in the laboratory.
+pub(crate) fn offer(telling: &Telling, page: &Page<Action>) -> Option<Html> {
+    let action = Action::of(telling.story?.tour_part()?)?;
+    Some(html! {
+        <button class="button tour" onclick={page.on::<MouseEvent>(action)}>
+            { page.language.tour_offer(action) }
+        </button>
+    })
+}
+
+/// At the end of the last part: what is claimed of such systems. Each claim opens its part.
+pub(crate) fn claims(
+    telling: &Telling,
+    run: &Run,
+    language: Language,
+    open: &Callback<Story>,
+) -> Option<Html> {
+    let is_last = telling.story?.tour_part()? == TourPart::Conclusion;
+    if !is_last || !telling.is_at_end(run) || telling.is_left(run) {
+        return None;
+    }
+    let card = |part: TourPart| {
+        let ([claim, finding], story) = (language.tour_claim(part)?, Story::of_tour(part));
+        Some(html! {
+            <li key={part.number()}>
+                <button class="question-card" onclick={open.reform(move |_| story)}>
+                    <b>{ format!("“{claim}”") }</b>
+                    <small>{ language.with_aside(&finding, &language.tour_part(part)) }</small>
+                </button>
+            </li>
+        })
+    };
+    Some(html! {
+        <div class="questions"><ul>{ for TourPart::ALL.into_iter().filter_map(card) }</ul></div>
+    })
+}

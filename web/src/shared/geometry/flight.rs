@@ -1,0 +1,78 @@
+//! Where messages are on their way.
+
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::sim::network::MessageId;
+
+use crate::shared::geometry::{Layout, Point};
+use crate::shared::words::number::fraction;
+
+/// With more messages than this on their way they are drawn together.
+const CROWD: usize = 80;
+/// How far from its middle a message can be taken hold of.
+pub const REACH: f64 = 14.0;
+
+/// How far on its way a message is drawn: from 0 to 1. One that is held stays where it was.
+#[must_use]
+pub fn share(message: &MessageView, now_us: u64) -> f64 {
+    fraction(message.sent_us, message.due_us, message.held_us.unwrap_or(now_us))
+}
+
+/// Where a message is drawn.
+#[must_use]
+pub fn place(message: &MessageView, layout: &Layout, now_us: u64) -> Point {
+    layout.way(message).at(share(message, now_us))
+}
+
+/// Whether there are so many messages that they are drawn together.
+#[must_use]
+pub const fn is_crowd(view: &LabView) -> bool {
+    view.messages.len() > CROWD
+}
+
+/// The message that is nearest to a place, within reach of it.
+#[must_use]
+pub fn nearest(view: &LabView, layout: &Layout, at: Point) -> Option<MessageId> {
+    let far = |message: &MessageView| place(message, layout, view.time_us).distance(at);
+    let near = view.messages.iter().map(|message| (far(message), message.id));
+    let near = near.filter(|(distance, _)| *distance <= REACH);
+    near.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, id)| id)
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::sim::run::Goal;
+    use lockstep_core::sim::time::Moment;
+
+    use super::*;
+    use crate::shared::geometry::Form;
+
+    /// Five servers and a client, while the first candidate's requests are on their way.
+    pub(crate) fn seen() -> (LabView, Layout) {
+        let mut session = Story::ALL[0].scenario().open();
+        session.go(Goal::Moment(Moment::after(203_000)));
+        let names = session.names();
+        (session.view(8), Layout::new(names.servers, names.clients, Form::Wide.into()))
+    }
+
+    #[test]
+    fn the_nearest_message_is_found_and_none_far_away() {
+        let (view, layout) = seen();
+        for message in &view.messages {
+            let at = place(message, &layout, view.time_us);
+            let beside = Point::new(at.x + 1.0, at.y - 1.0);
+            assert_eq!(nearest(&view, &layout, beside), Some(message.id));
+        }
+        let at = place(&view.messages[0], &layout, view.time_us);
+        let others = &view.messages[1..];
+        let away = |place: Point| {
+            others
+                .iter()
+                .all(|other| super::place(other, &layout, view.time_us).distance(place) > REACH)
+        };
+        let far = Point::new(at.x, at.y - REACH - 1.0);
+        assert!(away(far));
+        assert_eq!(nearest(&view, &layout, far), None);
+    }
+}

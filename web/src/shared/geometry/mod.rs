@@ -1,0 +1,557 @@
+//! Where things are on the stage.
+//!
+//! Servers stand in a ring, the first at the top, clockwise; clients beside it, or below it where
+//! the window is narrow. Everything is computed in the units of the drawing, which the browser
+//! scales to its [`Room`]. Pure functions: in the same room a cluster always stands the same way,
+//! and a message's place follows from when it was sent, when it is due and what time it is.
+
+pub(crate) mod area;
+mod clearance;
+pub(crate) mod directions;
+pub mod flight;
+pub(crate) mod lab;
+pub(crate) mod lane;
+pub(crate) mod log_table;
+pub(crate) mod placement;
+pub(crate) mod room;
+pub(crate) mod rows;
+
+pub use crate::shared::geometry::area::Area;
+pub use crate::shared::geometry::lab::{LabStage, STAGES};
+pub use crate::shared::geometry::lane::Lane;
+pub use crate::shared::geometry::room::Room;
+use crate::shared::table::Own;
+
+use crate::shared::geometry::directions::directions;
+use crate::shared::geometry::lane::shifted;
+use crate::shared::geometry::rows::{in_a_row, rows};
+
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::view::MessageView;
+
+use crate::shared::words::number::{real, whole};
+
+/// A place in the drawing.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Point {
+    /// To the right.
+    pub x: f64,
+    /// Downwards.
+    pub y: f64,
+}
+
+impl Point {
+    /// A place.
+    #[must_use]
+    pub const fn new(x: f64, y: f64) -> Self {
+        Self { x, y }
+    }
+
+    /// The place at a share of the way to another one.
+    #[must_use]
+    pub fn towards(self, other: Self, share: f64) -> Self {
+        Self::new(self.x + (other.x - self.x) * share, self.y + (other.y - self.y) * share)
+    }
+
+    /// How far it is to another one.
+    #[must_use]
+    pub fn distance(self, other: Self) -> f64 {
+        length(other.x - self.x, other.y - self.y)
+    }
+}
+
+/// The form of the drawing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Form {
+    /// Clients stand at the right.
+    #[default]
+    Wide,
+    /// Clients stand at the bottom: for a phone.
+    Narrow,
+}
+
+/// What a node looks like, as far as lines that end at it are concerned.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Body {
+    Disc { centre: Point, radius: f64 },
+    Card { centre: Point, half_width: f64, half_height: f64 },
+}
+
+impl Body {
+    pub(crate) const fn centre(self) -> Point {
+        match self {
+            Self::Disc { centre, .. } | Self::Card { centre, .. } => centre,
+        }
+    }
+
+    /// Where a line from the centre to `target` leaves the body.
+    pub(crate) fn edge(self, target: Point) -> Point {
+        let centre = self.centre();
+        let (dx, dy) = (target.x - centre.x, target.y - centre.y);
+        let share = match self {
+            Self::Disc { radius, .. } => radius / length(dx, dy).max(1.0),
+            Self::Card { half_width, half_height, .. } => {
+                let across = half_width / dx.abs().max(0.001);
+                let along = half_height / dy.abs().max(0.001);
+                across.min(along)
+            }
+        };
+        centre.towards(target, share.min(1.0))
+    }
+}
+
+/// Where a node stands that has no part in the layer that is shown.
+const OFF_STAGE: Body = Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
+
+/// The places of a cluster.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    /// The form that it was made for.
+    pub form: Form,
+    /// The width of the drawing.
+    pub width: f64,
+    /// The height of the drawing.
+    pub height: f64,
+    /// The radius of a server's disc; its ring lies outside.
+    pub radius: f64,
+    /// How many log entries are shown under a server.
+    pub entries: usize,
+    /// The distance from one entry to the next.
+    pub entry_pitch: f64,
+    /// The height of an entry.
+    pub entry_height: f64,
+    /// Whether it is a story's: there is room for what entries say.
+    pub told: bool,
+    /// The width of a client's card.
+    pub card_width: f64,
+    /// The height of a client's card.
+    pub card_height: f64,
+    pub(crate) servers: Vec<Point>,
+    pub(crate) clients: Vec<Point>,
+    /// Who takes part besides: cards of their own sizes.
+    pub(crate) others: Vec<Body>,
+    /// How many servers make a cluster: those of two clusters have nothing to say to each other.
+    pub(crate) cluster: usize,
+    /// Where only some of the nodes begin to talk, how many: the first of all.
+    pub(crate) speakers: Option<usize>,
+    /// How many of the last cards are no nodes, but parts of nodes that have another card.
+    pub(crate) colocated: usize,
+    /// Whether the lab draws the store's clients itself.
+    pub(crate) has_own_clients: bool,
+    /// Whose stage it is.
+    pub(crate) lab: Lab,
+    /// What else stands on it.
+    pub own: Option<Own>,
+    /// The routes of a map, which replace the lab's lanes.
+    pub(crate) router: Option<Router>,
+}
+
+/// A function that returns a map's lanes, with the arguments of [`LabStage::lane`]. It is a pointer
+/// so that its code stays out of the first chunk.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Router(pub(crate) fn(&Layout, usize, usize, f64) -> Lane);
+
+impl PartialEq for Router {
+    /// Treats all routers as equal, because the page has only one.
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+/// From a disc's edge to the middle of its timer's ring.
+pub const RING_GAP: f64 = 6.0;
+/// From a disc's edge to the base of the word below it.
+pub const LABEL_DROP: f64 = 24.0;
+/// From a disc's edge to the top of the log below it.
+pub const LOG_DROP: f64 = 31.0;
+/// The height of a log entry without a text.
+pub const ENTRY_HEIGHT: f64 = 12.0;
+/// The height of a log entry with one.
+const TOLD_ENTRY_HEIGHT: f64 = 17.0;
+/// From one entry to the next, where they say more than their terms.
+const WIDE_ENTRY_PITCH: f64 = 50.0;
+/// Below a story's drawing: a line that explains the entries that servers begin with.
+const KEY_HEIGHT: f64 = 18.0;
+/// The height of the lowest wide drawing. It has room in the laboratory at 1280 × 720.
+pub(crate) const LOWEST: f64 = 246.0;
+/// The height of the lowest narrow drawing: it still fills a phone that lies on its side.
+pub(crate) const LOWEST_NARROW: f64 = 340.0;
+/// The most servers whose entries say what they are, in a story.
+const MAX_SAYING: u8 = 5;
+/// How far the lanes of the two directions between two nodes lie from the middle.
+pub(crate) const LANE_OFFSET: f64 = 4.5;
+/// From a body's edge to where lanes begin.
+pub(crate) const LANE_GAP: f64 = 11.0;
+
+/// What a story's servers have in their logs when it begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Logs {
+    /// Nothing.
+    Empty,
+    /// A few entries.
+    Short,
+    /// Too many for each entry to say more than its term.
+    Long,
+}
+
+impl Layout {
+    /// The places of so many servers and clients.
+    #[must_use]
+    pub fn new(servers: u8, clients: u8, room: Room) -> Self {
+        Self::frame(servers, room.form).with_cluster(servers, clients, room, 0.0)
+    }
+
+    /// The places of so many servers and clients in a story, where entries say what they are.
+    #[must_use]
+    pub fn told(servers: u8, clients: u8, room: Room, logs: Logs) -> Self {
+        let frame = Self::frame(servers, room.form);
+        let mut frame = Self { told: true, card_width: 172.0, ..frame };
+        let is_wide = room.form == Form::Wide;
+        if servers > MAX_SAYING {
+            // Up to seven are seen without scrolling on a phone.
+            frame.height = if servers <= 7 { 404.0 } else { frame.height };
+            return frame.with_cluster(servers, clients, room, 0.0);
+        }
+        (frame.height, frame.entry_height) = (400.0, TOLD_ENTRY_HEIGHT);
+        (frame.entries, frame.entry_pitch) = match logs {
+            Logs::Long if is_wide => (9, 14.5),
+            Logs::Long => (7, 13.5),
+            _ => (if is_wide { 3 } else { 2 }, WIDE_ENTRY_PITCH),
+        };
+        let key = if logs == Logs::Empty { 0.0 } else { KEY_HEIGHT };
+        frame.with_cluster(servers, clients, room, key)
+    }
+
+    /// Whether an entry of a log has room for more than its term.
+    pub(crate) fn has_wide_entries(&self) -> bool {
+        self.entry_pitch >= WIDE_ENTRY_PITCH
+    }
+
+    /// A drawing for so many servers on which nothing stands yet.
+    pub(crate) fn frame(servers: u8, form: Form) -> Self {
+        match form {
+            Form::Wide => Self::wide_frame(servers),
+            Form::Narrow => Self::narrow_frame(servers),
+        }
+    }
+
+    pub(crate) fn wide_frame(servers: u8) -> Self {
+        Self {
+            form: Form::Wide,
+            width: 976.0,
+            height: 412.0,
+            radius: if servers <= 5 { 38.0 } else { 30.0 },
+            entries: 12,
+            entry_pitch: 10.5,
+            entry_height: ENTRY_HEIGHT,
+            told: false,
+            card_width: 144.0,
+            card_height: 58.0,
+            servers: Vec::new(),
+            clients: Vec::new(),
+            others: Vec::new(),
+            cluster: usize::MAX,
+            speakers: None,
+            colocated: 0,
+            has_own_clients: false,
+            lab: Lab::Raft,
+            own: None,
+            router: None,
+        }
+    }
+
+    pub(crate) fn narrow_frame(servers: u8) -> Self {
+        let (radius, entries, height) = match servers {
+            0..=5 => (29.0, 8, 364.0),
+            6..=7 => (24.0, 7, 416.0),
+            _ => (21.0, 6, 474.0),
+        };
+        Self {
+            form: Form::Narrow,
+            width: 366.0,
+            height,
+            radius,
+            entries,
+            entry_pitch: 9.5,
+            card_width: 172.0,
+            ..Self::wide_frame(servers)
+        }
+    }
+
+    /// Half the width of what stands at a server's place: its disc with the ring, or its log.
+    pub(crate) fn half_width(&self) -> f64 {
+        let log = self.strip_width() / 2.0;
+        log.max(self.radius + RING_GAP + 2.0)
+    }
+
+    /// How far what stands at a server's place reaches below its centre.
+    pub(crate) fn depth(&self) -> f64 {
+        self.radius + LOG_DROP + self.entry_height
+    }
+
+    /// The width of a server's log.
+    #[must_use]
+    pub fn strip_width(&self) -> f64 {
+        self.entry_pitch * real(self.entries as u64)
+    }
+
+    /// How many servers there are.
+    #[must_use]
+    pub const fn server_count(&self) -> usize {
+        self.servers.len()
+    }
+
+    /// Puts servers and clients in their places, and leaves so much free below them.
+    fn with_cluster(mut self, servers: u8, clients: u8, room: Room, below: f64) -> Self {
+        match self.form {
+            Form::Wide => self.place_side_by_side(servers, clients, room, below),
+            Form::Narrow => self.place_above_each_other(servers, clients, below),
+        }
+        self
+    }
+
+    fn place_side_by_side(&mut self, servers: u8, clients: u8, room: Room, below: f64) {
+        // In a story, two clients of five servers stand on opposite sides of the ring, so that a
+        // line through it can part them too.
+        let is_flanked = self.told && (servers, clients) == (5, 2);
+        let column = if clients > 0 { self.card_width + 12.0 } else { 0.0 };
+        let left = if is_flanked { column } else { 0.0 };
+        let columns = f64::from(in_a_row(servers));
+        let least_width = left + columns * (self.strip_width() * 0.7 + 12.0) + column;
+        (self.width, self.height) = room.filled(least_width.max(420.0), LOWEST + below);
+        let height = self.height - below;
+        let ring_width = (self.width - left - column).min(columns * 150.0 + 400.0);
+        // A narrow room shortens the logs, and a low one makes the discs smaller.
+        let fitting = whole((ring_width / columns - 12.0) / self.entry_pitch - 0.49);
+        self.entries = self.entries.min(usize::try_from(fitting).unwrap_or(0));
+        self.radius = self.radius.min(height / 9.0);
+        let above = self.radius + RING_GAP + 6.0;
+        let size = (2.0 * self.half_width() + 8.0, above + self.depth() + 2.0);
+        let middle = Point::new(f64::midpoint(left, self.width - column), height / 2.0);
+        let disc = |middle: Point| Point::new(middle.x, middle.y - size.1 / 2.0 + above);
+        let ring = rows(servers, Area::around(middle, (ring_width, height)), size);
+        self.servers = ring.into_iter().map(disc).collect();
+        let (count, inset) = (f64::from(clients), self.card_width / 2.0 + 2.0);
+        let pitch = if is_flanked { 0.0 } else { (height / count).min(150.0) };
+        let place = |client: u8| {
+            let x = if is_flanked && client == 0 { inset } else { self.width - inset };
+            Point::new(x, middle.y + pitch * (f64::from(client) + 0.5 - count / 2.0))
+        };
+        self.clients = (0..clients).map(place).collect();
+    }
+
+    fn place_above_each_other(&mut self, servers: u8, clients: u8, below: f64) {
+        let end = self.height - below;
+        let cards = if clients > 0 { self.card_height + 12.0 } else { 0.0 };
+        let (top, bottom) = (self.radius + RING_GAP + 8.0, end - cards - self.depth() - 4.0);
+        let middle = self.width / 2.0;
+        let across = if servers > 1 { middle - self.half_width() - 4.0 } else { 0.0 };
+        let directions = directions(servers);
+        let down = directions.iter().map(|(_, y)| *y).fold(0.0, f64::max);
+        let up = -directions[0].1;
+        let place = |(x, y): &(f64, f64)| {
+            let share = if servers > 2 { (up + y) / (up + down) } else { 0.5 };
+            Point::new(middle + across * x, top + (bottom - top) * share)
+        };
+        self.servers = directions.iter().map(place).collect();
+        let pitch = self.width / f64::from(clients.max(1));
+        self.card_width = self.card_width.min(pitch - 6.0);
+        let y = end - self.card_height / 2.0 - 2.0;
+        let place = |client: u8| Point::new(pitch * (f64::from(client) + 0.5), y);
+        self.clients = (0..clients).map(place).collect();
+    }
+
+    /// Where a node stands. Nodes are numbered as in the kernel: servers, then clients.
+    #[must_use]
+    pub fn place(&self, node: usize) -> Point {
+        self.body(node).centre()
+    }
+
+    /// How many discs and cards there are.
+    pub(crate) const fn bodies(&self) -> usize {
+        self.servers.len() + self.clients.len() + self.others.len()
+    }
+
+    /// The node that stands at a place, with its ring.
+    #[must_use]
+    pub fn node_at(&self, place: Point) -> Option<usize> {
+        (0..self.bodies() - self.colocated).find(|node| match self.body(*node) {
+            Body::Disc { centre, radius } => centre.distance(place) <= radius.max(22.0) + RING_GAP,
+            Body::Card { centre, half_width, half_height } => {
+                (centre.x - place.x).abs() <= half_width
+                    && (centre.y - place.y).abs() <= half_height
+            }
+        })
+    }
+
+    /// The upper left corner of a node, which is on the ring of a round one.
+    #[must_use]
+    pub fn corner(&self, node: usize) -> Point {
+        let (centre, across, along) = match self.body(node) {
+            Body::Disc { centre, radius } => {
+                let side = (radius + RING_GAP) * std::f64::consts::FRAC_1_SQRT_2;
+                (centre, side, side)
+            }
+            Body::Card { centre, half_width, half_height } => (centre, half_width, half_height),
+        };
+        Point::new(centre.x - across, centre.y - along)
+    }
+
+    /// The card of a node, or the square round its disc.
+    #[must_use]
+    pub fn card(&self, node: usize) -> Area {
+        match self.body(node) {
+            Body::Card { centre, half_width, half_height } => {
+                Area::around(centre, (half_width * 2.0, half_height * 2.0))
+            }
+            Body::Disc { centre, radius } => Area::around(centre, (radius * 2.0, radius * 2.0)),
+        }
+    }
+
+    pub(crate) fn body(&self, node: usize) -> Body {
+        let servers = self.servers.len();
+        match self.servers.get(node) {
+            Some(centre) => Body::Disc { centre: *centre, radius: self.radius },
+            None => match self.clients.get(node - servers) {
+                Some(centre) => Body::Card {
+                    centre: *centre,
+                    half_width: self.card_width / 2.0,
+                    half_height: self.card_height / 2.0,
+                },
+                None => *self.others.get(node - servers - self.clients.len()).unwrap_or(&OFF_STAGE),
+            },
+        }
+    }
+
+    /// Whether two nodes have something to say to each other: clients have nothing, but to servers
+    /// and to the vault.
+    #[must_use]
+    pub const fn talk(&self, one: usize, other: usize) -> bool {
+        let (low, high) = if one < other { (one, other) } else { (other, one) };
+        if let Some(speakers) = self.speakers {
+            return low < speakers;
+        }
+        let servers = self.servers.len();
+        let clients = servers + self.clients.len();
+        if high < servers {
+            low / self.cluster == high / self.cluster
+        } else {
+            low < servers || low < clients && high == clients
+        }
+    }
+
+    /// Tells whether the nodes stand on a map, and not in their lab's picture.
+    pub(crate) const fn is_map(&self) -> bool {
+        self.router.is_some()
+    }
+
+    /// Returns the line between two nodes, if the map or the lab has its own.
+    fn own_lane(&self, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        match self.router {
+            Some(Router(route)) => Some(route(self, from, to, beside)),
+            None => STAGES.of(self.lab).lane(self, from, to, beside),
+        }
+    }
+
+    /// The line between two nodes, as far as it lies outside both.
+    #[must_use]
+    pub fn link(&self, from: usize, to: usize) -> Lane {
+        if let Some(own) = self.own_lane(from, to, 0.0) {
+            return own;
+        }
+        let (from, to) = (self.body(from), self.body(to));
+        Lane::straight(from.edge(to.centre()), to.edge(from.centre()))
+    }
+
+    /// Where a message flies.
+    #[must_use]
+    pub fn way(&self, message: &MessageView) -> Lane {
+        let usual = || self.lane(message.id.from.index(), message.id.to.index());
+        let own = if self.is_map() { None } else { STAGES.of(self.lab).way(self, message) };
+        own.unwrap_or_else(usual)
+    }
+
+    /// Where messages of one direction fly: beside the middle, on the right as one looks ahead, so
+    /// that what goes and what comes do not meet.
+    #[must_use]
+    pub fn lane(&self, from: usize, to: usize) -> Lane {
+        if let Some(own) = self.own_lane(from, to, 1.0) {
+            return own;
+        }
+        shifted(self.link(from, to), LANE_OFFSET, LANE_GAP)
+    }
+}
+
+pub(crate) fn length(x: f64, y: f64) -> f64 {
+    (x * x + y * y).sqrt()
+}
+
+#[cfg(test)]
+impl Layout {
+    /// What is drawn of all nodes: cards, discs with their rings, and what stands below these.
+    pub(crate) fn drawn(&self) -> Vec<Area> {
+        let of_node = |node: usize| match self.body(node) {
+            Body::Disc { centre, radius } => {
+                let word = Point::new(centre.x, centre.y + radius + LABEL_DROP - 4.0);
+                let log = Point::new(centre.x, word.y + 11.0 + self.entry_height / 2.0);
+                vec![
+                    Area::around(centre, (2.0 * (radius + RING_GAP), 2.0 * (radius + RING_GAP))),
+                    Area::around(word, (50.0, 13.0)),
+                    Area::around(log, (self.strip_width(), self.entry_height)),
+                ]
+            }
+            Body::Card { .. } => vec![self.card(node)],
+        };
+        (0..self.bodies()).flat_map(of_node).filter(|area| area.width > 0.0).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shared::geometry::area::assert_apart;
+
+    #[test]
+    fn nothing_overlaps_and_nothing_leaves_the_drawing_in_any_cluster() {
+        for room in Room::samples() {
+            for (servers, clients) in (1..=9).flat_map(|one| (0..=4).map(move |two| (one, two))) {
+                let logs = [Logs::Empty, Logs::Short, Logs::Long];
+                let told = logs.map(|logs| Layout::told(servers, clients, room, logs));
+                for layout in told.into_iter().chain([Layout::new(servers, clients, room)]) {
+                    let what = format!("{servers} + {clients}, {room:?}, told: {}", layout.told);
+                    assert_apart(&layout.drawn(), (layout.width, layout.height), &what);
+                    assert!(layout.entries >= 2, "{what}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn the_lanes_of_two_directions_run_side_by_side() {
+        let layout = Layout::new(5, 1, Form::Wide.into());
+        let (out, back) = (layout.lane(0, 2), layout.lane(2, 0));
+        let apart = out.at(0.5).distance(back.at(0.5));
+        assert!((apart - 2.0 * LANE_OFFSET).abs() < 0.01, "{apart}");
+    }
+
+    #[test]
+    fn a_lane_ends_outside_both_bodies() {
+        let layout = Layout::new(5, 1, Form::Wide.into());
+        for (from, to) in [(0, 3), (2, 0), (5, 1), (1, 5)] {
+            let Lane { from: start, to: end, .. } = layout.lane(from, to);
+            for (node, point) in [(from, start), (to, end)] {
+                let edge = layout.body(node).edge(point);
+                let centre = layout.place(node);
+                assert!(centre.distance(point) > centre.distance(edge), "{from} to {to}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_message_flies_from_its_sender_to_its_receiver() {
+        let lane = Layout::new(3, 0, Form::Wide.into()).lane(0, 1);
+        assert_eq!(lane.at(0.0), lane.from);
+        assert_eq!(lane.at(1.0), lane.to);
+        assert_eq!(lane.behind(0.0, 14.0), lane.from);
+    }
+}

@@ -1,0 +1,105 @@
+//! The room that the page has for the drawing, and how many units of the drawing fill it.
+//!
+//! No text of a drawing is smaller than 12 units. So a unit is a pixel or more wherever the room
+//! allows it: in a low room things move closer together before anything is drawn smaller. What has
+//! no room even so is drawn larger than its room, and scrolls.
+//!
+//! A pixel here is one at the usual text size: for a reader who asks for text twice as large, the
+//! room is half as wide and half as high.
+
+use crate::shared::geometry::{Form, Layout};
+
+/// So many pixels a unit has at least, which makes the smallest text 11 pixels.
+pub(crate) const LEAST_SCALE: f64 = 11.0 / 12.0;
+/// On a phone the whole picture is worth somewhat smaller text.
+const LEAST_NARROW_SCALE: f64 = 0.82;
+
+/// A drawing needs no more height than this: in a higher room all of it is drawn larger.
+const AMPLE_HEIGHT: f64 = 341.0;
+/// Things move no further apart than this, however high a narrow room is.
+const GREATEST_HEIGHT: f64 = 560.0;
+/// The room of a story on a projector of 1280 × 720.
+const USUAL_PX: [u32; 2] = [1_248, 436];
+
+/// The room that the page has for the drawing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Room {
+    /// The form of the drawing. The narrow one has a fixed size.
+    pub form: Form,
+    /// The width and the height in pixels, once they have been measured.
+    pub size_px: Option<[u32; 2]>,
+}
+
+impl From<Form> for Room {
+    fn from(form: Form) -> Self {
+        Self { form, size_px: None }
+    }
+}
+
+impl Room {
+    /// Whether it is wider than high, as where a phone lies on its side.
+    #[must_use]
+    pub fn is_flat(self) -> bool {
+        self.size_px.is_some_and(|[width, height]| width > height)
+    }
+
+    /// Whether it is too narrow, and whether it is too low, for all of a drawing to be read.
+    #[must_use]
+    pub fn lacks(self, layout: &Layout) -> [bool; 2] {
+        let Some([width, height]) = self.size_px else { return [false; 2] };
+        let least = if layout.form == Form::Wide { LEAST_SCALE } else { LEAST_NARROW_SCALE };
+        // The room was rounded when it was measured.
+        let lacks = |px: u32, units: f64| f64::from(px + 1) < units * least;
+        [lacks(width, layout.width), lacks(height, layout.height)]
+    }
+
+    /// The width and the height of a wide drawing that fills the room, and needs at least so much.
+    #[must_use]
+    pub fn filled(self, least_width: f64, least_height: f64) -> (f64, f64) {
+        self.units(AMPLE_HEIGHT, least_width, least_height)
+    }
+
+    /// The same for a drawing of few things: they are drawn as large as the room allows.
+    #[must_use]
+    pub fn filled_by_few(self, least_width: f64, least_height: f64) -> (f64, f64) {
+        self.units(least_height, least_width, least_height)
+    }
+
+    fn units(self, ample_height: f64, least_width: f64, least_height: f64) -> (f64, f64) {
+        let [width, height] = self.size_px.unwrap_or(USUAL_PX).map(|px| f64::from(px.max(1)));
+        let wanted = (height / ample_height).max(1.0);
+        let scale = wanted.min(width / least_width).min(height / least_height);
+        // What has to scroll does so in as few directions as it can.
+        let scale = if scale < LEAST_SCALE { 1.0 } else { scale };
+        ((width / scale).max(least_width), (height / scale).min(GREATEST_HEIGHT).max(least_height))
+    }
+}
+
+#[cfg(test)]
+impl Room {
+    /// A phone upright and sideways, the laboratory on a projector and on a laptop, a story on a
+    /// projector, and a tablet.
+    pub(crate) fn samples() -> impl Iterator<Item = Self> {
+        let sizes = [[520, 290], [857, 240], [975, 330], USUAL_PX, [770, 800]];
+        let wide = sizes.map(|size| Self { form: Form::Wide, size_px: Some(size) });
+        wide.into_iter().chain([Form::Narrow.into()])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn filled(size: [u32; 2]) -> (f64, f64) {
+        Room { form: Form::Wide, size_px: Some(size) }.filled(600.0, 250.0)
+    }
+
+    #[test]
+    fn a_drawing_is_made_smaller_only_where_its_least_size_has_no_room() {
+        assert_eq!(filled([900, 260]), (900.0, 260.0), "a unit is a pixel");
+        assert_eq!(filled([960, 240]), (1_000.0, 250.0), "a little smaller");
+        assert_eq!(filled([900, 125]), (900.0, 250.0), "too low: it scrolls");
+        assert_eq!(filled([300, 260]), (600.0, 260.0), "too narrow: it scrolls");
+        assert_eq!(filled([2_000, 682]), (1_000.0, 341.0), "twice as large");
+    }
+}

@@ -1,0 +1,228 @@
+//! The protocol's last step in one sentence, with the rule that it followed.
+//!
+//! The sentence comes from a trace event, which a protocol records in the branch that it takes. A
+//! step without one is described by its cause, such as a delivery. A disk write is never described:
+//! it belongs to the step before it.
+
+use std::borrow::Cow;
+use std::cmp::Reverse;
+
+use lockstep_core::lab::cluster::Rule as RaftRule;
+use lockstep_core::lab::{Choice, Event, Lab, Note, What, declared};
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::run::Run;
+use crate::shared::words::{Language, sentences, words};
+
+/// The most steps that are searched for the protocol step before a row of disk syncs.
+const MAX_STEPS_BACK: u64 = 24;
+/// The most steps of one tap that are searched.
+const MAX_STEPS_OF_TAP: u64 = 200;
+
+/// A step in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Narrated {
+    /// The move that caused the step, if there was one, and then what the node did.
+    pub sentence: String,
+    /// The rule that the node followed.
+    pub rule: Option<&'static str>,
+    /// The node.
+    pub node: NodeId,
+    /// Whether it names only an arrival or a timeout, because the protocol has noted no effect.
+    pub is_bare: bool,
+}
+
+/// A rule of any lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rule {
+    /// A rule of Raft.
+    Raft(RaftRule),
+    /// A rule of a declared lab.
+    Declared(Lab, &'static declared::Rule),
+}
+
+impl Rule {
+    /// Returns the rule that fires in an event of `lab`, if any.
+    fn of(lab: Lab, event: &Event) -> Option<Self> {
+        match lab.manifest() {
+            Some(manifest) => manifest.rule_in(event).map(|rule| Self::Declared(lab, rule)),
+            None => RaftRule::of(event).filter(|_| lab.has_raft()).map(Self::Raft),
+        }
+    }
+
+    /// Returns the rule in words.
+    #[must_use]
+    pub fn text(self, language: Language) -> &'static str {
+        match self {
+            Self::Raft(rule) => language.rule(rule),
+            Self::Declared(lab, rule) => words(lab).rule(language, rule)[0],
+        }
+    }
+
+    /// Tells whether the rule is about a disk write, and so describes no step.
+    pub(crate) fn is_disk_write(self) -> bool {
+        self == Self::Raft(RaftRule::Persist)
+    }
+
+    /// Tells whether the rule only accompanies others.
+    const fn is_minor(self) -> bool {
+        use RaftRule::{Apply, FollowLeader, HigherTerm};
+        match self {
+            Self::Raft(rule) => matches!(rule, Apply | FollowLeader | HigherTerm),
+            Self::Declared(_, rule) => rule.is_minor,
+        }
+    }
+}
+
+/// How well an event describes its step, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Weight {
+    Cause,
+    MinorNote,
+    Note,
+    /// A trace event of the lab's own protocol, which outranks those of the Raft below it.
+    LabNote,
+}
+
+impl Weight {
+    /// Returns `None` for an event that never describes a step.
+    fn of(lab: Lab, event: &Event) -> Option<Self> {
+        Some(match &event.what {
+            What::Synced | What::Persisted | What::Sent { .. } => return None,
+            What::Chosen(_) | What::Noted(Note::Invoked { .. }) => return None,
+            What::Noted(_) if Rule::of(lab, event).is_some_and(Rule::is_minor) => Self::MinorNote,
+            What::Noted(Note::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
+            What::Noted(Note::Own(_)) if lab.has_raft() => Self::LabNote,
+            What::Noted(_) => Self::Note,
+            _ => Self::Cause,
+        })
+    }
+}
+
+impl Run {
+    /// Tells whether the run rests right after a step or a move, and not just at some time.
+    #[must_use]
+    pub fn rests_at_step(&self) -> bool {
+        let moment = self.scene.moment;
+        // A step may happen at the very time that was sought.
+        let is_sought = self.player.sought == Some((moment.time_us, self.session.revision()));
+        !self.is_moving() && !is_sought && (1..u32::MAX).contains(&moment.taken)
+    }
+
+    /// Describes the last step of the protocol, and the disk syncs that have followed it.
+    #[must_use]
+    pub fn last_step(&self, language: Language) -> Option<Narrated> {
+        self.narrate(language, &self.last_events())
+    }
+
+    /// Describes the most telling step of the tap that was made at this moment.
+    #[must_use]
+    pub fn step_of_tap(&self, language: Language, at: Moment) -> Option<Narrated> {
+        self.narrate(language, &self.events_of_tap(at))
+    }
+
+    /// Lists the rules that have fired in the last step of the protocol, each with its node.
+    #[must_use]
+    pub fn fired_rules(&self) -> Vec<(Rule, NodeId)> {
+        let mut fired = Vec::new();
+        for event in &*self.last_events() {
+            let rule = Rule::of(self.scene.lab, event).map(|rule| (rule, event.node));
+            fired.extend(rule.filter(|rule| !fired.contains(rule)));
+        }
+        fired
+    }
+
+    /// Tells whether the run plays, or is on its way to another moment.
+    const fn is_moving(&self) -> bool {
+        self.player.playing || self.session.is_travelling()
+    }
+
+    /// Returns the events since the last step that was no disk sync. A run that plays does not look
+    /// back, because that could take a replay in every frame.
+    fn last_events(&self) -> Cow<'_, [Event]> {
+        let is_sync = |event: &Event| event.what == What::Synced;
+        let is_moving = self.is_moving();
+        // By hand, one tap can take many steps.
+        let tap = (self.scene.view.manual && !is_moving).then(|| self.session.moves());
+        if let Some(tap) = tap.into_iter().flatten().rfind(|it| it.at < self.scene.moment) {
+            return Cow::Owned(self.events_of_tap(tap.at));
+        }
+        if is_moving || !self.scene.events.first().is_some_and(is_sync) {
+            return Cow::Borrowed(&self.scene.events);
+        }
+        let last = self.scene.steps();
+        let mut events = self.session.events(last.saturating_sub(MAX_STEPS_BACK).max(1), last);
+        let is_start = |event: &Event| event.id.ordinal() == 0 && !is_sync(event);
+        Cow::Owned(events.split_off(events.iter().rposition(is_start).unwrap_or(0)))
+    }
+
+    /// Returns the events from a tap up to the cursor.
+    fn events_of_tap(&self, at: Moment) -> Vec<Event> {
+        let (before, last) = (self.session.steps_before(self.scene.branch, at), self.scene.steps());
+        self.session.events(before.max(last.saturating_sub(MAX_STEPS_OF_TAP)) + 1, last)
+    }
+
+    /// Describes the weightiest event. Among equals, that is the first one of the latest step.
+    fn narrate(&self, language: Language, events: &[Event]) -> Option<Narrated> {
+        let lab = self.scene.lab;
+        let weighed = events.iter().enumerate().filter_map(|(index, event)| {
+            let rank = (Weight::of(lab, event)?, event.id.step(), Reverse(index));
+            Some((rank, event, self.sentence(language, event)?))
+        });
+        let best = weighed.max_by_key(|(rank, ..)| *rank);
+        let has_note = best.as_ref().is_some_and(|((weight, ..), ..)| *weight > Weight::Cause);
+        // The effect of a delivery, or of a timer that was fired, says more than the move does.
+        let chosen = events.iter().rev().find_map(|event| match &event.what {
+            What::Chosen(Choice::Deliver(_) | Choice::Fire { .. }) if best.is_some() => None,
+            What::Chosen(choice) => Some((event.node, self.attributed(language, choice))),
+            _ => None,
+        });
+        let Some((_, event, effect)) = best.filter(|_| has_note || chosen.is_none()) else {
+            return chosen.map(|(node, sentence)| Narrated {
+                sentence,
+                rule: None,
+                node,
+                is_bare: false,
+            });
+        };
+        let rule = if has_note {
+            Rule::of(lab, event)
+        } else {
+            let step = events.iter().filter(|other| other.id.step() == event.id.step());
+            step.filter_map(|other| Rule::of(lab, other)).find(|rule| !rule.is_disk_write())
+        };
+        let rule = rule.filter(|rule| matches!(rule, Rule::Raft(_)) || !self.has_bug());
+        Some(Narrated {
+            is_bare: !has_note,
+            sentence: match chosen {
+                Some((_, chosen)) => sentences([chosen, effect]),
+                None => effect,
+            },
+            rule: rule.map(|rule| rule.text(language)),
+            node: event.node,
+        })
+    }
+
+    /// Describes an event. An answer to a client is named, while it is that client's last one.
+    fn sentence(&self, language: Language, event: &Event) -> Option<String> {
+        if let What::Noted(Note::Completed { request }) = event.what
+            && let Some(client) = self.scene.view.clients.iter().find(|it| it.node == event.node)
+            && let Some(operation) = client.last.as_ref().filter(|last| last.request == request)
+        {
+            return Some(language.answer_received(operation));
+        }
+        language.event(self.session.names(), event).filter(|sentence| !sentence.is_empty())
+    }
+
+    /// Tells whether the run plants a bug. Raft's trace events say whether they kept their rule,
+    /// but those of a declared lab do not, so none of its rules is given as a reason then.
+    fn has_bug(&self) -> bool {
+        let mut choices = self.session.choices().iter();
+        self.session.config().all_bugs().next().is_some()
+            || choices.any(|(_, choice)| matches!(choice, Choice::Plant { .. }))
+    }
+}
+
+#[cfg(test)]
+mod tests;

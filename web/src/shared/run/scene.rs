@@ -1,0 +1,213 @@
+//! What is drawn of the run: plain values, read from the session once for each picture.
+//!
+//! Components compare their properties with the ones before; what is shared behind an `Rc` here is
+//! made anew only where it may have changed.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::session::{BranchInfo, CheckReport};
+use lockstep_core::lab::view::{MessageView, OperationView};
+use lockstep_core::lab::{Event, Lab, Session};
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::geometry::{LabStage, Layout, Room, STAGES};
+use crate::shared::table::Own;
+use crate::shared::words::number::whole;
+
+/// The most messages that a waiting message is drawn behind.
+const MAX_QUEUED: usize = 4;
+/// How many entries of each log the side panel shows.
+const LISTED_ENTRIES: u64 = 16;
+/// How many operations the side panel shows.
+const LISTED_OPERATIONS: usize = 100;
+/// How many while the run is played: they move down in every frame, and only these are in sight.
+const LISTED_IN_PLAY: usize = 14;
+
+/// While the run is played too fast to be read, their list and their picture take turns at being
+/// drawn anew, so often.
+const TURN_MS: f64 = 100.0;
+
+/// What clients asked for, as the side panel has it.
+#[derive(Clone, Debug, Default)]
+pub struct Listed {
+    /// The operations of its list, the newest last.
+    pub rows: Rc<[OperationView]>,
+    /// Those of its picture.
+    pub bars: Rc<[OperationView]>,
+    /// When these were so, in microseconds.
+    pub bars_us: u64,
+    /// The last turn that was taken.
+    turn: i64,
+}
+
+impl Listed {
+    /// The operations at a session's cursor, if they are `shown`. `hurried_ms`: the browser's
+    /// clock, while the run is played too fast to be read.
+    pub fn update(&mut self, session: &Session, shown: usize, hurried_ms: Option<f64>) {
+        let turn = hurried_ms.filter(|_| !self.rows.is_empty()).map(|ms| whole(ms / TURN_MS));
+        if turn == Some(self.turn) {
+            return;
+        }
+        let operations: Rc<[OperationView]> = session.last_operations(shown).into();
+        self.turn = turn.unwrap_or_default();
+        if turn.is_none_or(|turn| turn % 2 == 0) {
+            self.rows = Rc::clone(&operations);
+        }
+        if turn.is_none_or(|turn| turn % 2 == 1) {
+            (self.bars, self.bars_us) = (operations, session.moment().time_us);
+        }
+    }
+}
+
+/// What is drawn of the run.
+#[derive(Clone, Debug)]
+pub struct Scene {
+    /// Which lab it is of.
+    pub lab: Lab,
+    /// Where everything stands.
+    pub layout: Rc<Layout>,
+    /// The cluster.
+    pub view: Rc<LabView>,
+    /// Where the cursor is.
+    pub moment: Moment,
+    /// The furthest moment that has been seen of this branch.
+    pub edge: Moment,
+    /// The digest up to the cursor.
+    pub digest: u64,
+    /// What the checks say.
+    pub checks: Rc<[CheckReport]>,
+    /// All branches.
+    pub branches: Rc<[BranchInfo]>,
+    /// The branch that the cursor is on.
+    pub branch: usize,
+    /// What happened, the newest step last; empty while it would go by unread.
+    pub events: Rc<[Event]>,
+    /// What is drawn of what has happened lately in one lab alone.
+    pub own: Option<Own>,
+    /// What the clients asked for, where that is shown.
+    pub operations: Listed,
+}
+
+/// Which events are worth fetching.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Narration {
+    /// None: they would go by unread.
+    Silent,
+    /// Those of the last step.
+    LastStep,
+}
+
+impl Scene {
+    /// The scene at a session's cursor; `lists`: with what clients asked for; `told`: as a story
+    /// has it.
+    #[must_use]
+    pub fn of(session: &Session, room: Room, lists: bool, told: bool) -> Self {
+        let mut operations = Listed::default();
+        operations.update(session, listed(lists, false), None);
+        Self::seen(session, Rc::new(layout(session, room, told)), operations, Narration::LastStep)
+    }
+
+    /// The scene at a session's cursor, drawn in the layout of the one before, with its operations.
+    #[must_use]
+    pub fn next(&self, session: &Session, narration: Narration) -> Self {
+        Self::seen(session, Rc::clone(&self.layout), self.operations.clone(), narration)
+    }
+
+    /// Steps up to the cursor.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.view.steps
+    }
+
+    fn seen(
+        session: &Session,
+        layout: Rc<Layout>,
+        operations: Listed,
+        narration: Narration,
+    ) -> Self {
+        let entries = LISTED_ENTRIES.max(layout.entries as u64);
+        let own = STAGES.of(layout.lab);
+        let mut view = session.view(entries);
+        if view.manual {
+            queue_up(&mut view.messages);
+        }
+        STAGES.of(session.config().lab()).stage(&layout, &mut view);
+        let lately = events(session, own, narration);
+        let last = session.steps();
+        Self {
+            lab: session.config().lab(),
+            view: Rc::new(view),
+            moment: session.moment(),
+            edge: session.edge(),
+            digest: session.digest(),
+            checks: session.checks().into(),
+            branches: session.branches().into(),
+            branch: session.current_branch(),
+            events: lately.iter().filter(|event| event.id.step() == last).cloned().collect(),
+            own: own.lately_seen(&lately),
+            operations,
+            layout,
+        }
+    }
+}
+
+/// Moves the held messages to their receivers, where the later ones of a link queue behind.
+fn queue_up(messages: &mut [MessageView]) {
+    for index in 0..messages.len() {
+        let MessageView { id, sent_us, due_us, held: true, .. } = messages[index] else { continue };
+        let ahead = messages.iter().filter(|it| (it.id.from, it.id.to) == (id.from, id.to));
+        let ahead = ahead.filter(|other| other.id < id).take(MAX_QUEUED).count() as u64;
+        messages[index].held_us = Some(sent_us + (due_us - sent_us) * (11 - ahead) / 12);
+    }
+}
+
+/// How many operations a scene has. `lists`: they are shown. `moving`: the run is played, or
+/// follows a finger.
+#[must_use]
+pub const fn listed(lists: bool, moving: bool) -> usize {
+    match (lists, moving) {
+        (false, _) => 0,
+        (true, true) => LISTED_IN_PLAY,
+        (true, false) => LISTED_OPERATIONS,
+    }
+}
+
+/// Where everything stands. In a story all of it is large, and little else is there.
+#[must_use]
+pub fn layout(session: &Session, room: Room, told: bool) -> Layout {
+    let page = STAGES.of(session.config().lab());
+    if told { page.told_layout(session, room) } else { page.layout(session, room) }
+}
+
+fn events(session: &Session, own: &dyn LabStage, narration: Narration) -> Vec<Event> {
+    let last = session.steps();
+    if last == 0 || narration == Narration::Silent {
+        return Vec::new();
+    }
+    session.events(last.saturating_sub(own.lately()).max(1), last)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lockstep_core::bench;
+    use lockstep_core::sim::run::Goal;
+
+    #[test]
+    fn in_a_hurry_list_and_picture_take_turns_and_at_rest_both_are_of_now() {
+        let mut session = Session::open(&bench::config(), 1, Vec::new());
+        let mut listed = Listed::default();
+        let mut changes = |hurried_ms| {
+            session.go(Goal::Steps(session.steps() + 2_000));
+            let before = listed.clone();
+            listed.update(&session, LISTED_IN_PLAY, hurried_ms);
+            [before.rows != listed.rows, before.bars != listed.bars]
+        };
+        assert_eq!(changes(Some(0.0)), [true, true], "there was nothing");
+        assert_eq!(changes(Some(100.0)), [false, true]);
+        assert_eq!(changes(Some(116.0)), [false, false]);
+        assert_eq!(changes(Some(200.0)), [true, false]);
+        assert_eq!(changes(None), [true, true]);
+    }
+}

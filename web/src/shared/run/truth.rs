@@ -1,0 +1,96 @@
+//! Whether what an author says is so at this moment.
+
+use std::sync::OnceLock;
+
+use lockstep_core::lab::Session;
+use lockstep_core::scenario::{Caption, Origin, contradiction};
+use lockstep_core::sim::order::arrange;
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::run::Run;
+use crate::shared::words::Language;
+
+/// A test of whether a run confirms the answer that a caption gives to a query.
+pub type Confirms = fn(&Session, &str, &str) -> bool;
+
+/// The full test, loaded with the viewer chunk. The first story needs only a text comparison.
+static CONFIRMS: OnceLock<Confirms> = OnceLock::new();
+
+/// Tests a caption's answer, allowing for units and for the changes since the run's release.
+#[must_use]
+pub fn confirms(session: &Session, query: &str, said: &str) -> bool {
+    contradiction(session, Origin::Versioned, query, said).is_none()
+}
+
+/// Installs the full test.
+pub fn install(confirms: Confirms) {
+    let _ = CONFIRMS.set(confirms);
+}
+
+impl Run {
+    /// What its author says on a branch, in order. Up to where the branch grew, that is what is
+    /// said on the one that it grew from.
+    #[must_use]
+    pub fn told_on(&self, mut branch: usize) -> Vec<&Caption> {
+        let (mut told, mut end) = (Vec::new(), None::<Moment>);
+        while let Some(info) = self.scene.branches.get(branch) {
+            let is_here = |caption: &&Caption| {
+                caption.branch == branch && end.is_none_or(|end| caption.at <= end)
+            };
+            told.splice(0..0, self.captions.iter().filter(is_here));
+            let Some((parent, at)) = info.parent else { break };
+            end = Some(end.map_or(at, |end| end.min(at)));
+            branch = parent;
+        }
+        // What is said on a branch may be about what was before it grew.
+        arrange(&mut told, |said| (said.at.time_us, said.at.taken.into()));
+        told
+    }
+
+    /// The last sentence up to here.
+    fn last_said(&self) -> Option<&Caption> {
+        let told = self.told_on(self.scene.branch).into_iter();
+        told.take_while(|caption| caption.at <= self.scene.moment).last()
+    }
+
+    /// Finds out whether the last sentence takes something for granted that is not so any more.
+    pub fn judge(&mut self) {
+        let expect = self.last_said().map(|caption| caption.expect.as_slice()).unwrap_or_default();
+        #[cfg(not(target_family = "wasm"))]
+        install(confirms);
+        let is_so = |(query, said): &(String, String)| match CONFIRMS.get() {
+            Some(confirms) => confirms(&self.session, query, said),
+            None => self.session.answer(query) == *said,
+        };
+        self.is_outdated = !expect.iter().all(is_so);
+    }
+
+    /// Whether a sentence still says what is so.
+    #[must_use]
+    pub fn is_so(&self, caption: &Caption) -> bool {
+        if caption.expect.is_empty() { self.stands(caption.at) } else { !self.is_outdated }
+    }
+
+    /// Whether a sentence still stands that was said at a moment, and does not name what it takes
+    /// for granted. It speaks of what was done before it: it is over when somebody acts.
+    #[must_use]
+    pub fn stands(&self, said_at: Moment) -> bool {
+        let Self { session, scene, .. } = self;
+        let parted = scene.branches.get(scene.branch).and_then(|info| info.parent);
+        let is_elsewhere = parted.is_some_and(|(_, at)| said_at <= at && at < scene.moment);
+        !is_elsewhere && !session.has_acted(said_at, scene.moment)
+    }
+
+    /// The same in words; nothing where a note only marks its moment.
+    #[must_use]
+    pub fn said(&self, language: Language) -> Option<&str> {
+        let said = self.caption().map(|said| language.caption(&said.english, &said.indonesian));
+        said.filter(|said| !said.is_empty())
+    }
+
+    /// What its author says at this moment: the last sentence up to here, if it is so.
+    #[must_use]
+    pub fn caption(&self) -> Option<&Caption> {
+        self.last_said().filter(|caption| self.is_so(caption))
+    }
+}

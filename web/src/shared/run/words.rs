@@ -1,0 +1,276 @@
+//! What is said of the clients' history and its verdict.
+
+use lockstep_core::check::Check;
+use lockstep_core::check::linearizability::Verdict;
+use lockstep_core::lab::Names;
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
+
+use crate::shared::run::history::Judged;
+use crate::shared::run::{Reason, Run};
+use crate::shared::words::{Language, plural, say, tr, words};
+
+impl Run {
+    /// Says what a failed check has found, if the lab records that.
+    pub(crate) fn finding(&self, language: Language, check: Check) -> Option<String> {
+        words(self.scene.lab).finding(language, self.session.names(), &self.scene.view, check)
+    }
+
+    /// Describes the failure that came first, if a check has failed.
+    #[must_use]
+    pub fn first_failure(&self, language: Language) -> Option<String> {
+        let checks = &self.scene.checks;
+        let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?.step, it.check)));
+        let (_, check) = failed.min_by_key(|(step, _)| *step)?;
+        self.finding(language, check)
+            .or_else(|| language.first_failure(checks, self.session.names()))
+    }
+}
+
+impl Language {
+    /// Why something cannot be done now.
+    #[must_use]
+    pub fn reason(self, reason: Reason) -> &'static str {
+        match reason {
+            Reason::SelectNode => tr!(self, "Select a server or a client first."),
+            Reason::CannotLie => {
+                tr!(self, "This node cannot lie.")
+            }
+            Reason::NoDisk => tr!(self, "This node has no disk."),
+            Reason::NothingWaits => {
+                tr!(self, "No message waits. Fire a timer, or tap a node for its menu.")
+            }
+            Reason::NothingToUndo => {
+                tr!(self, "There is no move to undo.")
+            }
+            Reason::NothingToRedo => {
+                tr!(self, "There is no move to redo.")
+            }
+            Reason::ClientsBusy => {
+                tr!(self, "No client is free. Play on until one has its answer.")
+            }
+            Reason::SelectServer => {
+                tr!(self, "Select a server first.")
+            }
+            Reason::SelectMessage => tr!(self, "Select a message in flight first."),
+            Reason::MessageGone => tr!(self, "This message is no longer in flight."),
+            Reason::IsDown => {
+                tr!(self, "This node is down: restart it.")
+            }
+            Reason::IsUp => tr!(self, "This node is already up."),
+            Reason::IsPaused => {
+                tr!(self, "This node is paused: resume it.")
+            }
+            Reason::NoTimer => tr!(self, "No timer is running on this server."),
+            Reason::NobodyElse => {
+                tr!(self, "There is no other node.")
+            }
+            Reason::NothingCut => tr!(self, "No link is cut."),
+            Reason::NoClients => {
+                tr!(self, "This cluster has no client.")
+            }
+            Reason::OneSided => tr!(self, "Choose at least one server, and leave at least one."),
+            Reason::Travelling => {
+                tr!(self, "The page is still replaying.")
+            }
+            Reason::AtStart => {
+                tr!(self, "This is the beginning.")
+            }
+            Reason::NobodyLeads => {
+                tr!(self, "There is no leader now.")
+            }
+            Reason::NoAmount => {
+                tr!(self, "The amount must be a whole number from 0 to 4 294 967 295.")
+            }
+            Reason::NoNote => {
+                tr!(self, "No more notes in this direction.")
+            }
+            Reason::NothingAhead => tr!(self, "Nothing more will happen by itself."),
+        }
+    }
+
+    /// The name of the property.
+    #[must_use]
+    pub fn linearizability(self) -> &'static str {
+        tr!(self, "Linearizability")
+    }
+
+    /// The verdict in a word, or that it is not known yet.
+    #[must_use]
+    pub fn linearizability_verdict(self, verdict: Option<&Verdict>) -> &'static str {
+        match verdict {
+            None => tr!(self, "checking…"),
+            Some(Verdict::Linearizable) => tr!(self, "holds"),
+            Some(Verdict::NotLinearizable(_)) => tr!(self, "fails"),
+            Some(Verdict::Undecided) => tr!(self, "undecided", context = "verdict of a search"),
+        }
+    }
+
+    /// What the property asks.
+    #[must_use]
+    pub fn linearizability_meaning(self) -> &'static str {
+        tr!(
+            self,
+            "Each operation appears to take effect at one instant between its call and reply.",
+        )
+    }
+
+    /// What the verdict says of the history up to a moment by which so many operations are
+    /// completed; more of them may have been judged.
+    #[must_use]
+    pub fn linearizability_finding(self, judged: &Judged, completed: u64) -> String {
+        let count = judged.completed().min(completed);
+        match &judged.verdict {
+            Verdict::Linearizable => plural!(
+                self,
+                count,
+                "Linearizable: {count} operation fits into one order.",
+                "Linearizable: {count} operations fit into one order.",
+            ),
+            Verdict::Undecided => plural!(
+                self,
+                count,
+                "Undecided: the search hit its limit on {count} operation.",
+                "Undecided: the search hit its limit on {count} operations.",
+            ),
+            Verdict::NotLinearizable(found) => {
+                let key = found.key.as_deref().unwrap_or("?");
+                let (from, to) = (self.seconds(found.from), self.seconds(found.to));
+                say!(
+                    self,
+                    "Not linearizable: no order explains what clients saw of {key} from {from} s \
+                     to {to} s. These operations cannot be ordered:",
+                )
+            }
+        }
+    }
+
+    /// Says which local read was stale.
+    pub(crate) fn stale_read(self, read: &OperationView) -> String {
+        let (time, read) = (self.seconds(read.invoked_us), self.operated(read));
+        // Translators: {read} is an operation with its answer, such as "c1 get x → 1".
+        say!(
+            self,
+            "The read at {time} s was stale: {read}. Local reads allow this, so it is not a bug.",
+        )
+    }
+
+    /// An operation with what came of it.
+    #[must_use]
+    pub fn operated(self, operation: &OperationView) -> String {
+        let outcome = self.outcome(operation);
+        format!("{} {} → {outcome}", operation.client, operation.operation)
+    }
+
+    /// The sign of an outcome, which tells it without colour.
+    #[must_use]
+    pub fn outcome_sign(self, outcome: OutcomeView) -> &'static str {
+        match outcome {
+            OutcomeView::Ok => "✓",
+            OutcomeView::Unknown => "?",
+            OutcomeView::Pending => "…",
+        }
+    }
+
+    /// What became of an operation, by the logs.
+    #[must_use]
+    pub fn became(self, operation_outcome: &OperationOutcome, outcome: OutcomeView) -> String {
+        let text = match &operation_outcome.state {
+            State::Stored(Holders { servers, majority, voters }) => {
+                let servers = self.list(servers);
+                return say!(
+                    self,
+                    "Not committed: {servers} stored it, but {majority} of {voters} are needed.",
+                );
+            }
+            State::Lost(Holders { servers, majority, voters }) => {
+                let is_enough = servers.len() >= usize::from(*majority);
+                let servers = self.list(servers);
+                return if is_enough {
+                    say!(self, "Lost, though {servers} had stored it.")
+                } else {
+                    say!(
+                        self,
+                        "Lost: only {servers} had stored it, and {majority} of {voters} were \
+                         needed.",
+                    )
+                };
+            }
+            State::Committed => tr!(self, "Committed: a majority has stored it."),
+            State::NotTaken if outcome == OutcomeView::Ok => {
+                tr!(self, "Answered without a log entry.")
+            }
+            State::NotTaken => {
+                tr!(self, "No leader has accepted it.")
+            }
+        };
+        text.to_owned()
+    }
+
+    /// Something that decided what became of an operation.
+    #[must_use]
+    pub fn turn(self, names: Names, turn: &Turn) -> String {
+        match turn {
+            Turn::Parted(choice) => self.choice(names, choice),
+            Turn::Taken { leader, index, term } => {
+                say!(self, "{leader} appends it to its log: entry {index}, term {term}.")
+            }
+            Turn::Committed { leader } => {
+                say!(self, "{leader} commits it.")
+            }
+            Turn::Saw { client: Some(client), write } => {
+                say!(self, "The read returns {client}'s write: {write}.")
+            }
+            Turn::Saw { client: None, write } => {
+                say!(self, "The read returns a value from the initial log: {write}.")
+            }
+            Turn::SawNothing => tr!(self, "The key had not been written yet.").to_owned(),
+            Turn::Overtaken { leader, term } => {
+                say!(self, "{leader} becomes leader in term {term} without this entry.")
+            }
+            Turn::Removed { server, leader: Some(leader) } => {
+                say!(self, "{server} removes it to match {leader}'s log.")
+            }
+            Turn::Removed { server, leader: None } => {
+                say!(self, "{server} removes it.")
+            }
+            Turn::Forgotten { server } => {
+                say!(self, "{server} crashed before writing it to disk.")
+            }
+        }
+    }
+
+    /// The moment at which an operation was called.
+    #[must_use]
+    pub fn to_call(self) -> &'static str {
+        tr!(self, "Go to its call")
+    }
+
+    /// The moment at which it was answered.
+    #[must_use]
+    pub fn to_answer(self) -> &'static str {
+        tr!(self, "Go to its answer")
+    }
+
+    /// The page with the clients' history.
+    #[must_use]
+    pub fn see_history(self) -> &'static str {
+        tr!(self, "See the history")
+    }
+
+    /// What the picture shows.
+    #[must_use]
+    pub fn history(self) -> &'static str {
+        tr!(self, "Operations over time")
+    }
+
+    /// What the signs mean.
+    #[must_use]
+    pub fn signs(self) -> &'static str {
+        tr!(
+            self,
+            "✓\u{a0}answered   ?\u{a0}outcome unknown   …\u{a0}pending   \
+             ✗\u{a0}cannot be ordered",
+        )
+    }
+}

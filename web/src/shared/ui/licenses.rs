@@ -1,0 +1,14 @@
+//! The link to the licence notices, which `web/write-licenses.mjs` puts beside the page.
+
+use yew::prelude::*;
+
+use crate::shared::words::{Language, tr};
+
+/// Draws the link. It opens a new tab, so that the run stays as it is.
+pub(crate) fn link(language: Language) -> Html {
+    html! {
+        <a class="licenses" href="licenses.txt" rel="license noopener" target="_blank">
+            { tr!(language, "Licences") }
+        </a>
+    }
+}

@@ -1,0 +1,445 @@
+//! What happened, in words: one sentence for each kind of event, note and choice.
+
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::{Choice, Event, Names, What};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::choice::Refusal;
+use lockstep_core::sim::event::LossReason;
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::words::liars::named;
+use crate::shared::words::{Language, say, tr, words};
+
+impl Language {
+    /// An event in a sentence. Events that only say what the next ones say better have none.
+    #[must_use]
+    pub fn event(self, names: Names, event: &Event) -> Option<String> {
+        let node = names.name(event.node);
+        Some(match &event.what {
+            What::Started => say!(self, "{node} starts."),
+            What::Delivered { id, message, .. } => {
+                let what = self.kind_of(message);
+                let from = names.name(id.from);
+                // Translators: {what} is a kind of message, such as "heartbeat".
+                say!(self, "{node} receives from {from}: {what}.")
+            }
+            What::Lost { id, message, reason, .. } => {
+                let what = self.kind_of(message);
+                let (from, to) = (names.name(id.from), names.name(id.to));
+                let why = self.loss_reason(*reason);
+                // Translators: {what} is a kind of message. {why} is a clause.
+                say!(self, "A message from {from} to {to} is lost ({what}): {why}.")
+            }
+            What::Queued => say!(self, "{node} is paused, so an incoming event has to wait."),
+            // The node's own trace event follows, with the timer's name.
+            What::TimedOut(_) if names.has_named_timers => {
+                say!(self, "A timer of {node} expires.")
+            }
+            What::TimedOut(timer) => {
+                let timer = self.timer(*timer);
+                say!(self, "{node}'s {timer} expires.")
+            }
+            What::Synced => say!(self, "{node}'s writes have reached its disk."),
+            What::Chosen(choice) => self.choice(names, choice),
+            What::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
+            What::Sent { .. } | What::Persisted => return None,
+            What::Noted(note) => self.note(names, event.node, note),
+            What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => {
+                return self.connection(names, event);
+            }
+        })
+    }
+
+    /// What becomes of a connection in a sentence.
+    fn connection(self, names: Names, event: &Event) -> Option<String> {
+        let node = names.name(event.node);
+        Some(match &event.what {
+            What::Connected { peer, via: Some(via), .. } => {
+                let (peer, via) = (names.name(*peer), names.name(*via));
+                say!(self, "{node} reconnects to {peer} through {via}.")
+            }
+            What::Connected { peer, .. } => {
+                let peer = names.name(*peer);
+                say!(self, "{node} reconnects to {peer}.")
+            }
+            What::Disconnected { peer, .. } => {
+                let peer = names.name(*peer);
+                say!(self, "{node} notices that its connection to {peer} is broken.")
+            }
+            What::Unanswered { peer } => {
+                let peer = names.name(*peer);
+                say!(self, "{node} fails to connect to {peer} and retries.")
+            }
+            _ => return None,
+        })
+    }
+
+    /// An intervention in a sentence.
+    #[must_use]
+    pub fn choice(self, names: Names, choice: &Choice) -> String {
+        let name = |node: &NodeId| names.name(*node);
+        match choice {
+            Choice::Crash(node) => {
+                let node = name(node);
+                say!(self, "{node} crashes.")
+            }
+            Choice::DestroyDisk(node) => {
+                let node = name(node);
+                say!(self, "{node}'s disk is destroyed.")
+            }
+            Choice::Disk { node, speed } => self.disk_change(name(node), *speed),
+            Choice::Luck(seed) => {
+                say!(self, "Reseeded: from here on, delays, losses and timers use seed {seed}.")
+            }
+            Choice::Restart(node) => {
+                let node = name(node);
+                say!(self, "{node} restarts.")
+            }
+            Choice::Pause(node) => {
+                let node = name(node);
+                say!(self, "{node} is paused.")
+            }
+            Choice::Resume(node) => {
+                let node = name(node);
+                say!(self, "{node} resumes.")
+            }
+            Choice::Manual(true) => say!(self, "By hand: messages and timers now wait for a tap."),
+            Choice::Manual(false) => say!(self, "Messages and timers go on by themselves again."),
+            Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
+                let node = name(node);
+                say!(self, "{node}'s timer is forced to expire.")
+            }
+            Choice::Operate { node, operation: Ask::Connect(server) } => {
+                let (node, server) = (name(node), name(server));
+                say!(self, "{node} connects to {server}.")
+            }
+            Choice::Operate { node, operation } => {
+                let node = name(node);
+                let own = words(operation.lab()).asked(self, node, operation);
+                own.unwrap_or_else(|| {
+                    // Translators: {operation} is an untranslated command, such as "put x 1".
+                    say!(self, "{node} is asked to {operation}.")
+                })
+            }
+            Choice::Plant { planted, bug } => self.planted(*bug, *planted),
+            Choice::Set { setting, value } => {
+                let Some(setting) = AnySetting::numbered(*setting) else { return String::new() };
+                let value = self.setting_value(setting, *value);
+                let setting = self.setting(setting);
+                say!(self, "{setting} is now: {value}.")
+            }
+            Choice::Instruct { node, instruction, operand } => {
+                let instruction = Instruction::from_numbers(*instruction, *operand);
+                self.instruction(names, *node, instruction)
+            }
+            Choice::ClockRate { node, .. } | Choice::ClockJump { node, .. } => {
+                let node = name(node);
+                say!(self, "{node}'s clock is changed.")
+            }
+            Choice::Twin { node, sides } => {
+                self.twin(name(node), &sides.each_ref().map(|side| named(names, side)))
+            }
+            Choice::Tamper { node, edit, towards } => {
+                self.tamper(name(node), *edit, &named(names, towards))
+            }
+            Choice::StopLying(node) => {
+                let node = name(node);
+                say!(self, "{node} stops lying.")
+            }
+            Choice::AtPlace { place, action } => self.at_place(*place, *action),
+            Choice::Locate { node, place } => self.located(name(node), *place),
+            _ => self.network_choice(names, choice),
+        }
+    }
+
+    /// Describes planting or fixing a bug. Some bugs are not named, as the user may have to find
+    /// them.
+    fn planted(self, bug: u16, planted: bool) -> String {
+        let named = AnyBug::numbered(bug).filter(|bug| words(bug.lab()).names_bugs());
+        let rule = named.map(|bug| self.any_bug_rule(bug));
+        match (rule, planted) {
+            (Some(rule), true) => {
+                say!(self, "A bug is planted: {rule}.")
+            }
+            (Some(rule), false) => {
+                say!(self, "A bug is fixed: {rule}.")
+            }
+            (None, true) => tr!(self, "A bug is planted.").to_owned(),
+            (None, false) => tr!(self, "A bug is fixed.").to_owned(),
+        }
+    }
+
+    /// What an administrator tells a server.
+    fn instruction(self, names: Names, told: NodeId, instruction: Option<Instruction>) -> String {
+        let told = names.name(told);
+        let list = |nodes: NodeSet| {
+            self.list(&nodes.iter().map(|node| names.name(node)).collect::<Vec<_>>())
+        };
+        match instruction {
+            None => String::new(),
+            Some(Instruction::Transfer(to)) => {
+                let to = names.name(to);
+                say!(self, "{told} is asked to transfer leadership to {to}.")
+            }
+            Some(Instruction::Reconfigure { voters, learners }) if learners.is_empty() => {
+                let voters = list(voters);
+                say!(self, "{told} is asked to change the members to {voters}.")
+            }
+            Some(Instruction::Reconfigure { voters, learners }) => {
+                let (voters, learners) = (list(voters), list(learners));
+                say!(
+                    self,
+                    "{told} is asked to change the members to {voters}, and the learners to \
+                     {learners}.",
+                )
+            }
+        }
+    }
+
+    fn network_choice(self, names: Names, choice: &Choice) -> String {
+        let name = |node: &NodeId| names.name(*node);
+        match choice {
+            Choice::Cut { from, to, both_ways } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} is cut.")
+            }
+            Choice::Heal { from, to, both_ways } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} is healed.")
+            }
+            Choice::HealAll => tr!(self, "All links are healed.").to_owned(),
+            Choice::Partition(groups) => {
+                let group =
+                    |group: &Vec<NodeId>| self.list(&group.iter().map(name).collect::<Vec<_>>());
+                let sides = groups.iter().map(group).collect::<Vec<_>>().join(" | ");
+                say!(self, "The network is partitioned: {sides}.")
+            }
+            Choice::Network(_) => tr!(self, "The network settings change.").to_owned(),
+            Choice::Link { from, to, both_ways, .. } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} gets its own settings.")
+            }
+            _ => self.message_choice(names, choice),
+        }
+    }
+
+    fn message_choice(self, names: Names, choice: &Choice) -> String {
+        let name = |id: &MessageId| names.message(*id);
+        match choice {
+            Choice::Lose(id) => {
+                let id = name(id);
+                say!(self, "Message {id} is lost.")
+            }
+            Choice::Duplicate(id) => {
+                let id = name(id);
+                say!(self, "Message {id} is duplicated.")
+            }
+            Choice::Delay { message, by_us } => {
+                let (id, longer) = (name(message), self.duration(*by_us));
+                say!(self, "Message {id} is delayed by {longer}.")
+            }
+            Choice::Hold(id) => {
+                let id = name(id);
+                say!(self, "Message {id} is held back.")
+            }
+            Choice::Deliver(id) => {
+                let id = name(id);
+                say!(self, "Message {id} is delivered.")
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// What a choice is called on the timeline's ruler: what is asked of whom; of a script, the
+    /// first step.
+    #[must_use]
+    pub fn choice_label(self, names: Names, choice: &Choice) -> String {
+        match choice {
+            Choice::Operate { node, operation } => {
+                let (node, text) = (names.name(*node), operation.to_string());
+                let first = text.split(';').next().unwrap_or_default();
+                let own = words(operation.lab()).asked_briefly(self, node, operation);
+                own.unwrap_or_else(|| format!("{node} {first}"))
+            }
+            Choice::Twin { node, .. }
+            | Choice::Tamper { node, .. }
+            | Choice::StopLying(node)
+            | Choice::Disk { node, .. } => {
+                format!("{} {}", names.name(*node), self.choice_icon(choice))
+            }
+            Choice::AtPlace { place, .. } => {
+                format!("{} {}", self.place(*place), self.choice_icon(choice))
+            }
+            Choice::Set { setting, value }
+                if let Some(setting) = AnySetting::numbered(*setting) =>
+            {
+                self.with_label(self.setting(setting), &self.setting_value(setting, *value))
+            }
+            _ => self.choice_icon(choice).to_owned(),
+        }
+    }
+
+    /// Returns the short label of a choice in the tree of branches.
+    #[must_use]
+    pub fn choice_icon(self, choice: &Choice) -> &'static str {
+        match choice {
+            Choice::Crash(_) => tr!(self, "crash", context = "intervention"),
+            Choice::DestroyDisk(_) => {
+                tr!(self, "disk lost", context = "intervention")
+            }
+            Choice::Disk { speed, .. } => self.disk_speed(*speed),
+            Choice::Luck(_) => tr!(self, "reseed", context = "intervention"),
+            Choice::Restart(_) => tr!(self, "restart", context = "intervention"),
+            Choice::Pause(_) => tr!(self, "pause", context = "intervention"),
+            Choice::Resume(_) => tr!(self, "resume", context = "intervention"),
+            Choice::Fire { .. } | Choice::FireTwin { .. } => {
+                tr!(self, "time out", context = "intervention")
+            }
+            Choice::Manual(true) => tr!(self, "by hand", context = "intervention"),
+            Choice::Manual(false) => {
+                tr!(self, "automatic", context = "intervention")
+            }
+            Choice::Cut { .. } => tr!(self, "cut", context = "intervention"),
+            Choice::Heal { .. } | Choice::HealAll => {
+                tr!(self, "heal", context = "intervention")
+            }
+            Choice::Partition(_) => tr!(self, "partition", context = "intervention"),
+            Choice::Lose(_) => tr!(self, "lose", context = "intervention"),
+            Choice::Duplicate(_) => {
+                tr!(self, "duplicate", context = "intervention")
+            }
+            Choice::Delay { .. } => tr!(self, "delay", context = "intervention"),
+            Choice::Hold(_) => tr!(self, "hold", context = "intervention"),
+            Choice::Deliver(_) => tr!(self, "deliver", context = "intervention"),
+            Choice::Network(_) => tr!(self, "network", context = "intervention"),
+            Choice::Link { .. } => tr!(self, "link", context = "intervention"),
+            Choice::ClockRate { .. } | Choice::ClockJump { .. } => {
+                tr!(self, "clock", context = "intervention")
+            }
+            Choice::Operate { .. } => {
+                tr!(self, "operation", context = "intervention")
+            }
+            Choice::Plant { .. } => tr!(self, "bug", context = "intervention"),
+            Choice::AtPlace { action, .. } => self.place_action(*action),
+            Choice::Locate { .. } => tr!(self, "move", context = "intervention"),
+            Choice::Twin { .. } => tr!(self, "lies", context = "intervention"),
+            Choice::Tamper { .. } => tr!(self, "alters", context = "intervention"),
+            Choice::StopLying(_) => {
+                tr!(self, "stops lying", context = "intervention")
+            }
+            Choice::Set { setting, .. } => {
+                AnySetting::numbered(*setting).map_or("", |setting| self.setting(setting))
+            }
+            Choice::Instruct { instruction, operand, .. } => {
+                match Instruction::from_numbers(*instruction, *operand) {
+                    Some(Instruction::Transfer(_)) => {
+                        tr!(self, "transfer", context = "intervention")
+                    }
+                    _ => tr!(self, "members", context = "intervention"),
+                }
+            }
+        }
+    }
+
+    /// What a timer is called.
+    #[must_use]
+    pub fn timer(self, timer: Timer) -> &'static str {
+        match timer {
+            Timer::Lodged(_) => self.timer(timer.split().1),
+            Timer::Election => {
+                tr!(self, "election timer", context = "timer as a subject")
+            }
+            Timer::Heartbeat => {
+                tr!(self, "heartbeat timer", context = "timer as a subject")
+            }
+            Timer::RequestTimeout => tr!(self, "request timeout", context = "timer as a subject"),
+            Timer::Retry => {
+                tr!(self, "retry timer", context = "timer as a subject")
+            }
+            Timer::Load => {
+                tr!(self, "workload timer", context = "timer as a subject")
+            }
+            Timer::Duty => tr!(self, "leader task timer", context = "timer as a subject"),
+            Timer::Work => {
+                tr!(self, "work timer", context = "timer as a subject")
+            }
+            Timer::Renewal => {
+                tr!(self, "renewal timer", context = "timer as a subject")
+            }
+            Timer::Retransmission => {
+                tr!(self, "retransmission timer", context = "timer as a subject")
+            }
+            Timer::Silence => {
+                tr!(self, "silence timer", context = "timer as a subject")
+            }
+            Timer::Probe => {
+                tr!(self, "probe timer", context = "timer as a subject")
+            }
+            Timer::OtherProbe => {
+                tr!(self, "Lifeguard timer", context = "timer as a subject")
+            }
+        }
+    }
+
+    pub(crate) fn loss_reason(self, reason: LossReason) -> &'static str {
+        match reason {
+            LossReason::Chance => tr!(self, "the network dropped it"),
+            LossReason::Cut => tr!(self, "the link is cut"),
+            LossReason::Choice => tr!(self, "it was dropped on purpose"),
+            LossReason::Down => tr!(self, "the receiver is down"),
+            LossReason::Disconnected => {
+                tr!(self, "the connection is broken")
+            }
+        }
+    }
+
+    /// Says that a choice had no effect, and why.
+    pub(crate) fn ignored(self, names: Names, choice: &Choice, refusal: Refusal) -> String {
+        let choice = self.choice(names, choice);
+        let (choice, why) = (choice.trim_end_matches(['.', '。']), self.refusal(refusal));
+        // Translators: {choice} is a sentence without its full stop. {why} is a clause.
+        say!(self, "Ignored ({why}): {choice}.")
+    }
+
+    fn refusal(self, refusal: Refusal) -> &'static str {
+        match refusal {
+            Refusal::Down => tr!(self, "the node is down"),
+            Refusal::Up => tr!(self, "the node is up"),
+            Refusal::Paused => tr!(self, "the node is paused"),
+            Refusal::NotPaused => {
+                tr!(self, "the node is not paused")
+            }
+            Refusal::TimerStopped => {
+                tr!(self, "the timer is not running")
+            }
+            Refusal::NoSuchMessage => {
+                tr!(self, "the message is not in flight")
+            }
+            Refusal::TooManyCopies => {
+                tr!(self, "the message has too many copies")
+            }
+            Refusal::NoClient => {
+                tr!(self, "the node accepts no operations")
+            }
+            Refusal::Unwilling => {
+                tr!(self, "not allowed, at least for now")
+            }
+            Refusal::EmptyPlace => tr!(self, "no node is there"),
+            Refusal::NoRoundTrip => tr!(self, "the round trip to another node's place is unknown"),
+            Refusal::AlreadySo => tr!(self, "it is already so"),
+            Refusal::Honest => {
+                tr!(self, "the node is not lying")
+            }
+            Refusal::OnStream => {
+                tr!(self, "a stream never duplicates messages")
+            }
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Error messages for scenario files: what is wrong, where, and what was expected. Only the web
+//! worker reads files, so the page loads without these texts.
+
+use lockstep_core::encoding::NotText;
+use lockstep_core::scenario::{Kind, Position, Problem, Syntax, Wrong};
+
+use crate::shared::words::{Language, say, tr};
+
+impl Language {
+    /// What is wrong with a file, and where in it.
+    #[must_use]
+    pub fn file_problem(self, problem: &Problem) -> String {
+        let Problem { place, wrong, position, instead } = problem;
+        let wrong = match wrong {
+            Wrong::NotText(wrong) => self.not_text(*wrong),
+            Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
+            Wrong::UnknownField => tr!(self, "unknown field").to_owned(),
+            Wrong::NotA(kind) => {
+                let kind = self.kind(*kind);
+                // Translators: {kind} is a noun phrase, such as "a whole number".
+                say!(self, "must be {kind}")
+            }
+            other => self.wrong(other),
+        };
+        let wrong = self.suggesting(&wrong, instead);
+        let problem = if place == "file" { wrong } else { self.with_label(place, &wrong) };
+        match position {
+            Some(Position { line, column }) => {
+                say!(self, "line {line}, column {column}: {problem}")
+            }
+            None => problem,
+        }
+    }
+
+    fn not_text(self, wrong: NotText) -> String {
+        match wrong {
+            NotText::Utf8 { line } => {
+                say!(self, "line {line} is not UTF-8; save the file as UTF-8")
+            }
+            NotText::Utf16 => {
+                tr!(self, "the file is not valid UTF-16; save it as UTF-8").to_owned()
+            }
+        }
+    }
+
+    fn syntax(self, syntax: Syntax) -> &'static str {
+        match syntax {
+            Syntax::Empty => tr!(self, "the file is empty; a scenario begins with {"),
+            Syntax::OpenObject => {
+                tr!(self, "this { has no closing }")
+            }
+            Syntax::OpenList => {
+                tr!(self, "this [ has no closing ]")
+            }
+            Syntax::OpenText => tr!(self, "this string has no closing quote on its line"),
+            Syntax::OpenComment => {
+                tr!(self, "this /* has no closing */")
+            }
+            Syntax::Comma => tr!(self, "a comma is missing here"),
+            Syntax::Colon => tr!(self, "a field name must be followed by a colon and a value"),
+            Syntax::Value => tr!(self, "a value is missing here"),
+            Syntax::Unquoted => tr!(self, "a string must be in quotes, such as \"raft\""),
+            Syntax::Capital => tr!(self, "true, false and null must be lowercase"),
+            Syntax::CurlyQuote => tr!(self, "quotes must be straight: \" or '"),
+            Syntax::Escape => tr!(self, "invalid escape in a string; write \\\\ for a backslash"),
+            Syntax::Number => tr!(self, "invalid number; write it like 5, 0.05 or 1e3"),
+            Syntax::TooDeep => {
+                tr!(self, "brackets are nested too deeply")
+            }
+            Syntax::More => tr!(self, "unexpected text after the scenario; a file holds only one"),
+            Syntax::Unexpected => {
+                tr!(self, "unexpected text here")
+            }
+        }
+    }
+
+    fn kind(self, kind: Kind) -> &'static str {
+        match kind {
+            Kind::Object => tr!(self, "an object { … }"),
+            Kind::List => tr!(self, "a list [ … ]"),
+            Kind::Text => tr!(self, "a string"),
+            Kind::Number => tr!(self, "a whole number"),
+            Kind::Boolean => tr!(self, "true or false"),
+            Kind::Version => {
+                tr!(self, "1, the format version")
+            }
+            Kind::Milliseconds => {
+                tr!(self, "a whole number of milliseconds, such as 500 or “500ms”")
+            }
+            Kind::Clock => tr!(self, "either rate, such as 1.5, or jump, such as “-20ms”"),
+            Kind::Probability => {
+                tr!(self, "a probability from 0 to 1")
+            }
+            Kind::Time => tr!(self, "a time with its unit, such as “150ms” or “1.2s”"),
+            Kind::Moment => tr!(
+                self,
+                "a time with its unit, such as “1.2s”, or “1.2s+3” (after three steps at that \
+                 time)",
+            ),
+            Kind::TimeRange => tr!(self, "two times such as [“5ms”, “15ms”]"),
+            Kind::Node => {
+                tr!(self, "the name of a node, such as “n1”")
+            }
+            Kind::Message => tr!(self, "the name of a message, such as “n1>n3#17”"),
+            Kind::Link => {
+                tr!(self, "two nodes such as [“n1”, “n3”]")
+            }
+            Kind::Place => tr!(
+                self,
+                "a place such as “jakarta”, or a name of at most 24 letters from a to z, digits, - \
+                 and _",
+            ),
+            Kind::Sides => tr!(self, "two lists of nodes such as [[“n2”], [“n3”, “c1”]]"),
+            Kind::Choice => tr!(self, "exactly one action"),
+            Kind::Operation => tr!(self, "one of put, get, append, cas, with its arguments"),
+            Kind::Factor => tr!(self, "a factor such as 1.5"),
+            Kind::Digest => {
+                tr!(self, "sixteen hexadecimal digits")
+            }
+            Kind::Date => {
+                tr!(self, "a date such as “2020-11-02”")
+            }
+            Kind::WebPage => tr!(self, "a web address, such as “https://example.org/report”"),
+            Kind::Order => tr!(self, "one of run, stop"),
+            Kind::Task => tr!(self, "one of put, leave, join, add, remove"),
+            Kind::Access => tr!(self, "one of read, write, cas, own, evict, flush, invalidate"),
+            Kind::Line => tr!(self, "a cache line such as “x”"),
+            Kind::Address => {
+                tr!(self, "a word such as “x”, or “x.1” for the second word of line x")
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! Names of messages, of what clients do and of what became of it.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::lab::Lab;
+use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::view::{
+    MessageKind, OperationView, OutcomeView, RoleView, message_kind, message_kind_name,
+};
+use lockstep_core::raft::message::Message;
+
+use crate::shared::words::{Language, Word, say, tr, words};
+
+impl Language {
+    /// Returns the name that a kind of message has in a lab.
+    #[must_use]
+    pub fn message_kind_in(self, lab: Lab, kind: MessageKind) -> &'static str {
+        let own = lab.manifest().and_then(|_| words(lab).message_kind(self, kind));
+        own.unwrap_or_else(|| self.message_kind(kind))
+    }
+
+    /// Returns the name of a message with this kind and `kind_name`. A program's own types are not
+    /// translated, and may share a kind.
+    #[must_use]
+    pub fn message_in(self, lab: Lab, kind: MessageKind, kind_name: &'static str) -> &'static str {
+        if lab.has_program() { kind_name } else { self.message_kind_in(lab, kind) }
+    }
+
+    /// Returns the name of a message's kind.
+    #[must_use]
+    pub fn kind_of(self, message: &Message<Machine>) -> &'static str {
+        let lab = if let Message::Parcel(payload) = message { payload.lab() } else { Lab::Raft };
+        self.message_in(lab, message_kind(message), message_kind_name(message))
+    }
+
+    /// What kind a message is.
+    #[must_use]
+    pub fn message_kind(self, kind: MessageKind) -> &'static str {
+        match kind {
+            MessageKind::VoteRequest => tr!(self, "vote request"),
+            MessageKind::VoteGranted => {
+                tr!(self, "vote", context = "message")
+            }
+            MessageKind::VoteRefused => tr!(self, "vote refused"),
+            MessageKind::Heartbeat => tr!(self, "heartbeat"),
+            MessageKind::Entries => tr!(self, "entries", context = "message"),
+            MessageKind::Accepted => tr!(self, "acknowledgement"),
+            MessageKind::Refused => tr!(self, "entries refused"),
+            MessageKind::Request => tr!(self, "request", context = "message"),
+            MessageKind::Answer => tr!(self, "answer", context = "message"),
+            MessageKind::Redirect => tr!(self, "redirect", context = "message"),
+            MessageKind::PreVoteRequest => {
+                tr!(self, "pre-vote request")
+            }
+            MessageKind::PreVoteGranted => {
+                tr!(self, "pre-vote", context = "message")
+            }
+            MessageKind::PreVoteRefused => tr!(self, "pre-vote refused"),
+            MessageKind::Snapshot => tr!(self, "snapshot"),
+            MessageKind::TimeoutNow => tr!(self, "campaign now"),
+            MessageKind::Access => tr!(self, "access", context = "message"),
+            MessageKind::Allowed => tr!(self, "allowed", context = "message"),
+            MessageKind::Barred => tr!(self, "refused by the store"),
+            MessageKind::Issued => tr!(self, "token issued"),
+            MessageKind::LineRequest
+            | MessageKind::LinePut
+            | MessageKind::PutAck
+            | MessageKind::Forward
+            | MessageKind::Invalidate
+            | MessageKind::InvalidateAck
+            | MessageKind::Data
+            | MessageKind::Snoop
+            | MessageKind::Snooped
+            | MessageKind::Recovery
+            | MessageKind::Lease
+            | MessageKind::LinkAck => self.coherence_kind(kind),
+            MessageKind::Want => tr!(self, "fetch request"),
+            MessageKind::Delivery => tr!(self, "delivery", context = "message"),
+            MessageKind::Receipt => {
+                tr!(self, "ack, refusal or extension")
+            }
+            MessageKind::Copy => tr!(self, "copies", context = "message"),
+            MessageKind::Copied => tr!(self, "copies stored"),
+            MessageKind::Ring => tr!(self, "ring", context = "message"),
+            MessageKind::Ping => tr!(self, "ping", context = "message"),
+            MessageKind::PingAck => tr!(self, "ack", context = "message"),
+            MessageKind::PingRequest => tr!(self, "ping request"),
+            MessageKind::FullSync => tr!(self, "full sync"),
+        }
+    }
+
+    /// What a message says, in a word, where that is worth saying in a story.
+    #[must_use]
+    pub fn message_word(self, kind: MessageKind) -> Option<&'static str> {
+        Some(match kind {
+            MessageKind::VoteRequest => tr!(self, "vote?"),
+            MessageKind::PreVoteRequest => tr!(self, "pre-vote?"),
+            MessageKind::VoteGranted | MessageKind::PreVoteGranted => {
+                tr!(self, "yes", context = "message")
+            }
+            MessageKind::VoteRefused | MessageKind::PreVoteRefused | MessageKind::Refused => {
+                tr!(self, "no", context = "message")
+            }
+            MessageKind::Entries => tr!(self, "entry", context = "message"),
+            MessageKind::Request => tr!(self, "request", context = "message"),
+            MessageKind::Answer => tr!(self, "answer", context = "message"),
+            MessageKind::Snapshot => tr!(self, "snapshot"),
+            MessageKind::TimeoutNow => {
+                tr!(self, "take over", context = "message")
+            }
+            MessageKind::Ring => tr!(self, "ring", context = "message"),
+            _ => return None,
+        })
+    }
+
+    /// What kind a message of the cache is. Its very name, as the primer has it, is that of the
+    /// message; this is what several names have in common.
+    fn coherence_kind(self, kind: MessageKind) -> &'static str {
+        match kind {
+            MessageKind::LineRequest => tr!(self, "request (Get)"),
+            MessageKind::LinePut => tr!(self, "copy released (Put)"),
+            MessageKind::PutAck => "Put-Ack",
+            MessageKind::Forward => tr!(self, "forward (Fwd)"),
+            MessageKind::Invalidate => tr!(self, "invalidation (Inv)"),
+            MessageKind::InvalidateAck => "Inv-Ack",
+            MessageKind::Data => tr!(self, "data"),
+            MessageKind::Snoop => tr!(self, "bus broadcast"),
+            MessageKind::Snooped => tr!(self, "snoop answer"),
+            MessageKind::Recovery => tr!(self, "recovery"),
+            MessageKind::Lease => tr!(self, "lease renewal"),
+            _ => tr!(self, "link acknowledgement"),
+        }
+    }
+
+    /// A role, in a word.
+    #[must_use]
+    pub fn role(self, role: RoleView) -> &'static str {
+        self.word(match role {
+            RoleView::Follower => Word::Follower,
+            RoleView::Candidate => Word::Candidate,
+            RoleView::Leader => Word::Leader,
+            RoleView::PreCandidate => Word::PreCandidate,
+        })
+    }
+
+    /// Translates a role that the core or a recording names in English. Other names stay.
+    pub(crate) fn role_named(self, name: &str) -> &str {
+        self.word(match name {
+            "follower" => Word::Follower,
+            "candidate" => Word::Candidate,
+            "leader" => Word::Leader,
+            "pre-candidate" => Word::PreCandidate,
+            "learner" => Word::Learner,
+            _ => return name,
+        })
+    }
+
+    /// What a lane is painted with, in a word.
+    #[must_use]
+    pub fn lane_state(self, state: LaneState) -> &'static str {
+        self.word(match state {
+            LaneState::Follower => Word::Follower,
+            LaneState::Candidate => Word::Candidate,
+            LaneState::PreCandidate => Word::PreCandidate,
+            LaneState::Leader => Word::Leader,
+            LaneState::Down => Word::Down,
+            LaneState::Paused => Word::Paused,
+            LaneState::Client => Word::Client,
+            LaneState::Waiting => {
+                return tr!(self, "waiting", context = "node state");
+            }
+            LaneState::Holding => return tr!(self, "holds a lock"),
+            LaneState::BackingOff => return tr!(self, "backing off"),
+            LaneState::Serving => {
+                return tr!(self, "fenced store");
+            }
+            LaneState::Invalid => return tr!(self, "I, invalid"),
+            LaneState::Shared => return tr!(self, "S, shared"),
+            LaneState::Exclusive => return tr!(self, "E, exclusive"),
+            LaneState::Modified => return tr!(self, "M, modified"),
+            LaneState::AwaitingCopy => {
+                return tr!(self, "waiting for a copy");
+            }
+            LaneState::AwaitingWrite => {
+                return tr!(self, "waiting to write");
+            }
+            LaneState::GivingUp => return tr!(self, "releasing its copy"),
+            LaneState::Attacking => {
+                return tr!(self, "attacks", context = "node state");
+            }
+            LaneState::StayingBack => return tr!(self, "stays back"),
+            LaneState::Idle => {
+                return tr!(self, "idle", context = "node state");
+            }
+            LaneState::Lined => return tr!(self, "messages waiting"),
+            LaneState::Working => {
+                return tr!(self, "processing", context = "node state");
+            }
+            LaneState::Settling => {
+                return tr!(self, "taking over messages");
+            }
+            LaneState::Away => {
+                return tr!(self, "has left", context = "node state");
+            }
+            LaneState::Doubting => return tr!(self, "doubts a node"),
+            LaneState::Trusting => return tr!(self, "trusts all others"),
+            LaneState::Missing => {
+                return tr!(self, "sure of a failure");
+            }
+        })
+    }
+
+    /// Says which answer a client has received.
+    pub(crate) fn answer_received(self, answered: &OperationView) -> String {
+        let (client, answer) = (answered.client, self.outcome(answered));
+        let operation = &answered.operation;
+        say!(self, "{client} accepts the answer to “{operation}”: {answer}.")
+    }
+
+    /// What became of an operation: its answer, or a word.
+    #[must_use]
+    pub fn outcome(self, operation: &OperationView) -> String {
+        match (&operation.outcome, &operation.answer) {
+            (OutcomeView::Ok, Some(answer)) => answer.to_string(),
+            (OutcomeView::Ok, None) => self.word(Word::Done).to_owned(),
+            (OutcomeView::Pending, _) => self.word(Word::Pending).to_owned(),
+            (OutcomeView::Unknown, _) => self.word(Word::Unknown).to_owned(),
+        }
+    }
+}

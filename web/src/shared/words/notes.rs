@@ -1,0 +1,333 @@
+//! What servers and clients say of what they decide: one sentence for each kind of note.
+
+use lockstep_core::lab::{Names, NodeName, Note};
+use lockstep_core::raft::note::{Topic, Unwillingness, VoteRefusal};
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::words::joining::without_reason;
+use crate::shared::words::{Language, plural, say, tr, words};
+
+impl Language {
+    pub(crate) fn note(self, names: Names, node: NodeId, note: &Note) -> String {
+        let text = self.told_note(names, node, note);
+        // Why a server removes or commits something is the rule's word, if it went by the rule.
+        match note {
+            Note::Truncated { by_rule: false, .. } | Note::Committed { by_rule: false, .. } => {
+                without_reason(text)
+            }
+            _ => text,
+        }
+    }
+
+    fn told_note(self, names: Names, node: NodeId, note: &Note) -> String {
+        match note.topic() {
+            Topic::Own => match note {
+                Note::Own(note) => words(note.lab()).note(self, names, names.name(node), note),
+                _ => String::new(),
+            },
+            Topic::Elections => self.election_note(names, node, note),
+            Topic::Entries => self.log_note(names, node, note),
+            Topic::Clients => self.client_note(names, node, note),
+            Topic::Membership => self.member_note(names, node, note),
+        }
+    }
+
+    fn election_note(self, names: Names, node: NodeId, note: &Note) -> String {
+        let node = names.name(node);
+        match *note {
+            Note::BecameCandidate { term } => {
+                say!(self, "{node} becomes a candidate in term {term} and votes for itself.")
+            }
+            Note::BecameLeader { term, votes } => plural!(
+                self,
+                votes,
+                "{node} becomes the leader of term {term} with {votes} vote.",
+                "{node} becomes the leader of term {term} with {votes} votes.",
+            ),
+            Note::BecameFollower { term, leader: Some(leader) } => {
+                let leader = names.name(leader);
+                say!(self, "{node} follows {leader} in term {term}.")
+            }
+            Note::BecameFollower { term, leader: None } => {
+                say!(self, "{node} becomes a follower in term {term}.")
+            }
+            Note::Voted { term, candidate, .. } => {
+                let candidate = names.name(candidate);
+                say!(self, "{node} votes for {candidate} in term {term}.")
+            }
+            Note::RefusedVote { candidate, reason } => {
+                let candidate = names.name(candidate);
+                let why = self.vote_refusal(names, reason);
+                say!(self, "{node} refuses to vote for {candidate}: {why}.")
+            }
+            _ => self.office_note(names, node, note),
+        }
+    }
+
+    fn log_note(self, names: Names, node: NodeId, note: &Note) -> String {
+        let node = names.name(node);
+        match *note {
+            Note::Proposed { index } => {
+                say!(self, "{node} appends a command to its log as entry {index}.")
+            }
+            Note::Stored { index } => say!(self, "{node} stores entries up to {index}."),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
+            Note::Truncated { from, .. } => say!(
+                self,
+                "{node} removes its entries from {from} on: they conflict with the leader's log.",
+            ),
+            Note::RefusedEntries { previous_index } => say!(
+                self,
+                "{node} rejects entries: its log does not match at index {previous_index}.",
+            ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
+            Note::Committed { index, .. } => {
+                say!(self, "{node} commits up to entry {index}: a majority stores it.")
+            }
+            Note::DidNotCount { index, term } => say!(
+                self,
+                "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
+                 earlier term ({term}).",
+            ),
+            Note::Applied { index } => {
+                say!(self, "{node} applies entries up to {index} to its store.")
+            }
+            _ => self.snapshot_note(names, node, note),
+        }
+    }
+
+    fn client_note(self, names: Names, node: NodeId, note: &Note) -> String {
+        let node = names.name(node);
+        match *note {
+            Note::Invoked { request } => {
+                say!(self, "{node} starts operation {request}.")
+            }
+            Note::Completed { request } => {
+                say!(self, "{node} gets the answer to operation {request}.")
+            }
+            Note::Redirected { request, to } => {
+                let to = names.name(to);
+                say!(self, "{node} is turned away and will send operation {request} to {to}.")
+            }
+            Note::GaveUp { request } => {
+                say!(self, "{node} gives up waiting for operation {request}.")
+            }
+            _ => self.read_note(names, node, note),
+        }
+    }
+
+    /// Asking beforehand, and handing over (dissertation §9.6, §6.2, §3.10).
+    fn office_note(self, names: Names, node: NodeName, note: &Note) -> String {
+        match *note {
+            Note::BecamePreCandidate { term } => {
+                say!(self, "{node} asks whether it would be elected in term {term}.")
+            }
+            Note::PreVoted { term, candidate } => {
+                let candidate = names.name(candidate);
+                say!(self, "{node} would vote for {candidate} in term {term}.")
+            }
+            Note::RefusedPreVote { candidate, reason } => {
+                let candidate = names.name(candidate);
+                let why = self.vote_refusal(names, reason);
+                say!(self, "{node} would not vote for {candidate}: {why}.")
+            }
+            Note::LostTouch => say!(self, "{node} has not heard from a majority and steps down."),
+            Note::TransferBegan { to } => {
+                let to = names.name(to);
+                say!(self, "{node} starts transferring leadership to {to}.")
+            }
+            Note::TransferSent { to } => {
+                let to = names.name(to);
+                say!(self, "{to} is up to date: {node} tells it to start an election now.")
+            }
+            Note::TransferGivenUp { to } => {
+                let to = names.name(to);
+                say!(self, "{node} stays leader: the transfer to {to} timed out.")
+            }
+            Note::TransferDropped { to } => {
+                let to = names.name(to);
+                say!(self, "{node} is no longer leader and cancels the transfer to {to}.")
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Who belongs to the cluster (dissertation §4).
+    fn member_note(self, names: Names, node: NodeId, note: &Note) -> String {
+        let node = names.name(node);
+        match *note {
+            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
+            Note::Unwilling { reason } => {
+                let why = self.unwillingness(reason);
+                say!(self, "{node} refuses: {why}.")
+            }
+            Note::ChangeBegan { index } => {
+                say!(self, "{node} starts a membership change with entry {index}.")
+            }
+            Note::ChangeCommitted { index } => {
+                say!(self, "{node}: the membership change in entry {index} is committed.")
+            }
+            Note::CaughtUp { server } => {
+                let server = names.name(server);
+                say!(self, "{node}: {server} has caught up and may vote.")
+            }
+            Note::FellBehind { server } => {
+                let server = names.name(server);
+                say!(self, "{node}: {server} is not catching up, so the change is cancelled.")
+            }
+            Note::ChangeDropped { server } => {
+                let server = names.name(server);
+                say!(
+                    self,
+                    "{node} is no longer leader: the change to make {server} a voter is cancelled.",
+                )
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Snapshots, and batches on their way (paper §7, dissertation §10.2.2).
+    fn snapshot_note(self, names: Names, node: NodeName, note: &Note) -> String {
+        match *note {
+            Note::SnapshotTaken { index } => {
+                say!(self, "{node} takes a snapshot and drops its log up to entry {index}.")
+            }
+            Note::SnapshotSent { to, index } => {
+                let to = names.name(to);
+                say!(
+                    self,
+                    "{node} has dropped the entries {to} needs, so it sends its snapshot up to \
+                     entry {index}.",
+                )
+            }
+            Note::SnapshotInstalled { index, kept: true, .. } => say!(
+                self,
+                "{node} installs the snapshot up to entry {index} and keeps later entries.",
+            ),
+            Note::SnapshotInstalled { index, kept: false, .. } => {
+                say!(self, "{node} replaces its log with the snapshot up to entry {index}.")
+            }
+            Note::SnapshotIgnored { index } => {
+                say!(self, "{node} ignores the snapshot up to entry {index}: it is stale.")
+            }
+            Note::StreamBroken { follower } => {
+                let follower = names.name(follower);
+                say!(
+                    self,
+                    "{node}: {follower} missed a batch and gets one at a time until their logs \
+                     match.",
+                )
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Reads outside the log, sessions and retries (dissertation §6.3, §6.4).
+    fn read_note(self, names: Names, node: NodeName, note: &Note) -> String {
+        match *note {
+            Note::ReadHeld { client, request, index } => {
+                let client = names.name(client);
+                say!(
+                    self,
+                    "{node} holds {client}'s read {request} until it has confirmed its leadership \
+                     and applied entry {index}.",
+                )
+            }
+            Note::ReadServed { client, request, index, lease: true, .. } => {
+                let client = names.name(client);
+                say!(
+                    self,
+                    "{node} answers {client}'s read {request} as of entry {index}, using its \
+                     lease.",
+                )
+            }
+            Note::ReadServed { client, request, index, lease: false, .. } => {
+                let client = names.name(client);
+                say!(self, "{node} answers {client}'s read {request} as of entry {index}.")
+            }
+            Note::ReadLocally { client, request, index } => {
+                let client = names.name(client);
+                say!(self, "{node} answers {client}'s read {request} locally, as of entry {index}.")
+            }
+            Note::Skipped { client, request } => {
+                let client = names.name(client);
+                say!(self, "{node} skips {client}'s command {request}: it is already applied.")
+            }
+            Note::Retried { request, to } => {
+                let to = names.name(to);
+                say!(self, "{node} has no answer to operation {request} and retries at {to}.")
+            }
+            _ => String::new(),
+        }
+    }
+
+    fn vote_refusal(self, names: Names, reason: VoteRefusal) -> String {
+        match reason {
+            VoteRefusal::OldTerm => tr!(self, "the candidate's term is stale").to_owned(),
+            VoteRefusal::Voted(other) => {
+                let other = names.name(other);
+                say!(self, "it already voted for {other} in this term")
+            }
+            VoteRefusal::StaleLog => tr!(self, "the candidate's log is behind").to_owned(),
+            VoteRefusal::HearsLeader(None) => tr!(self, "it still hears from a leader").to_owned(),
+            VoteRefusal::HearsLeader(Some(leader)) => {
+                let leader = names.name(leader);
+                say!(self, "it still hears from {leader}")
+            }
+        }
+    }
+
+    fn unwillingness(self, reason: Unwillingness) -> &'static str {
+        match reason {
+            Unwillingness::NotLeader => tr!(self, "it is not the leader"),
+            Unwillingness::UnderWay => {
+                tr!(self, "another change is in progress")
+            }
+            Unwillingness::NothingCommitted => {
+                tr!(self, "it has committed nothing in its term yet")
+            }
+            Unwillingness::TooMany => {
+                tr!(self, "only one server can change at a time")
+            }
+            Unwillingness::Impossible => tr!(self, "that is not possible"),
+            Unwillingness::NoChange => {
+                tr!(self, "nothing would change")
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lockstep_core::lab::What;
+    use lockstep_core::raft::bug::Bug;
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::sim::run::Goal;
+    use lockstep_core::sim::time::Moment;
+
+    /// What is said of what was committed and removed in a story.
+    fn told(story: Story) -> Vec<String> {
+        let scenario = story.scenario();
+        let mut session = scenario.open();
+        session.go(Goal::Moment(Moment::after(scenario.until_us)));
+        let events = session.events(0, session.steps()).into_iter();
+        let told = events.filter_map(|event| match &event.what {
+            What::Noted(note @ (Note::Committed { .. } | Note::Truncated { .. })) => {
+                Some(Language::ENGLISH.note(session.names(), event.node, note))
+            }
+            _ => None,
+        });
+        told.collect()
+    }
+
+    #[test]
+    fn a_rule_is_given_as_the_reason_only_where_it_was_one() {
+        let counted = "n1 commits up to entry 1: a majority stores it.";
+        assert_eq!(told(Story::Broken(Bug::CountLearners))[0], counted);
+        let has = |bug, sentence: &str| told(Story::Broken(bug)).iter().any(|one| one == sentence);
+        assert!(has(Bug::CountLearners, "n1 commits up to entry 3."), "without a majority");
+        assert!(has(Bug::TruncateAlways, "n2 removes its entries from 2 on."), "no conflict");
+        assert!(has(Bug::LeaderDropsEntries, "n1 removes its entries from 2 on."), "its own");
+    }
+}

@@ -1,0 +1,208 @@
+//! The web worker's part of marking: it reads files, runs links and writes the CSV.
+//!
+//! Every job is short, so the page stops marking by sending no further one. Answers are
+//! [packed](pack).
+
+use lockstep_core::exercise::Assignment;
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::list::List;
+use lockstep_core::marking::read::{
+    Correction, Layout, ReadError, Reading, read_file, read_folder,
+};
+use lockstep_core::marking::{
+    CodeTest, Entry, Homework, Judgement, ListTable, Table, exercise_in, linked_program,
+    matching_built_in,
+};
+use lockstep_core::scenario::Scenario;
+use serde::{Deserialize, Serialize};
+
+use super::futures::{pack, unpack};
+use crate::shared::words::Language;
+
+/// The most runs of a student's code in one job.
+const RUNS_PER_JOB: u64 = 20;
+
+/// A step of marking. Exercises are given by their links.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Job {
+    /// Read a scenario file; the answer is its link.
+    ReadExercise(Vec<u8>),
+    /// Read hand-ins, by their packed [`Upload`] and bytes; the answer is their [`Contents`].
+    Read(String, Vec<u8>),
+    /// Read them again, with other columns.
+    Reread(String, Vec<u8>),
+    /// Find the built-in exercise or the challenge that these links answer; the answer is its name,
+    /// or empty.
+    Propose(Vec<String>),
+    /// Run links against an exercise; the answer is a list with a [`Judgement`] for each.
+    Judge(String, Vec<String>),
+    /// Write the table of an exercise and a packed class; the answer is the CSV.
+    Export(String, String),
+    /// Make the next few runs of a link's code; the answer is the [`Progress`].
+    Test {
+        /// The packed [`PlainTest`].
+        test: String,
+        /// The link.
+        link: String,
+        /// The number of runs that its code has passed.
+        passed: String,
+    },
+    /// Write the table of a packed [`PlainTest`] and a packed class; the answer is the CSV.
+    ExportCode(String, String),
+    /// Write the table of a list, given by its link. The first seed, the number of runs and the
+    /// class are packed together. The answer is the CSV.
+    ExportList(String, String),
+}
+
+/// A [`CodeTest`] in a form that can be packed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlainTest {
+    challenge: String,
+    first_seed: u64,
+    runs: u64,
+}
+
+/// The state of the test of one link's code.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Progress {
+    /// It has passed this many runs, and has more to make.
+    Passed(u64),
+    /// It has failed a run, or passed all.
+    Done(Box<Judgement>),
+}
+
+impl From<&CodeTest> for PlainTest {
+    fn from(&CodeTest { challenge, first_seed, runs }: &CodeTest) -> Self {
+        Self { challenge: challenge.name().to_owned(), first_seed, runs }
+    }
+}
+
+/// A file or folder of hand-ins, without its bytes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Upload {
+    /// The name.
+    pub name: String,
+    /// For a folder, the path and size of each file. Their bytes follow one another.
+    pub paths: Option<Vec<(String, usize)>>,
+    /// The lecturer's choice of columns.
+    pub corrections: Vec<Correction>,
+}
+
+/// The contents of a file that was given as hand-ins.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Contents {
+    /// Hand-ins, and the columns that were taken of each table.
+    Entries(Vec<Entry>, Vec<Layout>),
+    /// A lecturer's exercise, by its link.
+    Exercise(String),
+    /// Nothing that can be marked.
+    Refused(ReadError),
+}
+
+impl Job {
+    /// Returns the job as the strings of an [`Errand`](super::Errand).
+    pub(super) fn parts(&self) -> Vec<&str> {
+        let (start, links): (Vec<&str>, &[String]) = match self {
+            Self::ReadExercise(_) => (vec!["read"], &[]),
+            Self::Read(upload, _) | Self::Reread(upload, _) => {
+                (vec!["marking", "read", upload], &[])
+            }
+            Self::Propose(links) => (vec!["marking", "propose"], links),
+            Self::Judge(exercise, links) => (vec!["marking", "judge", exercise], links),
+            Self::Export(exercise, class) => (vec!["marking", "export", exercise, class], &[]),
+            Self::Test { test, link, passed } => (vec!["marking", "test", test, link, passed], &[]),
+            Self::ExportList(list, class) => (vec!["marking", "export-list", list, class], &[]),
+            Self::ExportCode(test, class) => (vec!["marking", "export-code", test, class], &[]),
+        };
+        start.into_iter().chain(links.iter().map(String::as_str)).collect()
+    }
+
+    /// Returns the bytes of the file to be read.
+    pub(super) fn file(&self) -> Option<&[u8]> {
+        match self {
+            Self::ReadExercise(bytes) | Self::Read(_, bytes) | Self::Reread(_, bytes) => {
+                Some(bytes)
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Does a job, given by its parts after the first. Returns `None` if they name no job.
+pub(super) fn answer(language: Language, parts: &[&str], file: Vec<u8>) -> Option<String> {
+    let exercise = |link| Assignment::new(&Scenario::decode(link).ok()?).ok();
+    Some(match *parts {
+        ["read", upload] => pack(&contents(&unpack(upload)?, file)?),
+        ["propose", ref links @ ..] => proposal(links).unwrap_or_default().to_owned(),
+        ["judge", link, ref links @ ..] => {
+            let exercise = exercise(link)?;
+            pack(&Vec::from_iter(links.iter().map(|link| Judgement::new(&exercise, link))))
+        }
+        ["export", link, class] => {
+            let exercise = exercise(link)?;
+            Table::new(&exercise, &unpack(class)?).to_csv(&exercise)
+        }
+        ["test", test, link, passed] => {
+            pack(&continue_test(language, &unpack_test(test)?, link, passed.parse().ok()?))
+        }
+        ["export-code", test, class] => {
+            Table::of_code(&unpack(class)?).to_code_csv(&unpack_test(test)?)
+        }
+        ["export-list", list, class] => {
+            let ((first_seed, runs), class) = unpack(class)?;
+            let mut homework = Homework::new(&List::read(list)?.ok()?, first_seed, runs).ok()?;
+            ListTable::new(&mut homework, &class).to_csv(&homework)
+        }
+        _ => return None,
+    })
+}
+
+/// Names the built-in exercise that the links match, or else the first challenge among them.
+fn proposal(links: &[&str]) -> Option<&'static str> {
+    let challenge = |link: &&str| Challenge::of(&Scenario::decode(link).ok()?.config);
+    // A JavaScript file counts as a hand-in for the blank challenge.
+    let named = || links.iter().filter_map(challenge).find(|it| *it != Challenge::Blank);
+    matching_built_in(links).map(|built_in| built_in.name).or_else(|| named().map(Challenge::name))
+}
+
+fn unpack_test(packed: &str) -> Option<CodeTest> {
+    let PlainTest { challenge, first_seed, runs } = unpack(packed)?;
+    Some(CodeTest { challenge: Challenge::named(&challenge)?, first_seed, runs })
+}
+
+/// Makes the next runs of a link's code, which has `passed` those before. A failure is also
+/// worded in `language`.
+fn continue_test(language: Language, test: &CodeTest, link: &str, passed: u64) -> Progress {
+    let (program, end) = (linked_program(link), test.runs.min(passed + RUNS_PER_JOB));
+    let failure = program.as_ref().and_then(|program| test.first_failure(program, passed..end));
+    if program.is_some() && failure.is_none() && end < test.runs {
+        return Progress::Passed(end);
+    }
+    let mut judgement = test.judgement(link, failure.as_ref());
+    let failed_run = judgement.code.as_mut().and_then(|code| code.failure.as_mut());
+    if let Some((run, failure)) = failed_run.zip(failure) {
+        let names = failure.trial.config.names();
+        run.translation = Some(language.finding(&failure.finding, names));
+    }
+    Progress::Done(Box::new(judgement))
+}
+
+fn contents(Upload { name, paths, corrections }: &Upload, bytes: Vec<u8>) -> Option<Contents> {
+    let reading = match paths {
+        None => read_file(name, &bytes, corrections),
+        Some(paths) => {
+            let mut rest = &bytes[..];
+            let files = paths.iter().map(|(path, len)| Some((&**path, rest.split_off(..*len)?)));
+            read_folder(name, &files.collect::<Option<Vec<_>>>()?, corrections)
+        }
+    };
+    Some(match (Scenario::from_bytes(bytes), reading) {
+        (Ok(scenario), _) if exercise_in(&scenario).is_ok() => {
+            Contents::Exercise(scenario.encode())
+        }
+        (_, Ok(Reading { submissions, layouts })) => {
+            Contents::Entries(submissions.into_iter().map(Entry::from).collect(), layouts)
+        }
+        (_, Err(error)) => Contents::Refused(error),
+    })
+}

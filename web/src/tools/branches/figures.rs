@@ -1,0 +1,127 @@
+//! Compares two branches at the cursor's moment: their lab's figures, and their failed checks.
+
+use lockstep_core::check::Verdict;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::Session;
+use lockstep_core::lab::session::CheckReport;
+use lockstep_core::lab::times::Times;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+use yew::prelude::*;
+
+use crate::shared::run::Run;
+use crate::shared::words::Language;
+use crate::tools::branches::Compared;
+use crate::tools::branches::words::BranchWord;
+
+/// How many steps of the other branch an update takes at most.
+const FOLLOWED_STEPS: u64 = 5_000;
+
+/// What a figure is called, and its value.
+pub type Figure = (String, String);
+
+/// A copy of the run that follows the cursor on the other branch.
+#[derive(Clone, Debug)]
+pub struct Follower {
+    session: Session,
+    /// The moment that it has set out for.
+    goal: Option<Moment>,
+    /// What it saw where it last arrived.
+    view: Option<LabView>,
+    /// The number of checks that had failed there.
+    failed_checks: Option<usize>,
+}
+
+/// Takes the other branch towards the cursor's moment. `true`: it is not there yet.
+pub(crate) fn follow(compared: &mut Compared, run: &Run) -> bool {
+    let follower = compared.follower.get_or_insert_with(|| {
+        let mut session = run.session.clone();
+        session.switch(compared.other);
+        Follower { session, goal: None, view: None, failed_checks: None }
+    });
+    // Steps are counted differently there: only the time is shared.
+    let moment = Moment::after(run.scene.moment.time_us);
+    if follower.goal.replace(moment) != Some(moment) {
+        follower.session.seek(Goal::Moment(moment));
+    } else if !follower.session.is_travelling() {
+        return false;
+    }
+    let is_there = follower.session.work(FOLLOWED_STEPS);
+    if is_there {
+        follower.view = Some(follower.session.view(0));
+        follower.failed_checks = Some(count_failed(&follower.session.checks()));
+    }
+    !is_there
+}
+
+fn count_failed(checks: &[CheckReport]) -> usize {
+    checks.iter().filter(|report| matches!(report.verdict, Verdict::Fails(_))).count()
+}
+
+/// Returns the number of failed checks on the current and on the other branch, once it is known.
+pub(crate) fn failed_checks(compared: &Compared, run: &Run) -> Option<[usize; 2]> {
+    Some([count_failed(&run.scene.checks), compared.follower.as_ref()?.failed_checks?])
+}
+
+/// A figure of each fact.
+pub(crate) fn of_facts(
+    facts: impl IntoIterator<Item = (&'static str, String)>,
+) -> impl Iterator<Item = Figure> {
+    facts.into_iter().map(|(name, value)| (name.to_owned(), value))
+}
+
+/// How long half of something takes, most of it, and nearly all.
+pub(crate) fn of_times(language: Language, name: &str, times: Times) -> [Figure; 3] {
+    [("p50", times.p50_us), ("p95", times.p95_us), ("p99", times.p99_us)].map(|(share, time_us)| {
+        let value = if times.count == 0 { "–".to_owned() } else { language.duration(time_us) };
+        (language.with_clause(&name, &share), value)
+    })
+}
+
+/// A row for each figure and a column for each branch, above the current branch's own page.
+/// Nothing where the lab has no figures.
+pub(crate) fn table(
+    compared: &Compared,
+    run: &Run,
+    language: Language,
+    figures: &dyn Fn(&LabView) -> Vec<Figure>,
+) -> Html {
+    let own = figures(&run.scene.view);
+    if own.is_empty() {
+        return Html::default();
+    }
+    let other = compared.follower.as_ref().and_then(|follower| follower.view.as_ref());
+    let (is_known, other) = (other.is_some(), other.map(figures).unwrap_or_default());
+    let value = |all: &[Figure], name: &String| {
+        all.iter().find(|(it, _)| it == name).map_or("–", |(_, value)| value).to_owned()
+    };
+    // A branch may have figures that the other has not.
+    let more = other.iter().filter(|(name, _)| own.iter().all(|(it, _)| it != name));
+    let row = |(name, _): &Figure| {
+        let (own, other) = (value(&own, name), value(&other, name));
+        html! {
+            <tr class={classes!((is_known && own != other).then_some("unlike"))}>
+                <th scope="row">{ name.clone() }</th>
+                <td>{ own }</td>
+                <td>{ other }</td>
+            </tr>
+        }
+    };
+    let names = run.branch_names(language);
+    let [current, other_name] = [run.scene.branch, compared.other].map(|it| names[it].to_owned());
+    html! {
+        <>
+            <table class="peers beside">
+                <thead>
+                    <tr>
+                        <th scope="col">{ language.branches(BranchWord::Branches) }</th>
+                        <th scope="col">{ current.clone() }</th>
+                        <th scope="col">{ other_name }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for own.iter().chain(more).map(row) }</tbody>
+            </table>
+            <h3 class="alone">{ current }</h3>
+        </>
+    }
+}

@@ -1,0 +1,241 @@
+//! What an action does to names, notes and comparisons.
+
+use lockstep_core::analysis::compare::Finding;
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::scenario::{Caption, LONGEST_NAME, rehomed};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Window;
+
+use crate::player::playback::update as playback;
+use crate::player::timeline::reading::Reading;
+use crate::player::timeline::ruler::horizon_us;
+use crate::player::timeline::{Kept, Timeline};
+use crate::shared::run::{Reason, Run, Selection};
+use crate::shared::words::Language;
+use crate::tools::branches::{Action, Branches, Compared, Request, compare, pitch};
+
+/// How many steps of a comparison are taken in a frame.
+const COMPARED_STEPS: u64 = 2_000;
+/// How many steps of the other branch an update reads at most for its diagram.
+const READ_STEPS: u64 = 2_000;
+
+/// Carries an action out.
+pub(crate) fn update(
+    branches: &mut Branches,
+    run: &mut Run,
+    language: Language,
+    action: Action,
+) -> Vec<Request> {
+    let current = run.session.current_branch();
+    match action {
+        Action::Rename => {
+            branches.removing = None;
+            branches.entry = Some((current, run.branch_names(language)[current].to_owned()));
+            return vec![Request::Focus];
+        }
+        Action::Draft(text) => {
+            if let Some((_, name)) = &mut branches.entry {
+                *name = text;
+            }
+        }
+        Action::Enter => enter(branches, run, language),
+        Action::Cancel => (branches.entry, branches.removing) = (None, None),
+        Action::Remove => (branches.entry, branches.removing) = (None, Some(current)),
+        Action::ConfirmRemove => remove(branches, run),
+        Action::Write if run.session.is_travelling() => {
+            return vec![Request::CannotDo(Reason::Travelling)];
+        }
+        Action::Write => return vec![Request::Write],
+        Action::Edit(nth) => {
+            go_to(run, nth);
+            return vec![Request::Write];
+        }
+        Action::Drop(nth) => return vec![Request::Drop(nth)],
+        Action::GoTo(nth) => go_to(run, nth),
+        Action::Next => return neighbour(run, true),
+        Action::Previous => return neighbour(run, false),
+        Action::Compare(other) => {
+            let other = other.filter(|other| *other != current);
+            branches.compared = other.map(|other| begun(run, other));
+        }
+        Action::CompareWith(setting, value) => {
+            return compare_with(branches, run, language, setting, value);
+        }
+        Action::GoToDifference => {
+            let time_us = branches.difference_us();
+            return time_us.map(Request::Seek).into_iter().collect();
+        }
+    }
+    Vec::new()
+}
+
+fn enter(branches: &mut Branches, run: &mut Run, language: Language) {
+    let Some((branch, text)) = branches.entry.take() else { return };
+    let name: String = text.trim().chars().take(LONGEST_NAME).collect();
+    // Without a name it keeps the one that it has.
+    let now = run.branch_names(language).get(branch).copied();
+    if !name.is_empty() && now.is_some_and(|now| now != name) {
+        run.session.rename(branch, name);
+    }
+}
+
+fn remove(branches: &mut Branches, run: &mut Run) {
+    let count = run.session.branches().len();
+    let gone = branches.removing.take();
+    let Some(gone) = gone.filter(|gone| count > 1 && *gone < count) else { return };
+    if run.session.current_branch() == gone {
+        run.player.playing = false;
+        if matches!(run.selection, Some(Selection::Event(_))) {
+            run.selection = None;
+        }
+    }
+    run.captions = rehomed(&run.captions, &run.session, gone).into();
+    run.session.remove(gone);
+    if let Some(compared) = &mut branches.compared {
+        let involved = gone == compared.other || gone == compared.valid.1;
+        compared.other -= usize::from(compared.other > gone);
+        if involved {
+            branches.compared = None;
+        }
+    }
+    // Nothing may look a branch up by a number that it no longer has.
+    run.scene.branches = run.session.branches().into();
+    run.scene.branch = run.session.current_branch();
+    if run.session.is_travelling() {
+        playback::travel(run);
+    } else {
+        run.refresh();
+    }
+}
+
+fn go_to(run: &mut Run, nth: usize) {
+    let Some((branch, at)) = run.captions.get(nth).map(Caption::place) else { return };
+    run.player.playing = false;
+    if branch != run.session.current_branch() {
+        playback::leave(run, branch);
+        run.session.switch(branch);
+    }
+    playback::set_out(run, Goal::Moment(at));
+}
+
+fn neighbour(run: &mut Run, forward: bool) -> Vec<Request> {
+    let here = (run.session.current_branch(), run.session.moment());
+    let before = run.captions.partition_point(|note| note.place() < here);
+    let up_to = run.captions.partition_point(|note| note.place() <= here);
+    let found = if forward { Some(up_to) } else { before.checked_sub(1) };
+    let Some(nth) = found.filter(|nth| *nth < run.captions.len()) else {
+        return vec![Request::CannotDo(Reason::NoNote)];
+    };
+    go_to(run, nth);
+    Vec::new()
+}
+
+/// Closes the topmost thing about branches that is open, if there is one.
+pub(crate) fn escape(branches: &mut Branches) -> bool {
+    let open = branches.entry.is_some() || branches.removing.is_some();
+    (branches.entry, branches.removing) = (None, None);
+    open
+}
+
+/// A comparison of the current branch with another, at its beginning.
+fn begun(run: &Run, other: usize) -> Compared {
+    let (session, until_us) = (&run.session, horizon_us(run));
+    let current = session.current_branch();
+    let comparison = session.compare(current, other, until_us);
+    let valid = (session.revision(), current);
+    let (reading, kept) = (Reading::default(), Kept::default());
+    Compared { other, comparison, until_us, seen_us: 0, reading, kept, follower: None, valid }
+}
+
+/// Grows a branch that differs in one setting, names it after that, goes there, and compares.
+fn compare_with(
+    branches: &mut Branches,
+    run: &mut Run,
+    language: Language,
+    setting: AnySetting,
+    value: u64,
+) -> Vec<Request> {
+    if run.session.is_travelling() {
+        return vec![Request::CannotDo(Reason::Travelling)];
+    }
+    let before = run.session.current_branch();
+    run.player.playing = false;
+    let grown = run.session.grow_with(setting, value);
+    let name =
+        language.with_label(&language.setting(setting), &language.setting_value(setting, value));
+    // Files refer to branches by name, so a second branch with this setting keeps its letter.
+    if !run.session.branch_names().contains(&name) {
+        run.session.rename(grown, name.chars().take(LONGEST_NAME).collect());
+    }
+    playback::leave(run, grown);
+    run.session.switch(grown);
+    // It is drawn by its number before the cursor is there.
+    run.scene.branches = run.session.branches().into();
+    run.scene.branch = grown;
+    branches.compared = Some(begun(run, before));
+    playback::travel(run);
+    vec![Request::CloseDialog]
+}
+
+/// Begins a comparison anew where the run has changed under it. `window`: the part of time in which
+/// messages are drawn, if they are. `true`: there is more to compare.
+pub(crate) fn keep_up(branches: &mut Branches, run: &Run, window: Option<Window>) -> bool {
+    if let Some(other) = branches.to_compare.take() {
+        branches.compared = Some(begun(run, other));
+    }
+    let Some(compared) = &branches.compared else { return false };
+    let (other, valid) = (compared.other, compared.valid);
+    // What was alike so far may differ where the line has grown.
+    let outgrown = compared.comparison.finding() == Some(Finding::Alike)
+        && horizon_us(run) > compared.until_us;
+    let (revision, current) = (run.session.revision(), run.session.current_branch());
+    if outgrown || valid != (revision, current) {
+        // Who goes over to the other branch compares it with the one that they come from.
+        let other = if other == current { valid.1 } else { other };
+        let is_there = other != current && other < run.session.branches().len();
+        branches.compared = is_there.then(|| begun(run, other));
+    }
+    let more = branches.compared.as_mut().zip(window).is_some_and(|(compared, window)| {
+        compared.reading.work(&run.session, compared.other, window, READ_STEPS)
+    });
+    more || branches.is_comparing() || lags(branches, run)
+}
+
+/// Draws what has changed of the branch that the current one is compared with.
+pub(crate) fn draw(branches: &mut Branches, run: &Run, timeline: &Timeline) {
+    if let Some(compared) = &mut branches.compared {
+        let mut kept = std::mem::take(&mut compared.kept);
+        kept.update(&compare::input(compared, run, timeline, timeline.frame(run, true)));
+        compared.kept = kept;
+    }
+}
+
+/// Whether the branch that the current one is compared with has not been seen as far as that one.
+pub(crate) fn lags(branches: &Branches, run: &Run) -> bool {
+    let edge_us = run.session.edge().time_us;
+    branches.compared.as_ref().is_some_and(|compared| compared.seen_us < edge_us)
+}
+
+/// The branch that has become the current one is brought into sight in the tree.
+pub(crate) fn reveal(branches: &mut Branches, run: &Run) -> Option<Request> {
+    let current = run.session.current_branch();
+    let before = std::mem::replace(&mut branches.revealed, current);
+    let above = current.saturating_sub(1) * pitch(run.window.form);
+    (before != current).then_some(Request::Scroll(above))
+}
+
+/// The browser is about to draw: the comparison goes on.
+pub(crate) fn go_on_comparing(branches: &mut Branches, run: &mut Run) {
+    let Run { session, scene, .. } = run;
+    if let Some(compared) = &mut branches.compared
+        && compared.valid == (session.revision(), session.current_branch())
+    {
+        session.go_on_comparing(&mut compared.comparison, COMPARED_STEPS);
+        // Nobody may have been on the other one: it is run as far as the current one was.
+        let edge_us = session.edge().time_us;
+        if compared.seen_us < edge_us && session.scout(compared.other, edge_us, COMPARED_STEPS) {
+            compared.seen_us = edge_us;
+            scene.branches = session.branches().into();
+        }
+    }
+}

@@ -1,0 +1,301 @@
+//! Below the lanes: the branches as a tree, what can be done with the current one, and how it
+//! differs from another.
+
+use lockstep_core::lab::session::BranchInfo;
+use lockstep_core::scenario::{LONGEST_NAME, rehomed};
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::player::timeline::{Frame, Timeline};
+use crate::shared::run;
+use crate::shared::run::Run;
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::ui::Page;
+use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::{Language, Word};
+use crate::tools::branches::words::BranchWord;
+use crate::tools::branches::{Action, Branches, ENTRY_FIELD, compare, pitch};
+use crate::tools::metrics::Metrics;
+
+/// From here on, a name stands above its branch's line and not behind it: there is no room.
+const LAST_ROOM: f64 = 0.8;
+
+/// The lanes of the branch that this one is compared with, and everything below. `frame`: which
+/// part of time the lanes above show, and how large.
+pub(crate) fn card(
+    branches: &Branches,
+    metrics: &Metrics,
+    run: &Run,
+    timeline: &Timeline,
+    frame: Frame,
+    page: &Page<Action>,
+) -> Html {
+    let other = branches.compared.as_ref();
+    let other = other.map(|other| compare::diagram(other, metrics, run, timeline, frame, page));
+    html! {
+        <>
+            <div class="compared">{ for other }</div>
+            if shows(run.window.embed, Control::Branch) {
+                { below(branches, run, &frame, page) }
+            }
+        </>
+    }
+}
+
+/// Everything below the lanes.
+fn below(branches: &Branches, run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
+    let several = run.session.branches().len() > 1;
+    let row = match (&branches.entry, branches.removing) {
+        (Some(entry), _) => entry_row(run, page, entry),
+        (None, Some(gone)) if several => removal_row(run, page, gone),
+        _ if several => branch_row(branches, run, page),
+        _ => Html::default(),
+    };
+    html! {
+        <div class="below">
+            <div class="tree-box">
+                if several && branches.compared.is_none() {
+                    { tree(run, frame, page) }
+                }
+            </div>
+            <div class="author-box">{ row }</div>
+            <div class="difference-box" role="status">{ compare::words(branches, run, page) }</div>
+        </div>
+    }
+}
+
+/// A button that does something to branches.
+pub(crate) fn button(page: &Page<Action>, word: BranchWord, action: Action) -> Html {
+    html! {
+        <button
+            type="button"
+            class="button"
+            onclick={page.on::<MouseEvent>(action)}
+        >
+            { page.language.branches(word) }
+        </button>
+    }
+}
+
+/// Every branch as a line from where it grew to where it has been seen.
+fn tree(run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
+    let all = run.session.branches();
+    let height = (pitch(run.window.form) * all.len()).to_string();
+    let row = |(place, info)| limb(run, frame, page, place, info);
+    html! {
+        <svg
+            class="tree"
+            {height}
+            role="group"
+            aria-label={page.language.branches(BranchWord::Branches)}
+        >
+            { for all.iter().enumerate().map(row) }
+        </svg>
+    }
+}
+
+/// Where a time is across the tree, as a share of its width.
+fn share(frame: &Frame, time_us: u64) -> f64 {
+    fraction(frame.from_us, frame.to_us, time_us)
+}
+
+fn percent(share: f64) -> String {
+    format!("{}%", tenths(share * 100.0))
+}
+
+/// A branch of the tree.
+fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &BranchInfo) -> Html {
+    let (session, names) = (&run.session, run.branch_names(page.language));
+    let pitch = pitch(run.window.form);
+    let is_current = place == session.current_branch();
+    let edge = if is_current { session.edge() } else { branch.edge };
+    let grown = branch.parent.map(|(parent, at)| (parent, at.time_us));
+    let middle = |place: usize| (pitch * place + pitch / 2 + 3).to_string();
+    // A branch that nobody has looked at yet has been seen nowhere: it ends where it grew.
+    let end_us = edge.time_us.max(grown.map_or(0, |(_, time_us)| time_us));
+    let (y, end) = (middle(place), share(frame, end_us));
+    let start = percent(grown.map_or(0.0, |(_, time_us)| share(frame, time_us)));
+    let choice = session.own_choices(place).next().map(|(_, choice)| choice);
+    let origin = grown.map(|(parent, time_us)| page.language.origin(names[parent], time_us));
+    let short = choice.filter(|_| grown.is_some()).map(|choice| page.language.choice_icon(choice));
+    let label = match short {
+        Some(short) if !says(names[place], short) => {
+            page.language.with_label(&names[place], &short)
+        }
+        _ => names[place].to_owned(),
+    };
+    let (shift, anchor) =
+        if end < LAST_ROOM { ("translate(8 4)", "start") } else { ("translate(0 -4)", "end") };
+    let flags = run.captions.iter().filter(|note| note.branch == place);
+    let flags = flags.map(|note| {
+        let x = percent(share(frame, note.at.time_us));
+        html! { <circle class="flag" cx={x} cy={y.clone()} r="3" /> }
+    });
+    html! {
+        <g
+            key={place}
+            class={classes!("limb", is_current.then_some("current"))}
+            role="button"
+            tabindex="0"
+            aria-pressed={is_current.to_string()}
+            aria-label={label_of(page.language, &label, origin)}
+            onclick={page.act::<MouseEvent>(run::Action::Branch(place))}
+            onkeydown={by_key(page, place, is_current)}
+        >
+            <rect
+                class="hit"
+                width="100%"
+                y={(pitch * place).to_string()}
+                height={pitch.to_string()}
+                rx="5"
+            />
+            <g>
+                if let Some((parent, _)) = grown {
+                    <line
+                        x1={start.clone()}
+                        x2={start.clone()}
+                        y1={middle(parent)}
+                        y2={y.clone()}
+                    />
+                }
+            </g>
+            <line x1={start} x2={percent(end)} y1={y.clone()} y2={y.clone()} />
+            <circle cx={percent(end)} cy={y.clone()} r="2.5" />
+            <g>{ for flags }</g>
+            <text x={percent(end)} {y} transform={shift} text-anchor={anchor}>{ label }</text>
+        </g>
+    }
+}
+
+/// Whether a name says what was done on its branch: it need not be said again.
+fn says(name: &str, done: &str) -> bool {
+    let plain = |text: &str| text.replace(' ', "").to_ascii_lowercase();
+    plain(name).contains(&plain(done))
+}
+
+/// What stands beside a branch and where it grew, to be heard.
+fn label_of(language: Language, name: &str, origin: Option<String>) -> String {
+    origin.map_or_else(|| name.to_owned(), |origin| language.with_clause(name, &origin))
+}
+
+/// Enter goes to a branch; the current one can be renamed and deleted with keys, too.
+fn by_key(page: &Page<Action>, place: usize, is_current: bool) -> Callback<KeyboardEvent> {
+    let (dispatch, run) = (page.dispatch.clone(), page.run.clone());
+    Callback::from(move |event: KeyboardEvent| {
+        match event.key().as_str() {
+            "Enter" | " " => run.emit(run::Action::Branch(place)),
+            "F2" if is_current => dispatch.emit(Action::Rename),
+            "Delete" if is_current => dispatch.emit(Action::Remove),
+            _ => return,
+        }
+        event.prevent_default();
+    })
+}
+
+/// What can be done with the current branch.
+fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
+    let (names, current) = (run.branch_names(page.language), run.session.current_branch());
+    let other = branches.other();
+    let dispatch = page.dispatch.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let select = event.target_dyn_into::<HtmlSelectElement>();
+        let other = select.and_then(|select| select.value().parse().ok());
+        dispatch.emit(Action::Compare(other));
+    });
+    let option = |(place, name): (Option<usize>, &str)| {
+        let value = place.map_or_else(String::new, |place| place.to_string());
+        html! {
+            <option key={value.clone()} {value} selected={other == place}>
+                { name.to_owned() }
+            </option>
+        }
+    };
+    let none = (None, page.language.branches(BranchWord::NoBranch));
+    let others = names.iter().enumerate().filter(|(place, _)| *place != current);
+    let others = others.map(|(place, name)| (Some(place), *name));
+    html! {
+        <div class="author-row branch-row">
+            <strong>{ names[current].to_owned() }</strong>
+            { button(page, BranchWord::Rename, Action::Rename) }
+            { button(page, BranchWord::Delete, Action::Remove) }
+            <label class="picker">
+                <span>{ page.language.branches(BranchWord::CompareWith) }</span>
+                <select {onchange}>
+                    { for std::iter::once(none).chain(others).map(option) }
+                </select>
+            </label>
+        </div>
+    }
+}
+
+/// Asks whether a branch is to go, and says what goes with it.
+fn removal_row(run: &Run, page: &Page<Action>, branch: usize) -> Html {
+    let (session, names) = (&run.session, run.branch_names(page.language));
+    let lost = run.captions.len() - rehomed(&run.captions, session, branch).len();
+    let all = session.branches();
+    let children = all.iter().zip(&names);
+    let children = children.filter(|(info, _)| info.parent.is_some_and(|(from, _)| from == branch));
+    let children: Vec<&str> = children.map(|(_, name)| *name).collect();
+    let own = session.own_choices(branch).count();
+    html! {
+        <div class="author-row" role="group">
+            <p role="alert">
+                { page.language.ask_to_remove(names[branch], own, lost, &children) }
+            </p>
+            { button(page, BranchWord::Delete, Action::ConfirmRemove) }
+            { button(page, BranchWord::Keep, Action::Cancel) }
+        </div>
+    }
+}
+
+/// Asks for a name.
+fn entry_row(run: &Run, page: &Page<Action>, (branch, name): &(usize, String)) -> Html {
+    let before = run.branch_names(page.language).get(*branch).map(ToString::to_string);
+    let (draft, enter) = (page.dispatch.clone(), page.dispatch.clone());
+    let oninput = Callback::from(move |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            draft.emit(Action::Draft(input.value()));
+        }
+    });
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        enter.emit(Action::Enter);
+    });
+    let label = page.language.branches(BranchWord::Name);
+    html! {
+        <form class="author-row" aria-label={label} {onsubmit}>
+            <strong>{ before }</strong>
+            <input
+                id={ENTRY_FIELD}
+                class="field"
+                aria-label={label}
+                placeholder={label}
+                maxlength={LONGEST_NAME.to_string()}
+                value={name.clone()}
+                {oninput}
+            />
+            <button class="button strong" type="submit">
+                { page.language.branches(BranchWord::Save) }
+            </button>
+            <button
+                type="button"
+                class="button"
+                onclick={page.on::<MouseEvent>(Action::Cancel)}
+            >
+                { page.word(Word::Cancel) }
+            </button>
+        </form>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_a_name_says_is_not_said_again() {
+        assert!(says("Write back within 20 ms", "Write back within"));
+        assert!(says("CheckQuorum", "Check quorum"));
+        assert!(!says("MSI", "Protocol") && !says("B", "bug"));
+    }
+}

@@ -1,0 +1,55 @@
+//! The texts of the tray.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::raft::participant::Timer;
+
+use crate::shared::words::{Language, say, tr};
+use crate::tools::by_hand::inbox::Alarm;
+
+/// Returns the text on a timer's button.
+pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
+    if let Some(name) = alarm.name {
+        return name.to_owned();
+    }
+    let (layer, timer) = alarm.timer.split();
+    let text = match timer {
+        Timer::Election | Timer::RequestTimeout | Timer::Silence => {
+            tr!(language, "Time out", context = "fire a timer")
+        }
+        Timer::Heartbeat if alarm.is_candidate && layer == 0 => {
+            tr!(language, "Ask again", context = "for votes")
+        }
+        Timer::Heartbeat => tr!(language, "Heartbeat"),
+        Timer::Retry => tr!(language, "Retry", context = "fire a timer"),
+        Timer::Load => tr!(language, "Next request"),
+        Timer::Duty => tr!(language, "Leader task"),
+        Timer::Work => tr!(language, "Go on", context = "fire a timer"),
+        Timer::Renewal => tr!(language, "Renew", context = "a lease"),
+        Timer::Retransmission => tr!(language, "Send again"),
+        Timer::Probe | Timer::Lodged(_) => tr!(language, "Probe"),
+        Timer::OtherProbe => "Lifeguard",
+    };
+    match alarm.timer.name().split_once('_').filter(|_| layer > 0) {
+        Some((layer, _)) => language.with_aside(&text, &layer),
+        None if alarm.is_twin => say!(language, "{text} (copy 2)"),
+        None => text.to_owned(),
+    }
+}
+
+/// Returns the whole name of a timer's button, which begins with its text.
+pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
+    let (text, timer) =
+        (alarm(language, it), it.name.map_or(language.timer(it.timer), |_| tr!(language, "timer")));
+    // Translators: {text} is a button's label. {timer} is such as "election timer".
+    say!(language, "{text}: {node}'s {timer}")
+}
+
+/// Returns the names of the buttons that deliver and drop a message that says `text`.
+pub(super) fn message_names(language: Language, text: &str, message: &MessageView) -> [String; 2] {
+    let MessageView { from, to, .. } = message;
+    [
+        say!(language, "Deliver {text} from {from} to {to}"),
+        say!(language, "Drop {text} from {from} to {to}"),
+    ]
+}

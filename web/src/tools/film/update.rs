@@ -1,0 +1,83 @@
+//! What an action does to the film, and how it goes on from picture to picture.
+
+use lockstep_core::scenario::text::scaled;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::LONGEST_RUN_US;
+
+use crate::player::playback::update::{seek, set_out};
+use crate::shared::run::Run;
+use crate::shared::words::Language;
+use crate::shared::words::number::microseconds;
+use crate::tools::film::{Action, Film, LENGTH_MS, Request, Taking};
+
+/// Carries an action out.
+pub(crate) fn update(film: &mut Film, run: &mut Run, action: Action) -> Option<Request> {
+    match action {
+        Action::Show => {
+            run.player.playing = false;
+            film.ends = proposed(run).map(|time_us| Language::ENGLISH.seconds(time_us));
+            film.failed = None;
+            return Some(Request::Show);
+        }
+        Action::Type(end, text) => film.ends[end] = text,
+        Action::Begin(kind) => {
+            let ends_us = read(film).filter(|_| film.taking.is_none())?;
+            film.failed = None;
+            let back = run.session.moment();
+            film.taking = Some(Taking { kind, ends_us, taken: 0, is_at_work: false, back });
+            seek(run, ends_us[0]);
+        }
+        Action::Taken => {
+            let taking = film.taking.as_mut()?;
+            taking.taken += 1;
+            if taking.taken == taking.kind.pictures() {
+                return Some(Request::Finish);
+            }
+            taking.is_at_work = false;
+            seek(run, taking.next_us());
+        }
+        Action::Done => end(film, run),
+        Action::Failed => {
+            film.failed = film.taking.as_ref().map(|taking| taking.kind);
+            end(film, run);
+        }
+        Action::Stop => {
+            end(film, run);
+            return Some(Request::Drop);
+        }
+    }
+    None
+}
+
+/// After every action: once the run is where the next picture is, that is taken.
+pub(crate) fn go_on(film: &mut Film, run: &Run) -> Option<Request> {
+    let taking = film.taking.as_mut()?;
+    if taking.is_at_work || run.session.is_travelling() {
+        return None;
+    }
+    taking.is_at_work = true;
+    Some(Request::Take { kind: taking.kind, nth: taking.taken })
+}
+
+/// The film is over: the run goes back to where it was.
+fn end(film: &mut Film, run: &mut Run) {
+    if let Some(taking) = film.taking.take() {
+        set_out(run, Goal::Moment(taking.back));
+    }
+}
+
+/// What leads to this moment, as fast as the run is played. At its beginning, what follows.
+fn proposed(run: &Run) -> [u64; 2] {
+    let rate = run.player.speed.microseconds_a_millisecond();
+    let (length_us, now_us) = (microseconds(f64::from(LENGTH_MS) * rate), run.scene.moment.time_us);
+    let from_us = now_us.saturating_sub(length_us);
+    [from_us, (from_us + length_us).min(LONGEST_RUN_US)]
+}
+
+/// The two moments that were typed, in microseconds; nothing unless the first comes first.
+pub(crate) fn read(film: &Film) -> Option<[u64; 2]> {
+    let [from, to] = &film.ends;
+    let read = |text: &str| scaled(&text.trim().replace(',', "."), 6);
+    let ends = [read(from)?, read(to)?];
+    (ends[0] < ends[1] && ends[1] <= LONGEST_RUN_US).then_some(ends)
+}

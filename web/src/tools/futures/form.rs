@@ -1,0 +1,146 @@
+//! How the three questions are asked: by a button beside what has happened, or in a form.
+
+use lockstep_core::analysis::futures::Outcome;
+use lockstep_core::lab::Session;
+use lockstep_core::lab::faults::Family;
+use lockstep_core::lab::query::Subject;
+use lockstep_core::sim::time::MILLISECOND_US;
+use yew::prelude::*;
+
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::words;
+use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::{Action, Form, Mode};
+use crate::tools::search::compose::{fields, is_whole};
+use crate::tools::search::events::{chosen, option};
+
+/// How much later futures can answer, in milliseconds.
+const LATER_MS: [u64; 7] = [100, 250, 500, 1_000, 2_000, 5_000, 20_000];
+
+/// A button with a fixed text.
+pub(crate) fn button(
+    class: &'static str,
+    word: FutureWord,
+    action: Action,
+    page: &Page<Action>,
+) -> Html {
+    let text = page.language.futures(word);
+    html! { <button {class} onclick={page.on::<MouseEvent>(action)}>{ text }</button> }
+}
+
+/// Asks from when on the run was to end so.
+pub(crate) fn from_when(outcome: Outcome, page: &Page<Action>) -> Html {
+    button("button from-when-on", FutureWord::FromWhenOn, Action::FromWhen(outcome), page)
+}
+
+/// Draws the same button for an outcome that is no failure.
+pub(crate) fn when_decided(outcome: Outcome, page: &Page<Action>) -> Html {
+    button("button from-when-on", FutureWord::WhenDecided, Action::FromWhen(outcome), page)
+}
+
+/// What people usually fear in this lab, as far as the run has what it is about.
+pub(crate) fn fears(session: &Session) -> Vec<Outcome> {
+    let (lab, names, subjects) = (session.config().lab(), session.names(), session.subjects());
+    let name = subjects.of(Subject::Name).first().map_or("", String::as_str);
+    let read = |text: &&str| Outcome::read(&text.replace('…', name), lab, names).ok();
+    words(lab).fears().iter().filter_map(read).chain([Outcome::Fails(None)]).collect()
+}
+
+/// The form of one question.
+pub(crate) fn form(form: &Form, run: &Run, page: &Page<Action>) -> Html {
+    let (intro, asks, body) = match form.mode {
+        Mode::FromWhen => (FutureWord::FromWhenIntro, FutureWord::Play, goal(form, run, page)),
+        Mode::CanHappen => (FutureWord::CanHappenIntro, FutureWord::Play, query(form, run, page)),
+        Mode::GoWrong => (FutureWord::GoWrongIntro, FutureWord::Search, fear(form, run, page)),
+    };
+    let is_too_soon = form.mode == Mode::FromWhen && run.session.steps() == 0;
+    let intro = if is_too_soon { FutureWord::PlayFirst } else { intro };
+    let disabled =
+        is_too_soon || form.mode != Mode::CanHappen && !is_whole(&form.draft, &run.session);
+    html! {
+        <div class="compose">
+            <p class="nothing">{ page.language.futures(intro) }</p>
+            { body }
+            <button class="primary" {disabled} onclick={page.on::<MouseEvent>(Action::Ask)}>
+                { page.language.futures(asks) }
+            </button>
+        </div>
+    }
+}
+
+/// Any condition.
+fn goal(form: &Form, run: &Run, page: &Page<Action>) -> Html {
+    let is_plain_fact = Outcome::of(form.draft.clone(), true).is_fact_at_any_time();
+    let any_time = page.language.futures(FutureWord::AnyTime);
+    html! {
+        <div class="compose">
+            { fields(&form.draft, run, &page.of(Action::Edit)) }
+            if is_plain_fact {
+                { tick(any_time, form.any_time, Action::AnyTime(!form.any_time), page) }
+            }
+        </div>
+    }
+}
+
+/// What the futures are asked, and when.
+fn query(form: &Form, run: &Run, page: &Page<Action>) -> Html {
+    let (language, lab) = (page.language, run.session.config().lab());
+    let asked = |query: &String| option(query, language.question(lab, query), *query == form.query);
+    let later = LATER_MS.map(|time_ms| time_ms * MILLISECOND_US).map(|later_us| {
+        option(&later_us.to_string(), language.later(later_us), later_us == form.later_us)
+    });
+    let choose = |query| Some(Action::Query(query));
+    let wait = |later_us: String| later_us.parse().ok().map(Action::Later);
+    html! {
+        <>
+            { list(FutureWord::Question, form.queries.iter().map(asked).collect(), choose, page) }
+            { list(FutureWord::AnsweredWhen, later.into(), wait, page) }
+        </>
+    }
+}
+
+/// What somebody fears, and which faults are allowed.
+fn fear(form: &Form, run: &Run, page: &Page<Action>) -> Html {
+    let (language, outcome, mut all) = (page.language, form.outcome(), fears(&run.session));
+    if !all.contains(&outcome) {
+        all.push(outcome.clone());
+    }
+    let item = |(nth, one): (usize, &Outcome)| {
+        option(&nth.to_string(), language.goal(&run.session, one), *one == outcome)
+    };
+    let options = all.iter().enumerate().map(item).collect();
+    let choose = move |nth: String| all.get(nth.parse::<usize>().ok()?).cloned().map(Action::Fear);
+    let allow = |it| tick(language.family(it), form.allowed().has(it), Action::Allow(it), page);
+    html! {
+        <>
+            { list(FutureWord::Feared, options, choose, page) }
+            <details>
+                <summary>{ language.futures(FutureWord::OtherFear) }</summary>
+                { goal(form, run, page) }
+            </details>
+            <div class="families" role="group" aria-label={language.futures(FutureWord::Allowed)}>
+                { for Family::ALL.map(allow) }
+            </div>
+        </>
+    }
+}
+
+fn list(
+    label: FutureWord,
+    options: Vec<Html>,
+    choose: impl Fn(String) -> Option<Action> + 'static,
+    page: &Page<Action>,
+) -> Html {
+    let (label, onchange) = (page.language.futures(label), chosen(page, choose));
+    html! { <select class="field" aria-label={label} {onchange}>{ for options }</select> }
+}
+
+fn tick(text: &'static str, checked: bool, action: Action, page: &Page<Action>) -> Html {
+    html! {
+        <label key={text} class="ticked">
+            <input type="checkbox" {checked} onchange={page.on::<Event>(action)} />
+            { text }
+        </label>
+    }
+}

@@ -1,0 +1,127 @@
+//! Futures in the side panel: one of three questions, and then its answer in the place of its form.
+
+use lockstep_core::analysis::futures::{Found, Kind, Outcome};
+use lockstep_core::lab::Timed;
+use yew::prelude::*;
+
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::worker::futures::Finding;
+use crate::tools::futures::form::{button, form};
+use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::{Action, Asked, Futures, Mode, Progress, shares};
+use crate::tools::search::events::toggle;
+
+/// The page of the side panel.
+pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {
+    let Some(draft) = &futures.form else { return Html::default() };
+    let language = page.language;
+    let is_failure = draft.mode == Mode::FromWhen && matches!(draft.outcome(), Outcome::Fails(_));
+    let mode = |mode| {
+        toggle(page, language.future_mode(mode, is_failure), mode == draft.mode, Action::Mode(mode))
+    };
+    html! {
+        <div class="futures-panel">
+            <div class="modes">
+                { for [Mode::FromWhen, Mode::CanHappen, Mode::GoWrong].map(mode) }
+            </div>
+            if let Some(asked) = &futures.asked {
+                { answer(asked, futures.left.is_some(), run, page) }
+                <p class="nothing">{ language.futures(FutureWord::Honest) }</p>
+                { button("button", FutureWord::AskOther, Action::Mode(draft.mode), page) }
+            } else {
+                { form(draft, run, page) }
+            }
+        </div>
+    }
+}
+
+/// What is known of the answer. `is_away`: a future of another seed is in the place of the run.
+fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html {
+    let (language, session) = (page.language, &run.session);
+    if asked.branch(session).is_none() && !is_away {
+        return html! {
+            <>
+                <p class="decided" role="status">{ language.futures(FutureWord::Outdated) }</p>
+                { button("primary", FutureWord::AskAgain, Action::Ask, page) }
+            </>
+        };
+    }
+    let details = match &asked.finding {
+        Some(Finding::Curve(course)) => decided(asked, course.kind, page),
+        Some(Finding::Tally(..)) => shares::list(asked, run, page),
+        Some(Finding::Search(_, Some(found))) => feared(found, run, page),
+        Some(Finding::Search(..)) if asked.progress == Progress::Over => {
+            button("primary", FutureWord::SearchOn, Action::GoOn, page)
+        }
+        _ => Html::default(),
+    };
+    let is_busy = matches!(asked.progress, Progress::Counting(_));
+    html! {
+        <>
+            <p class="nothing">{ language.counted(session, asked) }</p>
+            <p class="decided" role="status" aria-busy={is_busy.to_string()}>
+                { language.finding_of_futures(session, asked) }
+            </p>
+            { progress(asked, page) }
+            if is_away || asked.visited(session).is_some() && !asked.is_here(run) {
+                { button("button strong", FutureWord::Return, Action::Return, page) }
+            }
+            { details }
+        </>
+    }
+}
+
+/// How much has been counted, and a way to stop.
+pub(crate) fn progress(asked: &Asked, page: &Page<Action>) -> Html {
+    let Progress::Counting(percent) = asked.progress else { return Html::default() };
+    let label = page.language.futures(FutureWord::Counting);
+    html! {
+        <span class="counting">
+            <progress max="100" value={percent.to_string()} aria-label={label} />
+            { button("button small", FutureWord::Stop, Action::Stop, page) }
+        </span>
+    }
+}
+
+/// The ways on from a curve, and how sure it is.
+fn decided(asked: &Asked, shown: Kind, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let kind = |kind| toggle(page, language.future_kind(kind), kind == shown, Action::Kind(kind));
+    html! {
+        <>
+            if let Some(decision) = asked.decision() {
+                <div class="compose-row">
+                    { button("primary", FutureWord::ShowOther, Action::Show(0), page) }
+                    { button("button", FutureWord::GoThere, Action::Go, page) }
+                </div>
+                <p>{ language.sureness(decision) }</p>
+            }
+            <div class="modes">{ for Kind::ALL.map(kind) }</div>
+        </>
+    }
+}
+
+/// What it takes for a fear to come true.
+fn feared(found: &Found, run: &Run, page: &Page<Action>) -> Html {
+    let needed = |(nth, (at, choice)): (usize, &Timed)| {
+        html! {
+            <li key={nth}>
+                <span class="when">{ page.language.seconds(at.time_us) }</span>
+                { page.language.choice(run.session.names(), choice) }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <ol class="needed">{ for found.needed.iter().enumerate().map(needed) }</ol>
+            <div class="compose-row">
+                { button("primary", FutureWord::ShowFound, Action::Show(0), page) }
+                { button("button", FutureWord::Link, Action::Share, page) }
+                if !found.needed.is_empty() {
+                    { button("button", FutureWord::FindAnother, Action::GoOn, page) }
+                }
+            </div>
+        </>
+    }
+}

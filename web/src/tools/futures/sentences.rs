@@ -1,0 +1,390 @@
+//! What an answer about futures says, in words.
+//!
+//! Futures are those of this model, with its delays and losses. So a sentence counts them, and
+//! never speaks of causes, probabilities or proofs.
+
+use lockstep_core::analysis::condition::Occasion;
+use lockstep_core::analysis::futures::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
+use lockstep_core::lab::view::message_fields;
+use lockstep_core::lab::{Choice, Event, Names, Session, What};
+use lockstep_core::labs::raft::electable::Support;
+
+use crate::player::stage::drawn::shortened;
+use crate::shared::run::Run;
+use crate::shared::words::number::grouped;
+use crate::shared::words::{Language, plural, say, sentences, tr};
+use crate::shared::worker::futures::{Course, Finding, Question, Shape};
+use crate::tools::futures::shares::{candidates, support};
+use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::{Asked, Progress};
+
+/// A guess is right if it is off by less than such a part of the run.
+const NEAR: u64 = 25;
+/// How much is said of what a request asks for, in characters.
+const LONGEST_COMMAND: usize = 24;
+
+impl Language {
+    /// What may come about, without a full stop.
+    pub(crate) fn goal(self, session: &Session, outcome: &Outcome) -> String {
+        let goal = self.condition(session.config().lab(), session.names(), &outcome.condition());
+        match outcome.is_fact_at_any_time() {
+            // Translators: {goal} is a clause such as "n3 leads".
+            true => say!(self, "{goal}, at any time"),
+            false => goal,
+        }
+    }
+
+    /// What is counted.
+    pub(crate) fn counted(self, session: &Session, asked: &Asked) -> String {
+        let goal = asked.outcome.as_ref().map(|it| self.goal(session, it)).unwrap_or_default();
+        let [at, end] = [asked.at, asked.run.end()].map(|moment| self.brief(moment.time_us));
+        match &asked.question {
+            Question::CanHappen { query, .. } => {
+                let question = self.question(session.config().lab(), query);
+                say!(self, "{question} At {end} s, reseeded from {at} s.")
+            }
+            Question::GoWrong { .. } => {
+                say!(self, "Failure to search for, from {at} s: {goal}")
+            }
+            _ if asked.course().is_some_and(|course| course.kind == Kind::Faults) => {
+                say!(self, "In how many futures, with random faults: {goal}?")
+            }
+            _ => say!(self, "In how many futures, by {end} s: {goal}?"),
+        }
+    }
+
+    /// The answer, as far as it is known.
+    pub(crate) fn finding_of_futures(self, session: &Session, asked: &Asked) -> String {
+        let known = match &asked.finding {
+            Some(Finding::Curve(course)) => self.curve(session.names(), course, &asked.events),
+            Some(Finding::Tally(..)) => Some(self.futures(FutureWord::SeeOne).to_owned()),
+            Some(Finding::Search(tried, found)) => Some(self.feared(*tried, found.as_ref())),
+            None => None,
+        };
+        let word = match (asked.progress, known) {
+            (Progress::Failed, _) => FutureWord::Failed,
+            (_, Some(known)) => return known,
+            (Progress::Over, None) => FutureWord::Stopped,
+            (Progress::Counting(_), None) => FutureWord::Counting,
+        };
+        self.futures(word).to_owned()
+    }
+
+    fn feared(self, tried: u64, found: Option<&Found>) -> String {
+        let (count, tried) = (tried, grouped(tried));
+        match found.map(|found| (self.brief(found.future.end.time_us), found.needed.is_empty())) {
+            None => plural!(
+                self,
+                count,
+                "Not found in {tried} future with these faults.",
+                "Not found in {tried} futures with these faults.",
+            ),
+            Some((time, true)) => {
+                say!(self, "No fault is needed: it happens in your own run by {time} s.")
+            }
+            Some((time, false)) => {
+                say!(self, "It can happen by {time} s (future no. {tried}). Steps to reproduce:")
+            }
+        }
+    }
+
+    fn curve(self, names: Names, course: &Course, events: &[Event]) -> Option<String> {
+        let (_, first) = course.points.first()?;
+        let (all, first) = (first.of, self.share(first.ending(course.in_the_run)));
+        let said = match (&course.shape, course.kind) {
+            (Shape::Unknown, _) => return None,
+            (Shape::Jump(decision), _) => match decision.decider {
+                Some(decider) => self.hung_on(names, course, decision, decider, events),
+                None => self.tipped(names, course, decision, events),
+            },
+            (Shape::Flat, Kind::Luck) => say!(
+                self,
+                "Luck played no part: from every moment, all {all} futures end like this run.",
+            ),
+            (Shape::Flat, Kind::Faults) => say!(
+                self,
+                "Random faults change nothing: from every moment, all {all} futures end the same.",
+            ),
+            // Translators: {first} is a phrase such as "81 of 100".
+            (Shape::Gradual, _) => say!(
+                self,
+                "No single moment decided it. From the start, {first} futures end like this run.",
+            ),
+        };
+        Some(match course.is_beyond_luck {
+            true => say!(self, "Other seeds change nothing, so random faults were added. {said}"),
+            false => said,
+        })
+    }
+
+    /// What happened in the step of a jump.
+    fn tipped(self, names: Names, course: &Course, jump: &Decision, events: &[Event]) -> String {
+        let time = self.seconds(jump.time_us);
+        let what = events.iter().find_map(|event| self.event(names, event));
+        let what = what.filter(|_| jump.step > 0);
+        let what = what.unwrap_or_else(|| say!(self, "The nodes start."));
+        let [before, after] = [jump.before, jump.after].map(|it| it.ending(course.in_the_run));
+        let (before, after) = (self.share(before), after.hits);
+        if jump.is_certain {
+            // Translators: {what} is a sentence. {before} is such as "81 of 100".
+            return say!(
+                self,
+                "Settled at {time} s: {what} From then on, all {after} futures end like this run; \
+                 before that, {before} do.",
+            );
+        }
+        // Translators: {what} is a sentence. {before} is a phrase such as "81 of 100".
+        say!(
+            self,
+            "At {time} s: {what} Before that, {before} futures end like this run; after it, \
+             {after} do.",
+        )
+    }
+
+    /// The draw on which most hung, and what would have had to be otherwise.
+    fn hung_on(
+        self,
+        names: Names,
+        course: &Course,
+        jump: &Decision,
+        decider: Decider,
+        events: &[Event],
+    ) -> String {
+        let (what, time) = (self.chance(names, decider.chance, events), self.seconds(jump.time_us));
+        let drawn = match (decider.chance, decider.own_us.map(|time_us| precise(self, time_us))) {
+            // Translators: {what} is a phrase such as "n1's message to n2".
+            (_, None) => say!(self, "{what} was sent at {time} s and lost."),
+            (Chance::Message(_), Some(length)) => {
+                say!(self, "{what} was sent at {time} s and took {length}.")
+            }
+            // Translators: {what} is a phrase such as "n1's election timer".
+            (Chance::Timer(..), Some(length)) => {
+                say!(self, "{what} was set to {length} at {time} s.")
+            }
+        };
+        let other = decider.other_side().ending(!course.in_the_run);
+        let is_clear =
+            other.is_nearly_all() && jump.after.ending(course.in_the_run).is_nearly_all();
+        let besides = if is_clear { "" } else { tr!(self, "Other random events mattered too.") };
+        let (had, other) = (self.other_side(decider), self.share(other));
+        // Translators: {had} is a clause such as "If it is lost". {other} is such as "81 of 100".
+        let otherwise = say!(self, "{had}, the run ends differently in {other} futures.");
+        sentences([&drawn, &otherwise, besides])
+    }
+
+    /// A message or a timer, at the beginning of a sentence.
+    fn chance(self, names: Names, chance: Chance, events: &[Event]) -> String {
+        let wanted = match chance {
+            Chance::Message(id) => id,
+            Chance::Timer(node, _) if names.has_named_timers => {
+                let node = names.name(node);
+                return say!(self, "A timer of {node}");
+            }
+            Chance::Timer(node, timer) => {
+                let (node, timer) = (names.name(node), self.timer(timer));
+                return say!(self, "{node}'s {timer}");
+            }
+        };
+        let [from, to] = [wanted.from, wanted.to].map(|node| names.name(node));
+        let says = events.iter().find_map(|event| match &event.what {
+            What::Sent { id, message, .. } if *id == wanted => {
+                let asks = message_fields(message, names).into_iter().find(|it| it.0 == "command");
+                let asks = asks.map(|(_, command)| shortened(&command, LONGEST_COMMAND));
+                Some(asks.unwrap_or_else(|| self.kind_of(message).to_owned()))
+            }
+            _ => None,
+        });
+        let says = says.map(|says| self.with_aside("", &says)).unwrap_or_default();
+        // Translators: {says} is empty, or a space and the content in brackets.
+        say!(self, "{from}'s message to {to}{says}")
+    }
+
+    /// How a draw would have had to be.
+    fn other_side(self, decider: Decider) -> String {
+        match (decider.limit_us.map(|time_us| precise(self, time_us)), decider.was_shorter()) {
+            (Some(limit), true) => say!(self, "If over {limit}"),
+            (Some(limit), false) => say!(self, "If under {limit}"),
+            (None, true) => say!(self, "If it is lost"),
+            (None, false) => say!(self, "If it arrives"),
+        }
+    }
+
+    /// What stands at the two ends of a curve that forks: at this run's, and at the other one.
+    pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
+        let (own, (had, other)) = match jump.decider {
+            Some(it) => (tr!(self, "This run"), (self.other_side(it), it.other_side())),
+            None => (tr!(self, "After it"), (say!(self, "Before it"), jump.before)),
+        };
+        [self.with_label(own, &self.share(jump.after)), self.with_label(&had, &self.share(other))]
+    }
+
+    /// What stands where it was decided.
+    pub(crate) fn decided_by(self, names: Names, asked: &Asked) -> String {
+        match asked.decision().and_then(|jump| jump.decider).map(|it| it.chance) {
+            Some(Chance::Message(id)) => {
+                let [from, to] = [id.from, id.to].map(|node| names.name(node));
+                say!(self, "decided: {from} → {to}")
+            }
+            Some(Chance::Timer(node, _)) => {
+                let node = names.name(node);
+                say!(self, "decided: timer {node}")
+            }
+            None => {
+                say!(self, "decided", context = "the moment that decided the outcome")
+            }
+        }
+    }
+
+    /// How sure the two shares of a jump are.
+    pub(crate) fn sureness(self, jump: &Decision) -> String {
+        let [before, after] = [jump.before, jump.after].map(|share| {
+            let (low, high) = share.limits();
+            self.with_aside(&self.share(share), &format!("{}–{} %", low / 10, high.div_ceil(10)))
+        });
+        let step = grouped(jump.step);
+        say!(
+            self,
+            "At step {step} the curve jumps from {before} to {after}. The brackets and the pale \
+             band show 95 % confidence intervals.",
+        )
+    }
+
+    /// How far off the reader was who said when it was decided.
+    pub(crate) fn tapped(self, asked: &Asked) -> Option<String> {
+        let (tapped_us, decided_us) = (asked.tapped_us?, asked.decision()?.time_us);
+        let off_us = tapped_us.abs_diff(decided_us);
+        let by = self.duration(off_us);
+        Some(if off_us * NEAR <= asked.at.time_us {
+            say!(self, "✓ Right.")
+        } else if tapped_us > decided_us {
+            // Translators: {by} is a duration.
+            say!(self, "{by} earlier than you thought.")
+        } else {
+            say!(self, "{by} later than you thought.")
+        })
+    }
+
+    /// What can happen, what the reader has missed, and who cannot be elected.
+    pub(crate) fn marked(self, asked: &Asked, run: &Run) -> Option<String> {
+        let tally = asked.tally()?;
+        let list = |answers: Vec<&String>| {
+            let told: Vec<String> = answers.iter().map(|answer| self.told_answer(answer)).collect();
+            (!told.is_empty()).then(|| self.listed(&told))
+        };
+        let answers = tally.answers.iter().map(|one| &one.answer);
+        let (all, count) = (list(answers.collect())?, tally.futures());
+        let mut said =
+            vec![plural!(self, count, "In {count} future: {all}.", "In {count} futures: {all}.")];
+        let votes = |(node, name)| Some((name, support(asked, run, node)?));
+        let unelected: Vec<_> = candidates(asked, run).into_iter().filter_map(votes).collect();
+        if !asked.marked.is_empty() {
+            let missed =
+                tally.answers.iter().filter(|one| !asked.marked.iter().any(|it| one.names(it)));
+            let can_be = |name: &&String| {
+                tally.share(name).hits > 0
+                    || unelected.iter().any(|(other, votes)| other == *name && votes.is_enough)
+            };
+            let wrong = list(asked.marked.iter().filter(|name| !can_be(name)).collect());
+            let missed = list(missed.map(|one| &one.answer).collect());
+            if wrong.is_none() && missed.is_none() {
+                said.insert(0, say!(self, "✓ Right."));
+            }
+            said.extend(missed.map(|it| say!(self, "You missed {it}.")));
+            said.extend(wrong.map(|it| say!(self, "Not {it}.")));
+        }
+        said.extend(unelected.iter().map(|(name, votes)| self.support(name, *votes)));
+        Some(sentences(said))
+    }
+
+    /// What its log says of a server that leads in no future.
+    pub(crate) fn support(
+        self,
+        name: &str,
+        Support { votes, voters, is_enough }: Support,
+    ) -> String {
+        match is_enough {
+            true => say!(self, "{name} could also win with its log."),
+            false => say!(self, "{name}'s log gets at most {votes} of {voters} votes."),
+        }
+    }
+
+    /// In a future that was opened: what is different in it, and at its end, how it has ended.
+    pub(crate) fn in_future(self, session: &Session, asked: &Asked, is_over: bool) -> String {
+        let (lab, names) = (session.config().lab(), session.names());
+        let time = self.seconds(asked.shown.as_ref().map_or(0, |future| future.at.time_us));
+        let differs = match asked.decision().and_then(|jump| jump.decider) {
+            Some(decider) => {
+                let what = self.chance(names, decider.chance, &asked.events);
+                let limit = decider.limit_us.map(|time_us| precise(self, time_us));
+                match (limit, decider.was_shorter()) {
+                    // Translators: {what} is a phrase such as "n1's message to n2".
+                    (Some(limit), true) => say!(self, "This time {what} takes over {limit}."),
+                    (Some(limit), false) => say!(self, "This time {what} takes under {limit}."),
+                    (None, true) => {
+                        say!(self, "This time {what} is lost.")
+                    }
+                    (None, false) => {
+                        say!(self, "This time {what} arrives.")
+                    }
+                }
+            }
+            None if let Some(choice) = left_out(session, asked) => {
+                let what = self.choice(names, choice);
+                say!(self, "This time, this is left out: {what}")
+            }
+            None if session.seed() != asked.run.seed => {
+                say!(self, "The same start, with a different seed.")
+            }
+            None => say!(self, "The same run up to {time} s, then a different future."),
+        };
+        let state = |query: &str| self.statement(lab, query, &session.answer(query));
+        let end = match &asked.outcome {
+            _ if !is_over => return differs,
+            None => state(asked.query().unwrap_or_default()),
+            Some(Outcome::Ends(fact)) => state(&fact.query),
+            Some(Outcome::Fails(Some(check))) if Some(*check) != session.history_check() => {
+                state(&format!("check {}", check.name()))
+            }
+            Some(outcome) if asked.course().is_some_and(|course| course.in_the_run) => {
+                let goal = self.goal(session, outcome);
+                match outcome.condition().occasion {
+                    Occasion::Fact(_) => {
+                        say!(self, "it was never true that {goal}")
+                    }
+                    // Translators: {goal} is the name of an event, such as "commit".
+                    Occasion::Happening(_) => say!(self, "no {goal}"),
+                }
+            }
+            Some(outcome) => self.goal(session, outcome),
+        };
+        // Translators: {end} is a clause such as "n3 leads".
+        sentences([differs, say!(self, "In the end: {end}.")])
+    }
+
+    /// "81 of 100".
+    pub(crate) fn share(self, Share { hits, of }: Share) -> String {
+        say!(self, "{hits} of {of}", context = "share of futures")
+    }
+}
+
+/// What somebody did in the step that decided it, where the future that is shown does without.
+fn left_out<'a>(session: &Session, asked: &'a Asked) -> Option<&'a Choice> {
+    let event = asked.events.first()?;
+    let What::Chosen(choice) = &event.what else { return None };
+    let is_made =
+        session.choices().iter().any(|(at, it)| (at.time_us, it) == (event.time_us, choice));
+    (!is_made).then_some(choice)
+}
+
+/// A duration in three digits or more, where so little decides: `2.78 ms`.
+fn precise(language: Language, time_us: u64) -> String {
+    let (hundredths, tenths) = ((time_us + 5) / 10, (time_us + 50) / 100);
+    match time_us {
+        1_000..10_000 => {
+            language.decimal(&format!("{}.{:02} ms", hundredths / 100, hundredths % 100))
+        }
+        10_000..100_000 => format!("{} ms", language.tenths(tenths)),
+        1_000_000.. => format!("{} s", language.seconds(time_us)),
+        _ => language.duration(time_us),
+    }
+}

@@ -1,0 +1,108 @@
+//! The protocol's rules: which have just fired and at which node, and the code of each.
+
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::lab::cluster::Rule as RaftRule;
+use lockstep_core::lab::cluster::rules::Part;
+use yew::prelude::*;
+
+use crate::shared::run::Run;
+use crate::shared::run::narration::Rule;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, tr, words};
+use crate::tools::inspect::Action;
+use crate::tools::search;
+use crate::tools::search::words::SearchWord;
+
+/// Draws the rules of the last step, which stay in view, and below them all rules in their groups.
+pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
+    let (language, fired) = (page.language, run.fired_rules());
+    let name = |node| run.session.names().name(node).to_string();
+    let now = fired.iter().filter(|(rule, _)| !rule.is_disk_write()).map(|(rule, node)| {
+        html! { <p><b>{ name(*node) }</b>{ " " }{ rule.text(language) }</p> }
+    });
+    let now: Vec<Html> = now.collect();
+    let none = tr!(language, "No rule fires in this step.");
+    let group = |(heading, rules): (&'static str, Vec<Rule>)| {
+        let item = |rule: Rule| {
+            let node = fired.iter().find(|(other, _)| *other == rule);
+            item(page, rule, node.map(|(_, node)| name(*node)))
+        };
+        html! {
+            <section key={heading}>
+                <h3 class="section">{ heading }</h3>
+                <ul>{ for rules.into_iter().map(item) }</ul>
+            </section>
+        }
+    };
+    html! {
+        <div class="rules">
+            <div class="fired">
+                if now.is_empty() { <p class="nothing">{ none }</p> } else { { for now } }
+            </div>
+            if run.scene.lab.has_raft() {
+                <p class="nothing">{ language.search(SearchWord::RulesIntro) }</p>
+            }
+            <div>{ for groups(run, language).into_iter().map(group) }</div>
+        </div>
+    }
+}
+
+/// Lists the rules of the run's protocol under their headings.
+fn groups(run: &Run, language: Language) -> Vec<(&'static str, Vec<Rule>)> {
+    let lab = run.scene.lab;
+    let Some((manifest, config)) = lab.manifest().zip(run.session.config().declared()) else {
+        let rules = |part| RaftRule::ALL.into_iter().filter(move |rule| rule.part() == part);
+        let group = |part| (language.rule_part(part), rules(part).map(Rule::Raft).collect());
+        return Part::ALL.into_iter().map(group).collect();
+    };
+    let rules: Vec<_> = manifest.rules.iter().filter(|rule| rule.applies(config)).collect();
+    let files = rules.chunk_by(|one, other| one.file == other.file);
+    files
+        .map(|rules| {
+            let [_, heading] = words(lab).rule(language, rules[0]);
+            (heading, rules.iter().map(|rule| Rule::Declared(lab, rule)).collect())
+        })
+        .collect()
+}
+
+/// Draws a rule, with the node at which it has just fired. A rule of Raft leads to its next firing.
+fn item(page: &Page<Action>, rule: Rule, node: Option<String>) -> Html {
+    let language = page.language;
+    let (file, function, section) = match rule {
+        Rule::Raft(rule) => (rule.source().0.to_owned(), rule.source().1, rule.section()),
+        Rule::Declared(lab, rule) => {
+            (format!("{}/{}.rs", lab.name(), rule.file), rule.function, rule.section)
+        }
+    };
+    let (is_lit, code) = (node.is_some(), language.search(SearchWord::Code));
+    let current = is_lit.then_some("step");
+    let text = html! {
+        <>
+            if let Some(node) = node { <b>{ node }{ " " }</b> }
+            { rule.text(language) }
+            if !section.is_empty() { <small>{ format!(" {}", language.section(section)) }</small> }
+        </>
+    };
+    let text = match rule {
+        Rule::Raft(rule) => {
+            let next = Action::Search(search::Action::Next(Landmark::Rule(rule)));
+            let onclick = page.on::<MouseEvent>(next);
+            html! { <button aria-current={current} {onclick}>{ text }</button> }
+        }
+        Rule::Declared(..) => html! { <span aria-current={current}>{ text }</span> },
+    };
+    html! {
+        <li key={rule.text(language)} class={classes!(is_lit.then_some("lit"))}>
+            { text }
+            <a
+                href={format!("source/{file}.txt#:~:text=fn%20{function}(")}
+                target="_blank"
+                rel="noopener"
+                title={format!("{file}: {function}")}
+                aria-label={language.with_label(&code, &format!("{file}, {function}"))}
+            >
+                { code }
+            </a>
+        </li>
+    }
+}

@@ -1,0 +1,41 @@
+//! What an action does to the charts, and how a run is measured.
+
+use lockstep_core::sim::time::Window;
+
+use crate::shared::run::Run;
+use crate::shared::words::number::{microseconds, real};
+use crate::tools::metrics::{Action, Metrics, Request};
+
+/// How many steps a frame measures at most: some milliseconds of work.
+const MEASURED_STEPS: u64 = 3_000;
+
+/// Carries an action out. The charts show this part of time.
+pub(crate) fn update(
+    metrics: &mut Metrics,
+    run: &Run,
+    window: Window,
+    action: Action,
+) -> Option<Request> {
+    let time_us = |share: f64| window.from_us + microseconds(share * real(window.length_us()));
+    match action {
+        // A story has a stage that says what its sentences are about.
+        Action::Toggle if run.is_told() => {}
+        Action::Toggle => metrics.is_open ^= true,
+        Action::Point(share) => metrics.pointed_us = share.map(time_us),
+        Action::Go(share) => {
+            metrics.pointed_us = None;
+            return Some(Request::Seek(time_us(share)));
+        }
+    }
+    None
+}
+
+/// Measures another slice if the charts are open or the run is compared with the branch `other`. A
+/// seek in progress has priority. Returns `true` if there is more to measure.
+pub(crate) fn measure(metrics: &mut Metrics, run: &Run, other: Option<usize>) -> bool {
+    let is_shown = metrics.is_open || other.is_some();
+    if !is_shown || run.is_told() || run.session.is_travelling() {
+        return false;
+    }
+    metrics.work(&run.session, other, MEASURED_STEPS)
+}

@@ -1,0 +1,14 @@
+//! The laboratory's tools: panels, dialogs and menus that examine, change or save the open run.
+
+pub mod branches;
+pub mod by_hand;
+pub mod film;
+pub mod futures;
+pub(crate) mod inspect;
+pub mod metrics;
+pub mod moves;
+pub mod new_run;
+pub mod quiz;
+pub mod saved;
+pub mod search;
+pub mod tuning;

@@ -1,0 +1,243 @@
+//! The buttons for undo and redo, and the marks of the user's moves.
+
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::session::Move;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::player::timeline::Frame;
+use crate::player::timeline::frame::RULER;
+use crate::player::timeline::ruler::label_length;
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, icon_button, paths};
+use crate::shared::ui::scale::{ems, view_box};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{say, tr};
+use crate::tools::moves::{Action, Moves, words};
+
+const REDO: &str =
+    "M12 3.5v3.2H7.8a4.9 4.9 0 0 0 0 9.8H13v-1.6H7.8a3.3 3.3 0 0 1 0-6.6H12v3.2l5.2-4z";
+/// The most moves that the strip lists.
+const MAX_LISTED: usize = 100;
+/// The number of moves from which the strip no longer explains the tray.
+const HINTED_MOVES: usize = 3;
+/// The room of a mark besides its label, in pixels.
+const PADDING_PX: f64 = 14.0;
+/// The room of the cross that removes a selected mark, in pixels.
+const CROSS_PX: f64 = 20.0;
+/// The distance that a pointer moves before it drags, and that an arrow key shifts, in pixels.
+const SLACK_PX: u32 = 6;
+
+/// Draws Undo.
+pub(crate) fn undo(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
+    html! {
+        <button
+            class="button undo"
+            aria-disabled={(!moves.can_undo(run)).to_string()}
+            onclick={page.click(|| Action::Undo)}
+        >
+            { icon(paths::UNDO) }
+            <span>{ tr!(page.language, "Undo") }</span>
+        </button>
+    }
+}
+
+/// Draws Undo and Redo.
+pub(crate) fn buttons(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
+    let redo = tr!(page.language, "Redo");
+    html! {
+        <div class="undoing">
+            { undo(moves, run, page) }
+            <button
+                class="icon-button"
+                aria-label={redo}
+                title={redo}
+                aria-disabled={(!moves.can_redo(run)).to_string()}
+                onclick={page.click(|| Action::Redo)}
+            >
+                { icon(REDO) }
+            </button>
+        </div>
+    }
+}
+
+/// Draws the moves one after another, for a run that is led by hand. Its time says little.
+pub(crate) fn strip(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
+    let made = run.session.moves();
+    let past = made.partition_point(|it| it.at < run.scene.moment);
+    let item = |(index, made): (usize, &Move)| {
+        let state = (index >= past).then_some("ahead").or((index + 1 == past).then_some("latest"));
+        html! {
+            <li key={index} class={classes!("move", state, kind(made))}>
+                <button onclick={page.on::<MouseEvent>(Action::Select(index))}>
+                    <b>{ index + 1 }</b>
+                    { words::label(page.language, run.session.names(), &made.choices) }
+                </button>
+                if moves.is_selected(run, index) {
+                    { icon_button(page, remove_label(page), paths::CLOSE, Action::Remove(index)) }
+                }
+            </li>
+        }
+    };
+    let listed = made.iter().enumerate().skip(made.len().saturating_sub(MAX_LISTED));
+    html! {
+        <div class="move-strip">
+            <ol aria-label={title(page)}>{ for listed.map(item) }</ol>
+            if made.len() < HINTED_MOVES {
+                <p>{ tr!(
+                    page.language,
+                    "Tap a message to deliver it, or its × to drop it. Tap a timer to fire it.",
+                ) }</p>
+            }
+        </div>
+    }
+}
+
+/// Returns the class of a move that is a fault.
+fn kind(made: &Move) -> Option<&'static str> {
+    let is_fault = |choice: &Choice| match choice {
+        Choice::Crash(_) | Choice::DestroyDisk(_) | Choice::Pause(_) | Choice::Lose(_) => true,
+        Choice::Twin { .. } | Choice::Tamper { .. } => true,
+        _ => choice.cuts(),
+    };
+    made.choices.iter().any(is_fault).then_some("harmful")
+}
+
+fn title(page: &Page<Action>) -> &'static str {
+    tr!(page.language, "Your moves")
+}
+
+fn remove_label(page: &Page<Action>) -> &'static str {
+    tr!(page.language, "Remove this move")
+}
+
+/// Draws the moves as marks over the timeline's ruler. The script's choices keep their plain lines.
+pub(crate) fn marks(moves: &Moves, run: &Run, page: &Page<Action>, frame: Frame) -> Html {
+    let made = run.session.moves();
+    let marks = Marks { moves, run, page, frame, made: &made };
+    let mut shown: Vec<_> =
+        (0..made.len()).filter(|it| frame.shows(made[*it].at.time_us)).collect();
+    // Of moves that lie on each other, the last one is drawn.
+    shown.retain(|it| marks.room_px(*it) >= f64::from(SLACK_PX) || moves.is_selected(run, *it));
+    html! {
+        if !shown.is_empty() {
+            <svg
+                class="move-marks"
+                height={ems(RULER)}
+                viewBox={view_box(frame.width, RULER)}
+                role="group"
+                aria-label={title(page)}
+            >
+                { for shown.into_iter().map(|index| marks.mark(index)) }
+            </svg>
+        }
+    }
+}
+
+/// The inputs of the marks.
+#[derive(Clone, Copy)]
+struct Marks<'a> {
+    moves: &'a Moves,
+    run: &'a Run,
+    page: &'a Page<Action>,
+    frame: Frame,
+    made: &'a [Move],
+}
+
+impl Marks<'_> {
+    /// Returns the distance from a mark to the next, in pixels.
+    fn room_px(self, index: usize) -> f64 {
+        let x = |index: usize| self.made.get(index).map(|it| self.frame.x(it.at.time_us));
+        x(index + 1).zip(x(index)).map_or(f64::INFINITY, |(next, own)| next - own)
+    }
+
+    fn mark(self, index: usize) -> Html {
+        let Self { moves, run, page, frame, made } = self;
+        let dragged = moves.dragged.filter(|it| it.index == index && moves.is_valid(run));
+        let to_us = dragged.and_then(|it| it.to_us);
+        let time_us = to_us.unwrap_or(made[index].at.time_us);
+        let label = words::label(page.language, run.session.names(), &made[index].choices);
+        let is_selected = moves.is_selected(run, index);
+        let label_px = real(label_length(&label).unsigned_abs()) + PADDING_PX;
+        let is_open = is_selected || to_us.is_some();
+        let has_label = is_open || label_px <= self.room_px(index);
+        let width = if has_label { label_px } else { self.room_px(index).min(PADDING_PX) - 1.0 };
+        let whole_px = width + if is_selected { CROSS_PX } else { 0.0 };
+        let left = frame.x(time_us).min(f64::from(frame.width) - whole_px).max(0.0);
+        let time = page.language.seconds(time_us);
+        let name = say!(page.language, "{label} at {time} s");
+        let hint = tr!(page.language, "Drag to move. With keys: ← → and Enter, or Delete.");
+        html! {
+            <g
+                key={index}
+                class={classes!("move", kind(&made[index]), is_open.then_some("open"))}
+                transform={format!("translate({} 0)", tenths(left))}
+            >
+                <title>{ say!(page.language, "{name}. {hint}") }</title>
+                <g
+                    role="button"
+                    tabindex="0"
+                    aria-label={name.clone()}
+                    aria-pressed={is_selected.to_string()}
+                    onpointerdown={self.pointer(Some(index))}
+                    onpointermove={self.pointer(None)}
+                    onpointerup={page.on::<PointerEvent>(Action::Drop)}
+                    onpointercancel={page.on::<PointerEvent>(Action::Cancel)}
+                    onkeydown={self.keys(index, to_us.is_some())}
+                >
+                    <rect y="0.5" width={tenths(whole_px)} height="18" rx="5" />
+                    <text x="7" y="13.5">{ if has_label { label } else { String::new() } }</text>
+                </g>
+                if is_selected {
+                    <g
+                        class="remove"
+                        role="button"
+                        tabindex="0"
+                        aria-label={remove_label(page)}
+                        transform={format!("translate({} 0)", tenths(width))}
+                        onclick={page.on::<MouseEvent>(Action::Remove(index))}
+                        onkeydown={page.on_key(Action::Remove(index))}
+                    >
+                        <rect x="-4" y="-4" width="28" height="28" />
+                        <path d="m5 5.5 8 8m0-8-8 8" />
+                    </g>
+                }
+            </g>
+        }
+    }
+
+    /// Follows a pointer that grips the mark `gripped`, or else pulls the one that it holds.
+    fn pointer(self, gripped: Option<usize>) -> Callback<PointerEvent> {
+        let (dispatch, frame) = (self.page.dispatch.clone(), self.frame);
+        let action = move |event: &PointerEvent| {
+            let target = event.target_dyn_into::<Element>().filter(|_| event.buttons() & 1 == 1)?;
+            let area = target.closest("svg").ok()??.get_bounding_client_rect();
+            let share = (f64::from(event.client_x()) - area.left()) / area.width();
+            let time_us = frame.time_us(share.clamp(0.0, 1.0) * f64::from(frame.width));
+            let Some(index) = gripped else {
+                return Some(Action::Pull { time_us, slack_us: frame.stretch_us(SLACK_PX) });
+            };
+            let _ = target.set_pointer_capture(event.pointer_id());
+            Some(Action::Grip(index, time_us))
+        };
+        Callback::from(move |event| action(&event).into_iter().for_each(|it| dispatch.emit(it)))
+    }
+
+    fn keys(self, index: usize, is_shifted: bool) -> Callback<KeyboardEvent> {
+        let (dispatch, by_us) = (self.page.dispatch.clone(), self.frame.stretch_us(SLACK_PX));
+        Callback::from(move |event: KeyboardEvent| {
+            let action = match event.key().as_str() {
+                "ArrowLeft" => Action::Nudge(index, -by_us.cast_signed()),
+                "ArrowRight" => Action::Nudge(index, by_us.cast_signed()),
+                "Enter" | " " if is_shifted => Action::Drop,
+                "Enter" | " " => Action::Select(index),
+                "Escape" if is_shifted => Action::Cancel,
+                "Delete" | "Backspace" => Action::Remove(index),
+                _ => return,
+            };
+            event.prevent_default();
+            dispatch.emit(action);
+        })
+    }
+}

@@ -1,0 +1,29 @@
+//! The label of a move.
+
+use lockstep_core::lab::{Choice, Names};
+
+use crate::shared::words::{Language, say};
+
+/// Returns a few words for the move with these choices.
+pub(crate) fn label(language: Language, names: Names, choices: &[Choice]) -> String {
+    let operation = choices.iter().rfind(|choice| matches!(choice, Choice::Operate { .. }));
+    let Some(choice) = operation.or(choices.first()) else { return String::new() };
+    let (count, what) = (choices.len(), language.choice_icon(choice));
+    match *choice {
+        Choice::Deliver(_) if count > 1 => say!(language, "deliver {count}"),
+        Choice::Deliver(id) | Choice::Lose(id) => {
+            format!("{what} {}→{}", names.name(id.from), names.name(id.to))
+        }
+        Choice::Crash(node)
+        | Choice::Restart(node)
+        | Choice::Pause(node)
+        | Choice::Resume(node) => {
+            format!("{what} {}", names.name(node))
+        }
+        Choice::Fire { node, .. } | Choice::FireTwin { node, .. } => {
+            let node = names.name(node);
+            say!(language, "{node}'s timer")
+        }
+        _ => language.choice_label(names, choice),
+    }
+}

@@ -1,0 +1,106 @@
+//! What is to be done, how it stands, and where the answer is given.
+
+use lockstep_core::lab::numbered::AnyBug;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::shared::ui::Page;
+use crate::shared::words::words;
+use crate::tools::quiz::{Action, Quiz, QuizWord};
+
+/// The search.
+pub(crate) fn card(quiz: &Quiz, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let over = quiz.end.is_some();
+    let guide = words(quiz.lab()).quiz(language);
+    let hint = quiz.hint().filter(|_| !over);
+    let told = quiz.told().map(|bug| {
+        html! {
+            <>
+                <p><strong>{ language.any_bug_rule(bug) }</strong></p>
+                <p>{ language.any_bug_lesson(bug) }</p>
+            </>
+        }
+    });
+    html! {
+        <section key="quiz" class="quiz" aria-labelledby="quiz-title">
+            <h3 id="quiz-title" class="question">{ language.quiz(QuizWord::Title) }</h3>
+            <p>{ guide }</p>
+            <div role="status">
+                <p class={if quiz.wrong.is_some() { "wrong" } else { "hint" }}>
+                    { language.quiz_status(quiz) }
+                </p>
+                if let Some(bug) = hint {
+                    <p class="hint">{ language.quiz_hint(bug) }</p>
+                }
+                { for told }
+            </div>
+            if quiz.broken.is_some() && !over {
+                { question(page, quiz) }
+            }
+            <div class="dialog-tools">
+                if !over {
+                    { button(page, QuizWord::Hint, Action::Hint) }
+                    { button(page, QuizWord::GiveUp, Action::GiveUp) }
+                }
+                { button(page, QuizWord::Again, Action::Begin) }
+            </div>
+        </section>
+    }
+}
+
+fn button(page: &Page<Action>, word: QuizWord, action: Action) -> Html {
+    let name = page.language.quiz(word);
+    html! {
+        <button
+            key={name}
+            type="button"
+            class="button"
+            onclick={page.on::<MouseEvent>(action)}
+        >
+            { name }
+        </button>
+    }
+}
+
+/// The list of rules, and the answer.
+fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
+    let dispatch = page.dispatch.clone();
+    let (guessed, picked) = (Quiz::guessed(quiz.lab()), quiz.picked);
+    let names = guessed.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let chosen = event.target_dyn_into().map(|select: HtmlSelectElement| select.value());
+        let bug = names.iter().copied().find(|bug| chosen.as_deref() == Some(bug.name()));
+        dispatch.emit(Action::Pick(bug));
+    });
+    let option = |bug: AnyBug| {
+        html! {
+            <option key={bug.name()} value={bug.name()} selected={picked == Some(bug)}>
+                { page.language.any_bug_rule(bug) }
+            </option>
+        }
+    };
+    let group = |(name, bugs): (&'static str, Vec<AnyBug>)| {
+        let mut bugs = bugs.into_iter().filter(|bug| guessed.contains(bug)).peekable();
+        bugs.peek()?;
+        Some(html! { <optgroup key={name} label={name}>{ for bugs.map(option) }</optgroup> })
+    };
+    html! {
+        <div class="dialog-tools">
+            <select class="field" aria-label={page.language.quiz(QuizWord::Which)} {onchange}>
+                <option value="" selected={picked.is_none()}>
+                    { page.language.quiz(QuizWord::Choose) }
+                </option>
+                { for words(quiz.lab()).areas(page.language).into_iter().filter_map(group) }
+            </select>
+            <button
+                type="button"
+                class="button strong"
+                aria-disabled={picked.is_none().to_string()}
+                onclick={page.on::<MouseEvent>(Action::Answer)}
+            >
+                { page.language.quiz(QuizWord::Answer) }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,79 @@
+//! What an action does to saved runs.
+
+use crate::shared::run::{Origin, Run};
+use crate::tools::saved::trail::{Last, Place};
+use crate::tools::saved::{Action, Edit, Memory, Request, Said, Saved, clean_name};
+
+/// Carries an action out. `here`: the run as the browser holds it, which is no earlier one.
+pub(crate) fn update(
+    saved: &mut Saved,
+    run: &mut Run,
+    here: Option<&Place>,
+    action: Action,
+) -> Vec<Request> {
+    match action {
+        Action::Show => {
+            saved.editing = None;
+            run.player.playing = false;
+            return vec![Request::Show, Request::Ask(Memory::List)];
+        }
+        Action::Listed(kept, mut last) => {
+            last.retain(|last| Some(&last.place) != here);
+            (saved.kept, saved.last) = (kept, last);
+        }
+        Action::Refused => return vec![Request::Say(Said::Refused)],
+        Action::Resume(Last { place: Place { link, origin, .. }, .. }) => {
+            return vec![Request::Open { link, origin, name: None }];
+        }
+        Action::Open(kept) => {
+            let (link, name) = (kept.fragment, Some(kept.name));
+            return vec![Request::Open { link, origin: Origin::Link, name }];
+        }
+        Action::Name(name) => saved.name = name,
+        Action::Save => {
+            let name = clean_name(&saved.name);
+            return if name.is_empty() { Vec::new() } else { vec![Request::Keep(name)] };
+        }
+        Action::Edit(editing) => saved.editing = editing,
+        Action::Confirm => return confirm(saved).into_iter().collect(),
+        Action::Write(_) if run.session.is_travelling() || saved.writing.is_some() => {}
+        Action::Write(format) => {
+            run.player.playing = false;
+            return vec![Request::Write(format)];
+        }
+        Action::Draw => return vec![Request::Draw],
+        Action::Progress(percent) => saved.writing = saved.writing.map(|_| percent),
+        Action::Written => saved.writing = None,
+        Action::StopWriting => {
+            saved.writing = None;
+            return vec![Request::StopWriting];
+        }
+        Action::Copy(text) => return vec![Request::Copy(text)],
+        Action::Copied(true) => return vec![Request::Say(Said::Copied)],
+        Action::Copied(false) => return vec![Request::Say(Said::NotCopied)],
+        Action::Details => {
+            saved.wants_details = true;
+            return vec![Request::Share];
+        }
+        Action::OpenAlone => return vec![Request::OpenAlone],
+    }
+    Vec::new()
+}
+
+fn confirm(saved: &mut Saved) -> Option<Request> {
+    let (from, edit) = saved.editing.take()?;
+    match edit {
+        Edit::Delete => Some(Request::Ask(Memory::Remove(from))),
+        Edit::Rename(typed) => {
+            let to = clean_name(&typed);
+            if to.is_empty() || to == from {
+                return None;
+            }
+            if saved.has(&to) {
+                saved.editing = Some((from, Edit::Rename(typed)));
+                return Some(Request::Say(Said::NameTaken));
+            }
+            Some(Request::Ask(Memory::Rename { from, to }))
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! What happened, the newest step first, in words: filtered, following the cursor or browsed.
+
+use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::sim::event::EventId;
+use lockstep_core::sim::process::NodeId;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::shared::run::{Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::words::Word;
+use crate::shared::words::number::rest_of_seconds;
+use crate::tools::search::expression::{FROM, TO};
+use crate::tools::search::filter::Sieve;
+use crate::tools::search::listing::Listing;
+use crate::tools::search::words::SearchWord;
+use crate::tools::search::{Action, Filter, Kind, SEARCH_FIELD};
+
+/// The list, with what filters it.
+pub(crate) fn panel(listing: &Listing, run: &Run, page: &Page<Action>) -> Html {
+    let names = run.session.names();
+    let cursor = run.scene.steps();
+    html! {
+        <div class="event-list">
+            { filters(page, run.session.config().lab(), names, listing) }
+            { more(page, false, listing.has_later(cursor)) }
+            <div class="rows">{ rows(run, page, listing) }</div>
+            { more(page, true, listing.has_earlier()) }
+        </div>
+    }
+}
+
+/// Why no row is shown, or all of them.
+fn rows(run: &Run, page: &Page<Action>, listing: &Listing) -> Html {
+    if !listing.rows().is_empty() {
+        let sieve = listing.filter.sieve(page.language, run.session.names());
+        let events = listing.steps().flat_map(|step| step.iter().enumerate());
+        return html! {
+            <ol class="events">
+                { for events.map(|(index, event)| row(run, page, &sieve, event, index == 0)) }
+            </ol>
+        };
+    }
+    let text = match listing.progress() {
+        Some(_) if listing.is_busy() => page.language.search(SearchWord::Looking),
+        _ if listing.filter == Filter::default() => page.word(Word::NoEvents),
+        _ => page.language.search(SearchWord::NoneListed),
+    };
+    html! { <p class="nothing">{ text }</p> }
+}
+
+/// Draws an event. The first row of a step has the time, even if the step's cause is not listed.
+fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_first: bool) -> Html {
+    let id = event.id;
+    let is_root = id.ordinal() == 0;
+    let chosen = is_selected(run.selection, event);
+    let visit = page.on::<MouseEvent>(Action::Visit(id));
+    let is_now = id.step() == run.scene.steps();
+    let class =
+        classes!(is_root.then_some("root"), is_now.then_some("now"), chosen.then_some("selected"),);
+    // A line that was picked out may stand without the one whose time it shares.
+    let picked = sieve.picks_out();
+    let (sentence, fields) = sieve.line(event);
+    let time =
+        format!("{} {}", page.language.seconds(event.time_us), rest_of_seconds(event.time_us));
+    html! {
+        <li key={key(id)} {class} aria-current={chosen.then_some("true")}>
+            <button onclick={visit}>
+                <span class="when">{ if is_first || picked { time } else { String::new() } }</span>
+                <span>
+                    { marked(&sentence) }
+                    { for fields.iter().map(|fields| html! { <small>{ marked(fields) }</small> }) }
+                </span>
+            </button>
+            if run.selection == Some(Selection::Event(id)) {
+                <button
+                    class="button"
+                    onclick={page.on::<MouseEvent>(Action::Why(id))}
+                >
+                    { page.language.search(SearchWord::Why) }
+                </button>
+            }
+        </li>
+    }
+}
+
+/// A text in which what was found stands out.
+fn marked(text: &str) -> Html {
+    let mut parts = text.split(FROM);
+    let before = parts.next().unwrap_or_default().to_owned();
+    let found = parts.map(|part| {
+        let (found, after) = part.split_once(TO).unwrap_or_default();
+        html! { <><mark>{ found.to_owned() }</mark>{ after.to_owned() }</> }
+    });
+    html! { <>{ before }{ for found }</> }
+}
+
+/// Names an event within a list.
+pub(crate) fn key(id: EventId) -> String {
+    format!("{}.{}", id.step(), id.ordinal())
+}
+
+/// Whether an event is selected, or what is selected is in it.
+fn is_selected(selection: Option<Selection>, event: &Event) -> bool {
+    match selection {
+        Some(Selection::Event(id)) => id == event.id,
+        Some(Selection::Message(message)) => match &event.what {
+            What::Delivered { id, .. } | What::Sent { id, .. } | What::Lost { id, .. } => {
+                *id == message
+            }
+            _ => false,
+        },
+        Some(Selection::Node(_)) | None => false,
+    }
+}
+
+/// More of the run's events.
+fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
+    let word = if backwards { SearchWord::Earlier } else { SearchWord::Later };
+    let browse = Action::Browse { backwards };
+    html! {
+        <div class="more">
+            if there {
+                <button
+                    class="button"
+                    onclick={page.on::<MouseEvent>(browse)}
+                >
+                    { page.language.search(word) }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// What is listed: of which node, of which kind, with which text; and whether the list follows.
+fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Html {
+    let filter = &listing.filter;
+    let say = |word| page.language.search(word);
+    let node = |(node, name): (NodeId, _)| {
+        option(&node.0.to_string(), format!("{name}"), filter.node == Some(node))
+    };
+    let kind = |(place, kind): (usize, Kind)| {
+        let text = page.language.event_kind(lab, kind).to_owned();
+        option(&place.to_string(), text, filter.kind == Some(kind))
+    };
+    let is_here = |(_, kind): &(usize, Kind)| kind.is_of(lab);
+    let on_node = changed(page, filter, |filter, value| {
+        filter.node = value.parse().ok().map(NodeId);
+    });
+    let on_kind = changed(page, filter, |filter, value| {
+        let place = value.parse::<usize>().ok();
+        filter.kind = place.and_then(|place| Kind::ALL.get(place).copied());
+    });
+    let (dispatch, before) = (page.dispatch.clone(), filter.clone());
+    let on_text = Callback::from(move |event: InputEvent| {
+        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        let filter = Filter { text: input.value(), ..before.clone() };
+        dispatch.emit(Action::Filter(filter));
+    });
+    let wrong = filter.expression().err().map(|why| page.language.wrong_expression(&why));
+    let details = Filter { details: !filter.details, ..filter.clone() };
+    html! {
+        <div class="filters">
+            <select class="field" aria-label={say(SearchWord::Node)} onchange={on_node}>
+                { option("", say(SearchWord::AllNodes).to_owned(), filter.node.is_none()) }
+                { for names.nodes().map(node) }
+            </select>
+            <select class="field" aria-label={say(SearchWord::Kind)} onchange={on_kind}>
+                { option("", say(SearchWord::AllKinds).to_owned(), filter.kind.is_none()) }
+                { for Kind::ALL.into_iter().enumerate().filter(is_here).map(kind) }
+            </select>
+            <input
+                id={SEARCH_FIELD}
+                class="field"
+                type="search"
+                aria-label={say(SearchWord::Find)}
+                placeholder={say(SearchWord::FindLike)}
+                aria-invalid={wrong.is_some().then_some("true")}
+                value={filter.text.clone()}
+                oninput={on_text}
+            />
+            { toggle(page, say(SearchWord::Details), filter.details, Action::Filter(details)) }
+            { toggle(page, say(SearchWord::Follow), !listing.stays, Action::Follow(listing.stays)) }
+            <p class="wrong" role="status">{ wrong }</p>
+        </div>
+    }
+}
+
+/// A choice of a list.
+pub(crate) fn option(value: &str, text: String, selected: bool) -> Html {
+    html! { <option key={value.to_owned()} value={value.to_owned()} {selected}>{ text }</option> }
+}
+
+/// A button that is pressed or not.
+pub(crate) fn toggle<A: Clone + 'static>(
+    page: &Page<A>,
+    text: &'static str,
+    pressed: bool,
+    action: A,
+) -> Html {
+    html! {
+        <button
+            class="button"
+            aria-pressed={pressed.to_string()}
+            onclick={page.on::<MouseEvent>(action)}
+        >
+            { text }
+        </button>
+    }
+}
+
+/// Does something with what was chosen of a list.
+pub(crate) fn chosen<A: 'static>(
+    page: &Page<A>,
+    action: impl Fn(String) -> Option<A> + 'static,
+) -> Callback<yew::Event> {
+    let dispatch = page.dispatch.clone();
+    Callback::from(move |event: yew::Event| {
+        let select = event.target_dyn_into::<HtmlSelectElement>();
+        if let Some(action) = select.and_then(|select| action(select.value())) {
+            dispatch.emit(action);
+        }
+    })
+}
+
+fn changed(
+    page: &Page<Action>,
+    filter: &Filter,
+    change: fn(&mut Filter, String),
+) -> Callback<yew::Event> {
+    let filter = filter.clone();
+    chosen(page, move |value| {
+        let mut filter = filter.clone();
+        change(&mut filter, value);
+        Some(Action::Filter(filter))
+    })
+}

@@ -1,0 +1,248 @@
+//! Which events the list shows: of which node, of which kind, with which text.
+
+use lockstep_core::lab::view::message_fields;
+use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::raft::note::Topic;
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::words::Language;
+use crate::tools::search::expression::Expression;
+
+/// The kinds of events, as they are told apart in the list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Messages: sent, delivered, lost; and the connections that they travel on.
+    Messages,
+    /// Roles and votes.
+    Elections,
+    /// Who belongs to the cluster.
+    Members,
+    /// Entries: proposed, stored, committed, applied.
+    Entries,
+    /// What clients ask and hear.
+    Clients,
+    /// Timers that run out.
+    Timers,
+    /// What is on disk.
+    Disk,
+    /// What somebody did to the run.
+    Choices,
+}
+
+impl Kind {
+    /// Every kind, in the order in which they are listed.
+    pub const ALL: [Self; 8] = [
+        Self::Messages,
+        Self::Elections,
+        Self::Members,
+        Self::Entries,
+        Self::Clients,
+        Self::Timers,
+        Self::Disk,
+        Self::Choices,
+    ];
+
+    /// Whether there are events of this kind in a lab.
+    #[must_use]
+    pub const fn is_of(self, lab: Lab) -> bool {
+        let of_raft = matches!(self, Self::Elections | Self::Members | Self::Entries | Self::Disk);
+        lab.has_raft() || !of_raft
+    }
+
+    /// The kind of an event.
+    #[must_use]
+    pub const fn of(event: &Event) -> Self {
+        match &event.what {
+            What::Delivered { .. } | What::Lost { .. } | What::Sent { .. } | What::Queued => {
+                Self::Messages
+            }
+            What::TimedOut(_) => Self::Timers,
+            What::Synced | What::Persisted => Self::Disk,
+            What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => {
+                Self::Messages
+            }
+            What::Started | What::Chosen(_) | What::Ignored(..) => Self::Choices,
+            What::Noted(note) => match note.topic() {
+                Topic::Elections => Self::Elections,
+                Topic::Entries => Self::Entries,
+                Topic::Clients | Topic::Own => Self::Clients,
+                Topic::Membership => Self::Members,
+            },
+        }
+    }
+}
+
+/// Which events are listed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Filter {
+    /// Those of this node, or of every one.
+    pub node: Option<NodeId>,
+    /// Those of this kind, or of every one.
+    pub kind: Option<Kind>,
+    /// Those that this [expression](Expression) matches. One that is wrong leaves nothing out.
+    pub text: String,
+    /// Whether messages that leave and writes that begin are listed too.
+    pub details: bool,
+}
+
+impl Filter {
+    /// What the text says, if there is any.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    pub fn expression(&self) -> Result<Option<Expression>, String> {
+        (!self.text.is_empty()).then(|| Expression::new(&self.text)).transpose()
+    }
+
+    /// Makes it ready for many events.
+    #[must_use]
+    pub fn sieve(&self, language: Language, names: Names) -> Sieve<'_> {
+        let expression = self.expression().unwrap_or_default();
+        Sieve { filter: self, expression, language, names }
+    }
+}
+
+/// A filter at work.
+#[derive(Clone, Debug)]
+pub struct Sieve<'a> {
+    filter: &'a Filter,
+    expression: Option<Expression>,
+    language: Language,
+    names: Names,
+}
+
+impl Sieve<'_> {
+    /// Whether only events of a node, of a kind or with a text are listed.
+    #[must_use]
+    pub const fn picks_out(&self) -> bool {
+        let Filter { node, kind, text, .. } = self.filter;
+        node.is_some() || kind.is_some() || !text.is_empty()
+    }
+
+    /// Whether an event is listed.
+    #[must_use]
+    pub fn admits(&self, event: &Event) -> bool {
+        let filter = self.filter;
+        let detail = matches!(event.what, What::Sent { .. } | What::Persisted);
+        (filter.details || !detail)
+            && filter.node.is_none_or(|node| node == event.node)
+            && filter.kind.is_none_or(|kind| kind == Kind::of(event))
+            && (self.expression.is_none() || self.found(event).is_some())
+    }
+
+    /// The line of an event, with [marks](Expression::mark) around what was found. Where that is
+    /// not in its sentence but in what its message is called or says, that follows, field by field.
+    #[must_use]
+    pub fn line(&self, event: &Event) -> (String, Option<String>) {
+        let sentence = || self.language.sentence(self.names, event);
+        self.found(event).unwrap_or_else(|| (sentence(), None))
+    }
+
+    fn found(&self, event: &Event) -> Option<(String, Option<String>)> {
+        let expression = self.expression.as_ref()?;
+        let sentence = self.language.sentence(self.names, event);
+        if let Some(marked) = expression.mark(&sentence) {
+            return Some((marked, None));
+        }
+        let (What::Delivered { id, message, .. }
+        | What::Sent { id, message, .. }
+        | What::Lost { id, message, .. }) = &event.what
+        else {
+            return None;
+        };
+        let mut fields = self.names.message(*id).to_string();
+        for (name, value) in message_fields(message, self.names) {
+            fields.push_str(&format!(" {name} {value}"));
+        }
+        expression.mark(&fields).map(|marked| (sentence, Some(marked)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tools::search::target::breakpoints;
+    use lockstep_core::analysis::landmark::Landmark;
+    use lockstep_core::scenario::gallery::{CacheStory, Story};
+    use lockstep_core::sim::run::Goal;
+
+    fn events() -> (Names, Vec<Event>) {
+        let mut session = Story::MinorityLeader.scenario().open();
+        session.go(Goal::Steps(400));
+        (session.names(), session.events(0, 400))
+    }
+
+    fn count(filter: &Filter) -> usize {
+        let (names, events) = events();
+        let sieve = filter.sieve(Language::ENGLISH, names);
+        events.iter().filter(|event| sieve.admits(event)).count()
+    }
+
+    #[test]
+    fn every_event_has_one_kind_and_the_kinds_add_up() {
+        let all = count(&Filter { details: true, ..Filter::default() });
+        let of_kind =
+            |kind| count(&Filter { kind: Some(kind), details: true, ..Filter::default() });
+        assert_eq!(Kind::ALL.into_iter().map(of_kind).sum::<usize>(), all);
+        assert!(count(&Filter::default()) < all, "details are left out unless they are asked for");
+    }
+
+    #[test]
+    fn text_is_found_in_sentences_in_names_and_in_fields() {
+        let text = |text: &str| Filter { text: text.to_owned(), ..Filter::default() };
+        assert!(count(&text("becomes the LEADER")) > 0);
+        assert!(count(&text("n4>n1#1")) > 0, "by the name of a message");
+        assert!(count(&text("prevlogindex 0")) > 0, "by a field");
+        assert_eq!(count(&text("no such words")), 0);
+    }
+
+    #[test]
+    fn filters_of_a_node_and_a_text_both_hold() {
+        let filter =
+            Filter { node: Some(NodeId(1)), text: "receives".to_owned(), ..Filter::default() };
+        let (names, events) = events();
+        let sieve = filter.sieve(Language::ENGLISH, names);
+        assert!(events.iter().filter(|event| sieve.admits(event)).all(|event| event.node.0 == 1));
+        assert!(count(&filter) > 0);
+    }
+
+    #[test]
+    fn an_expression_finds_either_and_one_that_is_wrong_leaves_nothing_out() {
+        let text = |text: &str| Filter { text: text.to_owned(), ..Filter::default() };
+        let (votes, leaders) = (count(&text("votes for")), count(&text("becomes the leader")));
+        assert!(votes > 0 && leaders > 0);
+        assert_eq!(count(&text("votes for|becomes the leader")), votes + leaders);
+        assert_eq!(count(&text("votes for|(becomes")), count(&Filter::default()));
+    }
+
+    #[test]
+    fn what_was_found_is_marked_where_it_stands() {
+        let (names, events) = events();
+        let lines = |text: &str| -> Vec<(String, Option<String>)> {
+            let filter = Filter { text: text.to_owned(), ..Filter::default() };
+            let sieve = filter.sieve(Language::ENGLISH, names);
+            events.iter().filter(|event| sieve.admits(event)).map(|one| sieve.line(one)).collect()
+        };
+        let sentences = lines("^n[0-9] becomes the leader");
+        assert!(sentences.iter().all(|(line, more)| line.starts_with('\u{2}') && more.is_none()));
+        let fields = lines("prevLogIndex [1-9]");
+        assert!(!sentences.is_empty() && !fields.is_empty());
+        for (sentence, fields) in fields {
+            assert!(!sentence.contains('\u{2}'), "{sentence}");
+            assert!(fields.is_some_and(|fields| fields.contains("\u{2}prevLogIndex ")));
+        }
+    }
+
+    #[test]
+    fn the_cache_lab_has_no_events_and_no_breakpoints_of_raft() {
+        let mut session = Story::Cache(CacheStory::OwnerCrash).scenario().open();
+        session.go(Goal::Steps(400));
+        let (names, events) = (session.names(), session.events(0, 400));
+        assert!(events.len() > 400 && events.iter().all(|event| Kind::of(event).is_of(Lab::Cache)));
+        let offered = |lab, landmark| breakpoints(lab, names).contains(&landmark);
+        assert!(offered(Lab::Raft, Landmark::Leader) && !offered(Lab::Cache, Landmark::Leader));
+        let roles = Landmark::RoleChange(Some(NodeId(0)));
+        assert!(offered(Lab::Raft, roles) && !offered(Lab::Cache, roles));
+        assert!(offered(Lab::Cache, Landmark::Fault));
+    }
+}

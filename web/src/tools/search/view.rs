@@ -1,0 +1,110 @@
+//! The step buttons, which go to the next commit, say, and the breakpoints.
+
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::check::{Check, Kind};
+use yew::prelude::*;
+
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::tools::search::compose;
+use crate::tools::search::events::{chosen, option, toggle};
+use crate::tools::search::target::{breakpoints, failure_of};
+use crate::tools::search::words::SearchWord;
+use crate::tools::search::{Action, Search, Target};
+
+/// Back and on to the nearest of something.
+pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
+    let name = page.language.target(target);
+    let button = |word, picture, backwards| {
+        let label = page.language.with_label(&page.language.search(word), &name);
+        html! {
+            <button
+                class="icon-button"
+                aria-label={label.clone()}
+                title={label}
+                onclick={page.on::<MouseEvent>(Action::Step { backwards })}
+            >
+                { icon(picture) }
+            </button>
+        }
+    };
+    let item = |(place, other): (usize, Target)| {
+        option(&place.to_string(), page.language.target(other), other == target)
+    };
+    let lab = run.session.config().lab();
+    let is_here = |(_, other): &(usize, Target)| other.is_of(lab);
+    let onchange = chosen(page, |value| {
+        let target = value.parse::<usize>().ok().and_then(|place| Target::all().nth(place));
+        target.map(Action::Target)
+    });
+    let label = page.language.search(SearchWord::StepTo);
+    html! {
+        <div class="step-to">
+            <span>{ label }</span>
+            { button(SearchWord::Previous, paths::BACK_TO, true) }
+            <select class="field" aria-label={label} {onchange}>
+                { for Target::all().enumerate().filter(is_here).map(item) }
+            </select>
+            { button(SearchWord::Next, paths::FORWARD_TO, false) }
+        </div>
+    }
+}
+
+/// Stops playing when a check fails.
+pub(crate) fn stop_when_fails(search: &Search, page: &Page<Action>, check: Check) -> Html {
+    if check.kind() == Kind::Sometimes {
+        return Html::default();
+    }
+    let condition = Condition::from(failure_of(check));
+    let pressed = search.breakpoints.contains(&condition);
+    let text = page.language.search(SearchWord::StopWhenFails);
+    toggle(page, text, pressed, Action::Breakpoint(condition))
+}
+
+/// What playing stops at.
+pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
+    let (lab, names) = (run.session.config().lab(), run.session.names());
+    let set = &search.breakpoints;
+    let item = |condition: &Condition| {
+        let text = page.language.condition(lab, names, condition);
+        let remove = Action::Breakpoint(condition.clone());
+        let label = page.language.with_label(&page.language.search(SearchWord::Remove), &text);
+        html! {
+            <li key={text.clone()}>
+                <span>{ text }</span>
+                <button
+                    class="icon-button"
+                    aria-label={label}
+                    onclick={page.on::<MouseEvent>(remove)}
+                >
+                    { icon(paths::CLOSE) }
+                </button>
+            </li>
+        }
+    };
+    let mut offered = breakpoints(lab, names);
+    offered.retain(|landmark| !set.contains(&Condition::from(*landmark)));
+    let options = (0..).zip(&offered).map(|(place, landmark): (usize, _)| {
+        option(&place.to_string(), page.language.landmark(names, *landmark), false)
+    });
+    let add = page.language.search(SearchWord::AddBreakpoint);
+    let options: Vec<Html> =
+        std::iter::once(option("", add.to_owned(), true)).chain(options).collect();
+    let onchange = chosen(page, move |value| {
+        let place = value.parse::<usize>().ok();
+        let landmark = place.and_then(|place| offered.get(place).copied());
+        landmark.map(|landmark| Action::Breakpoint(landmark.into()))
+    });
+    html! {
+        <div class="breakpoints">
+            <h3 class="section">{ page.language.search(SearchWord::Breakpoints) }</h3>
+            <p class="nothing">{ page.language.search(SearchWord::BreakpointsIntro) }</p>
+            <ul>{ for set.iter().map(item) }</ul>
+            <select key={set.len()} class="field" aria-label={add} {onchange}>
+                { for options }
+            </select>
+            { compose::form(search, run, page) }
+        </div>
+    }
+}

@@ -1,0 +1,393 @@
+//! Words for what a person looks for: steps to something, breakpoints, filters, reasons.
+
+use lockstep_core::analysis::causality::Counts;
+use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::analysis::silence::{Awaited, Hindrance, Obstacle, Silence};
+use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::words::number::grouped;
+use crate::shared::words::{Language, append_sentence, plural, say, tr, words};
+use crate::tools::search::{Finding, Kind, Target};
+
+/// A fixed text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchWord {
+    /// Names the choice of what to step to.
+    StepTo,
+    /// Back to it.
+    Previous,
+    /// On to it.
+    Next,
+    /// The breakpoints.
+    Breakpoints,
+    /// What they do.
+    BreakpointsIntro,
+    /// Sets one.
+    AddBreakpoint,
+    /// Opens the form for any other condition.
+    OtherCondition,
+    /// The form.
+    Condition,
+    /// What the condition is about.
+    What,
+    /// Everything that can be so.
+    IsSo,
+    /// Everything that can happen.
+    Happens,
+    /// Whom or what it concerns.
+    About,
+    /// How the answer stands to the one that is named.
+    Relation,
+    /// The answer that is named.
+    Answer,
+    /// For how long it has to be so.
+    ForLong,
+    /// Which time it has to be.
+    Times,
+    /// Sets a breakpoint.
+    StopThere,
+    /// Takes one away.
+    Remove,
+    /// A breakpoint of a check.
+    StopWhenFails,
+    /// Every node.
+    AllNodes,
+    /// Every kind of event.
+    AllKinds,
+    /// A node.
+    Node,
+    /// A kind of event.
+    Kind,
+    /// A text to look for.
+    Find,
+    /// What such a text may be.
+    FindLike,
+    /// Messages that leave and writes that begin, too.
+    Details,
+    /// The list keeps to the cursor.
+    Follow,
+    /// What came before.
+    Earlier,
+    /// What came after.
+    Later,
+    /// No event is admitted.
+    NoneListed,
+    /// Why something happened.
+    Why,
+    /// Why a server has its role.
+    WhyRole,
+    /// Where a chain is longer than is shown.
+    Longer,
+    /// Whose votes or copies were counted.
+    Majority,
+    /// What else it took.
+    Also,
+    /// The cone.
+    Cone,
+    /// The clocks.
+    Clocks,
+    /// To the event.
+    GoThere,
+    /// It is being looked for.
+    Looking,
+    /// A rule's code.
+    Code,
+    /// What the list of rules is.
+    RulesIntro,
+}
+
+impl Language {
+    /// A fixed text.
+    #[must_use]
+    pub fn search(self, word: SearchWord) -> &'static str {
+        match word {
+            SearchWord::StepTo => tr!(self, "Step to"),
+            SearchWord::Previous => {
+                tr!(self, "Previous", context = "search result")
+            }
+            SearchWord::Next => tr!(self, "Next", context = "search result"),
+            SearchWord::Breakpoints => tr!(self, "Breakpoints"),
+            SearchWord::BreakpointsIntro => {
+                tr!(self, "Playback stops at each breakpoint.")
+            }
+            SearchWord::AddBreakpoint => tr!(self, "Stop at…"),
+            SearchWord::OtherCondition => tr!(self, "Other condition…"),
+            SearchWord::Condition => tr!(self, "Condition"),
+            SearchWord::What => tr!(self, "What", context = "subject of a condition"),
+            SearchWord::IsSo => tr!(self, "States", context = "kinds of conditions"),
+            SearchWord::Happens => tr!(self, "Events"),
+            SearchWord::About => {
+                tr!(self, "About", context = "whom a condition concerns")
+            }
+            SearchWord::Relation => tr!(self, "Relation"),
+            SearchWord::Answer => tr!(self, "Answer", context = "value of a query"),
+            SearchWord::ForLong => tr!(self, "lasting (ms)"),
+            SearchWord::Times => tr!(self, "occurrence no."),
+            SearchWord::StopThere => tr!(self, "Stop there"),
+            SearchWord::Remove => tr!(self, "Remove"),
+            SearchWord::StopWhenFails => {
+                tr!(self, "Stop when it fails")
+            }
+            SearchWord::AllNodes => tr!(self, "all nodes"),
+            SearchWord::AllKinds => tr!(self, "all kinds"),
+            SearchWord::Node => tr!(self, "Node"),
+            SearchWord::Kind => tr!(self, "Kind"),
+            SearchWord::Find => tr!(self, "Find text"),
+            // Translators: An example of a regular expression. Keep the "|".
+            SearchWord::FindLike => tr!(self, "this|that"),
+            SearchWord::Details => {
+                tr!(self, "details", context = "checkbox of the event list")
+            }
+            SearchWord::Follow => {
+                tr!(self, "follow", context = "keep the list at the cursor")
+            }
+            SearchWord::Earlier => tr!(self, "Earlier", context = "events"),
+            SearchWord::Later => tr!(self, "Later", context = "events"),
+            SearchWord::NoneListed => {
+                tr!(self, "No matching events so far.")
+            }
+            SearchWord::Why => tr!(self, "Why?"),
+            SearchWord::WhyRole => tr!(self, "Why this role?"),
+            SearchWord::Longer => {
+                tr!(self, "The chain of causes goes back further.")
+            }
+            SearchWord::Majority => tr!(self, "Servers counted"),
+            SearchWord::Also => tr!(self, "and", context = "further causes follow"),
+            SearchWord::Cone => tr!(self, "Cause and effect"),
+            SearchWord::Clocks => tr!(self, "Clocks", context = "logical clocks"),
+            SearchWord::GoThere => tr!(self, "Go there", context = "to an event"),
+            SearchWord::Looking => tr!(self, "Looking…"),
+            SearchWord::Code => tr!(self, "code", context = "source code"),
+            SearchWord::RulesIntro => tr!(
+                self,
+                "Raft's rules (figure 2 of the paper). Rules that just fired are highlighted. \
+                 Click one to go to its next firing.",
+            ),
+        }
+    }
+
+    /// A text that is no regular expression.
+    #[must_use]
+    pub fn wrong_expression(self, why: &str) -> String {
+        say!(self, "Invalid regular expression ({why}): showing everything.")
+    }
+
+    /// What the step buttons go to.
+    #[must_use]
+    pub fn target(self, target: Target) -> String {
+        let text = match target {
+            Target::Commit => tr!(self, "commit", context = "event to step to"),
+            Target::Leader => tr!(self, "leader elected"),
+            Target::Role => tr!(self, "role change"),
+            Target::RoleHere => tr!(self, "role change here"),
+            Target::Message => tr!(self, "message to this node"),
+            Target::Fault => tr!(self, "fault", context = "event to step to"),
+            Target::Failure => tr!(self, "check failure"),
+            Target::Own(mark) => return words(mark.lab()).mark(self, mark),
+        };
+        text.to_owned()
+    }
+
+    /// What a breakpoint is set on.
+    #[must_use]
+    pub fn landmark(self, names: Names, landmark: Landmark) -> String {
+        match landmark {
+            Landmark::Event => tr!(self, "any event").to_owned(),
+            Landmark::Leader => self.target(Target::Leader),
+            Landmark::Commit => self.target(Target::Commit),
+            Landmark::Fault => self.target(Target::Fault),
+            Landmark::RoleChange(None) => self.target(Target::Role),
+            Landmark::RoleChange(Some(node)) => {
+                let node = names.name(node);
+                say!(self, "role change of {node}")
+            }
+            Landmark::MessageTo(node) => {
+                let node = names.name(node);
+                say!(self, "message to {node}")
+            }
+            Landmark::Failure(None) => self.target(Target::Failure),
+            Landmark::Failure(Some(check)) => {
+                let check = self.check(check);
+                say!(self, "{check} fails")
+            }
+            Landmark::Rule(rule) => self.rule(rule).to_owned(),
+            Landmark::Own(mark) => words(mark.lab()).mark(self, mark),
+        }
+    }
+
+    /// A kind of event in a lab.
+    #[must_use]
+    pub fn event_kind(self, lab: Lab, kind: Kind) -> &'static str {
+        match kind {
+            Kind::Clients if !lab.has_raft() => {
+                tr!(self, "accesses and states")
+            }
+            Kind::Messages => tr!(self, "messages"),
+            Kind::Elections => tr!(self, "elections"),
+            Kind::Members => tr!(self, "membership"),
+            Kind::Entries => tr!(self, "entries"),
+            Kind::Clients => tr!(self, "clients"),
+            Kind::Timers => tr!(self, "timers"),
+            Kind::Disk => tr!(self, "disk", context = "kind of event"),
+            Kind::Choices => tr!(self, "interventions"),
+        }
+    }
+
+    /// An event in a sentence, details included.
+    #[must_use]
+    pub fn sentence(self, names: Names, event: &Event) -> String {
+        if let Some(sentence) = self.event(names, event) {
+            return sentence;
+        }
+        let node = names.name(event.node);
+        match &event.what {
+            What::Sent { id, message, .. } => {
+                let (to, what) = (names.name(id.to), self.kind_of(message));
+                // Translators: {what} is the kind of a message.
+                say!(self, "{node} sends to {to}: {what}.")
+            }
+            _ => say!(self, "{node} starts writing to disk."),
+        }
+    }
+
+    /// What a node's timer had waited for, and since when.
+    #[must_use]
+    pub fn silence(self, names: Names, node: NodeId, silence: &Silence) -> String {
+        let (node, since) = (names.name(node), self.seconds(silence.since.time_us));
+        let is_ignored = |obstacle: &Obstacle| obstacle.kind == Hindrance::Ignored;
+        match silence.awaited {
+            // Translators: Lines that begin with "because" follow this and the next texts.
+            Awaited::Leader(_) if silence.obstacles.iter().any(is_ignored) => {
+                say!(self, "{node}'s timer has not been reset since {since} s,")
+            }
+            Awaited::Leader(leader) => {
+                let leader = names.name(leader);
+                say!(self, "{node} has heard nothing from the leader, {leader}, since {since} s,")
+            }
+            Awaited::Candidate(candidate) => {
+                let candidate = names.name(candidate);
+                say!(
+                    self,
+                    "{node} voted for {candidate} at {since} s and has heard from no leader since,",
+                )
+            }
+            Awaited::Votes => {
+                say!(self, "{node} has asked for votes since {since} s and has no majority,")
+            }
+            Awaited::Nobody => {
+                say!(self, "{node} has heard from no leader since {since} s: there was none.")
+            }
+            Awaited::Sign(silent) => {
+                let silent = names.name(silent);
+                say!(self, "{node} has heard nothing from {silent} since {since} s,")
+            }
+            Awaited::Answer(server) => {
+                let server = names.name(server);
+                say!(self, "{node} has had no answer from {server} since {since} s,")
+            }
+        }
+    }
+
+    /// What kept that from coming: the end of the sentence.
+    #[must_use]
+    pub fn obstacle(self, names: Names, obstacle: &Obstacle) -> String {
+        let (from, to) = (names.name(obstacle.from), names.name(obstacle.to));
+        let count = obstacle.messages;
+        match obstacle.kind {
+            Hindrance::Crashed => {
+                say!(self, "because {from} crashed.")
+            }
+            Hindrance::Paused => {
+                say!(self, "because {from} was paused.")
+            }
+            Hindrance::Cut => say!(self, "because the link {from} → {to} is cut."),
+            Hindrance::Disconnected => {
+                say!(self, "because the connection between {from} and {to} broke.")
+            }
+            Hindrance::Lost => {
+                say!(self, "because the network lost {count} of {from}'s messages to {to}.")
+            }
+            Hindrance::LostByHand => {
+                say!(self, "because an intervention dropped {count} of {from}'s messages to {to}.")
+            }
+            Hindrance::Late => say!(
+                self,
+                "because {from}'s messages to {to} were still in flight ({count} in all).",
+            ),
+            Hindrance::Held => say!(
+                self,
+                "because an intervention held back {count} of {from}'s messages to {to}.",
+            ),
+            Hindrance::Unread => {
+                say!(self, "because {to} itself was paused and has not read {from}'s messages.")
+            }
+            Hindrance::Ignored => say!(self, "because it ignored {count} of {from}'s heartbeats."),
+            Hindrance::SteppedDown => {
+                say!(self, "because {from} is no longer the leader.")
+            }
+            Hindrance::NotElected => {
+                say!(self, "because {from} was not elected.")
+            }
+            Hindrance::Refused => {
+                say!(self, "because {from} refused its vote.")
+            }
+            Hindrance::Clock => {
+                say!(self, "because {from}'s clock was changed.")
+            }
+            Hindrance::Silent => {
+                say!(self, "because {from} sent it nothing.")
+            }
+        }
+    }
+
+    /// What a search or a breakpoint has to say.
+    #[must_use]
+    pub fn search_result(self, lab: Lab, names: Names, finding: &Finding) -> String {
+        match finding {
+            Finding::Searching { step } => {
+                let step = grouped(*step);
+                say!(self, "Searching: step {step}. Esc stops.")
+            }
+            Finding::Nothing { backwards: true } => tr!(self, "None before this.").to_owned(),
+            Finding::Nothing { backwards: false } => {
+                tr!(self, "None found in the range searched.").to_owned()
+            }
+            Finding::Found(event) => {
+                let (time, sentence) = (self.seconds(event.time_us), self.sentence(names, event));
+                say!(self, "{time} s: {sentence}")
+            }
+            Finding::Reached(condition) => {
+                let condition = self.condition(lab, names, condition);
+                // Translators: {condition} is a clause such as "n3 leads".
+                say!(self, "Here {condition}.")
+            }
+            Finding::Stopped(condition, event) => {
+                let condition = self.condition(lab, names, condition);
+                let mut text = say!(self, "Stopped: {condition}.");
+                if let Some(event) = event {
+                    append_sentence(&mut text, &self.sentence(names, event));
+                }
+                text
+            }
+        }
+    }
+
+    /// What a cone comes to.
+    #[must_use]
+    pub fn counts(self, counts: Counts) -> String {
+        let Counts { past, future, concurrent } = counts;
+        let past = plural!(
+            self,
+            past,
+            "{past} happened before this one",
+            "{past} happened before this one"
+        );
+        let future =
+            plural!(self, future, "{future} causally follows it", "{future} causally follow it");
+        let concurrent =
+            plural!(self, concurrent, "{concurrent} is concurrent", "{concurrent} are concurrent");
+        // Translators: Each placeholder is a clause that counts events, such as "3 are concurrent".
+        say!(self, "Of the events shown, {past}, {future}, and {concurrent}.")
+    }
+}

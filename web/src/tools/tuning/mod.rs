@@ -1,0 +1,122 @@
+//! "Find better settings": a dialog that searches for Raft's timeouts in the scenario that is open.
+//!
+//! The search ([`lockstep_core::tuning`]) runs in a web worker of its own, so it goes on while the
+//! dialog is closed and holds up no file. Its results stay until another scenario is searched.
+
+#[cfg(test)]
+mod tests;
+pub(crate) mod update;
+pub(crate) mod view;
+pub(crate) mod words;
+
+use lockstep_core::scenario::Scenario;
+use lockstep_core::tuning::{Example, Point, Report, Setting};
+
+use crate::shared::worker::Errand;
+use crate::shared::worker::tuning::Finding;
+
+/// The offered limits on heartbeat traffic, as multiples of the present traffic.
+const TRAFFIC: [u64; 4] = [1, 2, 4, 10];
+/// The limit of a first search. It equals the default of the command line.
+const DEFAULT_TRAFFIC: u64 = 2;
+
+/// A search and its results.
+#[derive(Debug)]
+pub struct Tuning {
+    /// The link of the scenario that is searched.
+    link: String,
+    /// The [identity](update::identity) of that scenario's run.
+    identity: String,
+    /// The identity of the point's run that was opened last; empty if there is none.
+    visited: String,
+    /// The limit on heartbeat traffic, one of [`TRAFFIC`].
+    traffic: u64,
+    status: Status,
+    /// The web worker's latest finding.
+    finding: Option<Finding>,
+    /// The index of the point that the user has selected.
+    selected: Option<usize>,
+    /// Whether the table lists every setting.
+    shows_all: bool,
+}
+
+/// The state of the web worker's search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Status {
+    Running,
+    Stopped,
+    Done,
+    /// The web worker could not be loaded, or has failed.
+    Lost,
+}
+
+impl Tuning {
+    fn report(&self) -> Option<&Report> {
+        self.finding.as_ref()?.as_ref().ok()
+    }
+
+    /// Returns the selected point and its index: by default the recommendation, else the
+    /// trade-off, else the setting that keeps a stalled leader, else the present setting.
+    fn selection(&self) -> Option<(usize, &Point)> {
+        let report = self.report()?;
+        let named = report.recommended().or(report.trade_off).or(report.keeps_leader);
+        let index = self.selected.or(named).unwrap_or(0);
+        Some((index, report.points.get(index)?))
+    }
+
+    /// Writes the selected setting as etcd's flags, or else as fields of a scenario file.
+    fn selected_text(&self) -> Option<String> {
+        let setting = self.selection()?.1.setting();
+        Some(self.report()?.plan.etcd_flags(setting).unwrap_or_else(|| setting.fields()))
+    }
+}
+
+/// An input to the search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Opens the dialog for the run that is shown, and searches unless there are results for it.
+    Show,
+    /// Opens the dialog with the results that it had.
+    Return,
+    /// Searches again, with this limit on heartbeat traffic.
+    Search(u64),
+    /// Stops the search and keeps its results.
+    Stop,
+    /// Takes a packed finding of the web worker.
+    Found(String),
+    /// Notes that the web worker has finished, or has failed (`false`).
+    Ended(bool),
+    /// Selects the point with this index.
+    Select(usize),
+    /// Lists every setting in the table, or only the front.
+    ToggleAll,
+    /// Opens the example run of the selected point.
+    OpenRun,
+    /// Opens the searched scenario with the selected setting.
+    Apply,
+    /// Copies the selected setting as etcd's flags, or else as fields of a scenario file.
+    Copy,
+}
+
+/// Work that the search needs from the rest of the page.
+#[derive(Debug)]
+pub(crate) enum Request {
+    /// Show the dialog.
+    Show,
+    /// Give this errand to the search's web worker, in place of any earlier one.
+    Search(Errand),
+    /// End that web worker.
+    Stop,
+    /// Open a scenario in the laboratory, and say what it is.
+    Open(Box<Scenario>, Opened),
+    /// Put a text into the clipboard.
+    Copy(String),
+}
+
+/// A run that the search has opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Opened {
+    setting: Setting,
+    /// The point's example. `None`: the run is the user's scenario with the new setting.
+    example: Option<Example>,
+}
