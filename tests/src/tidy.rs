@@ -576,44 +576,6 @@ mod tests {
     }
 
     #[test]
-    fn the_protocols_of_the_crate_import_only_what_they_stand_on() {
-        let check = |place, text| lines(&imports_between_protocols(place, text));
-        let text = "use crate::cache::home;\nuse crate::brokers::ring;\nuse lockstep_raft::log;\n";
-        assert_eq!(check("cache/node.rs", text), [2, 3]);
-        assert_eq!(check("locks/table.rs", text), [1, 2]);
-        assert_eq!(check("system/till.rs", text), [3]);
-    }
-
-    #[test]
-    fn a_protocol_imports_the_kernel_and_what_it_stands_on() {
-        let check = |place, text| lines(&protocol_imports(place, text));
-        let text = "use crate::sim::time::Moment;\nuse crate::raft::log::Log;\n";
-        assert_eq!(check("paxos/protocol/leader.rs", text), [0; 0]);
-        assert_eq!(check("commit/protocol/client.rs", text), [2]);
-        assert_eq!(check("commit/checks/mod.rs", text), [0; 0]);
-        let text =
-            "use crate::labs::paxos::protocol::synod;\nuse crate::labs::paxos::checks::Checks;\n";
-        assert_eq!(check("paxos/protocol/mod.rs", text), [2]);
-        assert_eq!(check("commit/protocol/client.rs", text), [2]);
-        assert_eq!(check("pbft/protocol/mod.rs", text), [1, 2]);
-        let text = "use super::{Bug, Timer};\nuse super::checks::Checks;\n";
-        assert_eq!(check("example/protocol.rs", text), [2]);
-        assert_eq!(check("example/protocol/server.rs", text), [0; 0]);
-    }
-
-    #[test]
-    fn folders_of_the_page_import_what_stands_below_them() {
-        let check = |place, text| lines(&page_imports_upwards(place, text));
-        assert_eq!(check("quiz/view.rs", "use crate::run::Run;\nuse crate::quiz::Quiz;\n"), [0; 0]);
-        assert_eq!(check("quiz/view.rs", "use crate::app::model::Model;\n"), [1]);
-        assert_eq!(check("run/mod.rs", "let page = crate::ui::Page;\n"), [1]);
-        assert_eq!(check("root.rs", "use crate::browser::runner::Runner;\n"), [0; 0]);
-        let tests = "use a;\n#[cfg(test)]\nmod tests {\n    use crate::app::update;\n}\n";
-        assert_eq!(check("quiz/mod.rs", tests), [0; 0], "they may use the whole page");
-        assert_eq!(check("nowhere/mod.rs", ""), [1]);
-    }
-
-    #[test]
     fn super_does_not_leave_the_module() {
         let check = |place, text| lines(&imports_upwards(place, text));
         assert_eq!(check("raft/log.rs", "use super::bug::Bug;\n"), [0; 0]);

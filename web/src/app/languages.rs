@@ -190,7 +190,7 @@ fn add_draft(model: &mut Model, answer: &str) -> Vec<Effect> {
 mod tests {
     use super::*;
     use crate::app::update::tests::page;
-    use crate::shared::words::Word;
+    use crate::shared::words::text;
     use crate::shared::worker::carry_out;
 
     fn with_indonesian() -> Model {
@@ -209,7 +209,7 @@ mod tests {
     }
 
     fn labels(model: &Model) -> [&'static str; 2] {
-        [Word::Share, Word::NewRun].map(|word| model.preferences.language.word(word))
+        [text!("Share"), text!("New run")].map(|word| model.preferences.language.translate(word))
     }
 
     #[test]

@@ -5,13 +5,7 @@ use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Notice, SAFE_LINK};
-use crate::player::timeline::words::TimelineWord;
-use crate::screens::paper::words::PaperWord;
-use crate::shared::words::{Language, Word, append_sentence, say, sentences, tr};
-use crate::tools::branches::words::BranchWord;
-use crate::tools::futures::words::FutureWord;
-use crate::tools::metrics::words::MetricWord;
-use crate::tools::quiz::QuizWord;
+use crate::shared::words::{Language, append_sentence, say, sentences, text, tr};
 
 /// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
 pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
@@ -89,7 +83,7 @@ impl Language {
                 self,
                 "Later moves that no longer find their message or timer are left out: {count}.",
             ),
-            Notice::Broken => self.quiz(QuizWord::Broken).to_owned(),
+            Notice::Broken => tr!(self, "A check fails: something is broken.").to_owned(),
             Notice::OlderRules => {
                 tr!(self, "Made with an earlier version: this run uses that version's rules.")
                     .to_owned()
@@ -101,7 +95,7 @@ impl Language {
                 let warning = say!(self, "This run opened, but has an error in {place}: {why}");
                 sentences([older.unwrap_or_default(), warning])
             }
-            Notice::Counting => self.paper(PaperWord::Counting).to_owned(),
+            Notice::Counting => tr!(self, "Playing futures for the handout's answers…").to_owned(),
             Notice::Saved(said) => self.said(*said).to_owned(),
         }
     }
@@ -109,10 +103,10 @@ impl Language {
     /// The title of a part of the list of keys.
     #[must_use]
     pub fn key_group(self, group: Group) -> &'static str {
-        self.word(match group {
-            Group::Watch => Word::KeysWatch,
-            Group::Act => Word::KeysAct,
-            Group::Page => Word::KeysPage,
+        self.translate(match group {
+            Group::Watch => text!("Watch"),
+            Group::Act => text!("Intervene"),
+            Group::Page => text!("Page"),
         })
     }
 
@@ -121,8 +115,8 @@ impl Language {
     pub fn shortcut(self, shortcut: Shortcut) -> &'static str {
         match shortcut {
             Shortcut::PlayPause => tr!(self, "Play or pause"),
-            Shortcut::StepForward => self.word(Word::StepForward),
-            Shortcut::StepBack => self.word(Word::StepBack),
+            Shortcut::StepForward => tr!(self, "One event forward"),
+            Shortcut::StepBack => tr!(self, "One event back"),
             Shortcut::JumpForward => tr!(self, "0.1 s forward"),
             Shortcut::JumpBack => tr!(self, "0.1 s back"),
             Shortcut::NextTarget => {
@@ -138,24 +132,24 @@ impl Language {
             Shortcut::Faster => tr!(self, "Faster"),
             Shortcut::Slower => tr!(self, "Slower"),
             Shortcut::NextBranch => tr!(self, "Next branch"),
-            Shortcut::ZoomIn => self.timeline(TimelineWord::ZoomIn),
-            Shortcut::ZoomOut => self.timeline(TimelineWord::ZoomOut),
-            Shortcut::Whole => self.timeline(TimelineWord::Whole),
-            Shortcut::PanBack => self.timeline(TimelineWord::PanBack),
-            Shortcut::PanForward => self.timeline(TimelineWord::PanForward),
-            Shortcut::EventBefore => self.timeline(TimelineWord::EventBefore),
-            Shortcut::EventAfter => self.timeline(TimelineWord::EventAfter),
-            Shortcut::Metrics => self.metrics(MetricWord::Metrics),
-            Shortcut::Futures => self.futures(FutureWord::Futures),
-            Shortcut::Write => self.branches(BranchWord::Write),
-            Shortcut::NextNote => self.branches(BranchWord::Next),
-            Shortcut::PreviousNote => self.branches(BranchWord::Previous),
+            Shortcut::ZoomIn => tr!(self, "Zoom in"),
+            Shortcut::ZoomOut => tr!(self, "Zoom out"),
+            Shortcut::Whole => tr!(self, "Whole run"),
+            Shortcut::PanBack => tr!(self, "Earlier on the timeline"),
+            Shortcut::PanForward => tr!(self, "Later on the timeline"),
+            Shortcut::EventBefore => tr!(self, "Previous event in this lane"),
+            Shortcut::EventAfter => tr!(self, "Next event in this lane"),
+            Shortcut::Metrics => tr!(self, "Metrics"),
+            Shortcut::Futures => tr!(self, "Futures"),
+            Shortcut::Write => tr!(self, "Write a note"),
+            Shortcut::NextNote => tr!(self, "Next note"),
+            Shortcut::PreviousNote => tr!(self, "Previous note"),
             Shortcut::PageOn => tr!(self, "Story: next"),
             Shortcut::PageBack => tr!(self, "Story: back"),
             Shortcut::Again => {
                 tr!(self, "Story: replay this step")
             }
-            Shortcut::Projector => self.word(Word::Projector),
+            Shortcut::Projector => tr!(self, "Projector mode"),
             Shortcut::SelectServer => tr!(self, "Select a server"),
             Shortcut::SelectClient => {
                 tr!(self, "Select the next client")
@@ -169,10 +163,10 @@ impl Language {
             Shortcut::Redo => tr!(self, "Redo"),
             Shortcut::Confirm => tr!(self, "Confirm the partition"),
             Shortcut::Search => tr!(self, "Search the events"),
-            Shortcut::Share => self.word(Word::ShareMoment),
-            Shortcut::Keep => self.word(Word::KeepTitle),
-            Shortcut::NewRun => self.word(Word::NewRun),
-            Shortcut::Quiz => self.quiz(QuizWord::Title),
+            Shortcut::Share => tr!(self, "Share this moment"),
+            Shortcut::Keep => tr!(self, "Save, open, export"),
+            Shortcut::NewRun => tr!(self, "New run"),
+            Shortcut::Quiz => tr!(self, "Find the planted bug"),
             Shortcut::NextTab => {
                 tr!(self, "Details, or their next tab")
             }

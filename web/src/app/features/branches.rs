@@ -1,7 +1,7 @@
 //! Branches and notes on the page: what they ask for, done.
 
 use crate::app::effect::Effect;
-use crate::app::features::author as writing;
+use crate::app::features::story_editor as writing;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{playing, say};
 use crate::screens::story_editor;

@@ -10,9 +10,8 @@ use crate::shared::run::Origin;
 use crate::shared::ui::file::read_first;
 use crate::shared::ui::form::as_set;
 use crate::shared::words::number::digest;
-use crate::shared::words::{Word, words};
+use crate::shared::words::{Text, text, tr, words};
 use crate::tools::film;
-use crate::tools::film::FilmWord;
 use crate::tools::quiz;
 
 /// What the run is about, and how the lab is set up.
@@ -21,19 +20,20 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
     let set = |field: Field| page.language.decimal(&as_set(field, config));
     let range = |low, high| format!("{} – {}", set(low), set(high));
     // Between places, the distance replaces this delay.
-    let delay = if config.places.is_empty() { Word::Delay } else { Word::LocalDelay };
+    let delay =
+        if config.places.is_empty() { text!("message delay") } else { text!("local delay") };
     let facts = [
-        (Word::ElectionTimeout, range(Field::ElectionMin, Field::ElectionMax)),
-        (Word::HeartbeatInterval, set(Field::Heartbeat)),
+        (text!("election timeout"), range(Field::ElectionMin, Field::ElectionMax)),
+        (text!("heartbeat interval"), set(Field::Heartbeat)),
         (delay, range(Field::DelayMin, Field::DelayMax)),
-        (Word::Loss, set(Field::Loss)),
-        (Word::Seed, model.run.session.seed().to_string()),
-        (Word::Digest, digest(model.run.scene.digest)),
+        (text!("messages lost"), set(Field::Loss)),
+        (text!("seed"), model.run.session.seed().to_string()),
+        (text!("digest"), digest(model.run.scene.digest)),
     ];
     // Without Raft, nobody is elected.
     let first = if config.lab().has_raft() { 0 } else { 2 };
-    let fact = |(name, value): (Word, String)| {
-        let name = page.word(name);
+    let fact = |(name, value): (Text, String)| {
+        let name = page.language.translate(name);
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     html! {
@@ -61,11 +61,11 @@ fn story(page: &Context, origin: Origin) -> Html {
                 </div>
             };
         }
-        Origin::Link => Word::FromLink,
-        Origin::File => Word::FromFile,
-        Origin::Own => Word::OwnRun,
+        Origin::Link => text!("From a link"),
+        Origin::File => text!("From a file"),
+        Origin::Own => text!("Your own run"),
     };
-    html! { <div class="story"><h3 class="question">{ page.word(word) }</h3></div> }
+    html! { <div class="story"><h3 class="question">{ page.language.translate(word) }</h3></div> }
 }
 
 /// The run as a scenario file, and the way back.
@@ -73,7 +73,7 @@ pub(crate) fn files(page: &Context) -> Html {
     html! {
         <>
             { save_file(page) }
-            { open_file(page, page.word(Word::OpenFile)) }
+            { open_file(page, tr!(page.language, "Open a file")) }
             { still(page) }
         </>
     }
@@ -83,7 +83,7 @@ pub(crate) fn files(page: &Context) -> Html {
 pub(crate) fn save_file(page: &Context) -> Html {
     html! {
         <button type="button" class="button" onclick={page.on::<MouseEvent>(Action::Save)}>
-            { page.word(Word::SaveFile) }
+            { tr!(page.language, "Save as a file") }
         </button>
     }
 }
@@ -93,7 +93,7 @@ pub(crate) fn film(page: &Context) -> Html {
     let show = Action::Film(film::Action::Show);
     html! {
         <button type="button" class="button" onclick={page.on::<MouseEvent>(show)}>
-            { page.language.film(FilmWord::Button) }
+            { tr!(page.language, "Export video…") }
         </button>
     }
 }

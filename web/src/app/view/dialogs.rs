@@ -10,7 +10,7 @@ use crate::app::view::{Context, about, lab_page, notice, paper, use_page};
 use crate::player::interventions::settings;
 use crate::screens::side_by_side;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::film;
 use crate::tools::new_run::view as new_run;
 use crate::tools::saved;
@@ -22,7 +22,11 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         Dialog::Keys => keys(page),
         Dialog::NewRun => html! {
             <Frame
-                title={if model.new_run.compares { Word::SettingsTitle } else { Word::NewRunTitle }}
+                title={if model.new_run.compares {
+                    text!("Same seed, one change")
+                } else {
+                    text!("A new run")
+                }}
                 class="wide"
             >
                 { new_run::form_of(&model.new_run, &model.run.session, &page.of(Action::NewRun)) }
@@ -34,13 +38,13 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
             let file = html! { <>{ code }{ about::still(page) }{ print }{ file }</> };
             let link = (link.as_str(), *copied);
             let content = saved::view::link(&model.saved, &page.of(Action::Saved), link, file);
-            framed(model, page, Word::ShareTitle, content)
+            framed(model, page, text!("A link to this moment"), content)
         }
         Dialog::Code(link) => html! {
-            <Frame title={Word::Code} class="wall">{ paper::wall(model, page, link) }</Frame>
+            <Frame title={text!("QR code")} class="wall">{ paper::wall(model, page, link) }</Frame>
         },
         Dialog::Settings => html! {
-            <Frame title={Word::SettingsTitle} class="wide">
+            <Frame title={text!("Same seed, one change")} class="wide">
                 { side_by_side::view::dialog(&model.run, &page.of(Action::SideBySide)) }
                 { settings::dialog(&model.run, &page.of(Action::Interventions)) }
             </Frame>
@@ -48,27 +52,27 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         Dialog::Saved => {
             let files = about::files(page);
             let content = saved::view::dialog(&model.saved, &page.of(Action::Saved), files);
-            framed(model, page, Word::KeepTitle, content)
+            framed(model, page, text!("Save, open, export"), content)
         }
         Dialog::Film => {
             let content = film::view::dialog(&model.film, &page.of(Action::Film));
-            framed(model, page, Word::FilmTitle, content)
+            framed(model, page, text!("Export a five-second video"), content)
         }
         Dialog::Still => {
             let content = film::still::dialog(&model.film.still, &page.of(Action::Still));
-            framed(model, page, Word::StillTitle, content)
+            framed(model, page, text!("Save a picture"), content)
         }
         Dialog::Tuning => {
             let own = page.of(Action::Tuning);
             html! {
-                <Frame title={Word::TuningTitle} class="tuning">
+                <Frame title={text!("Find better settings")} class="tuning">
                     { for model.tuning.as_ref().map(|it| tuning::view::dialog(it, &own)) }
                     { notice::bar(model, model.notice.as_ref(), page) }
                 </Frame>
             }
         }
         Dialog::Table => html! {
-            <Frame title={Word::TableTitle} class="wide table">
+            <Frame title={text!("Transition table")} class="wide table">
                 { lab_page(model).table(&model.shown(), &page.of(Action::from)) }
             </Frame>
         },
@@ -77,7 +81,7 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
 }
 
 /// A dialog that says itself what the page has to say.
-fn framed(model: &Model, page: &Context, title: Word, content: Html) -> Html {
+fn framed(model: &Model, page: &Context, title: Text, content: Html) -> Html {
     html! {
         <Frame {title} class="keeping">
             { content }
@@ -93,7 +97,7 @@ pub(crate) const fn speaks(model: &Model) -> bool {
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct FrameProps {
-    pub(crate) title: Word,
+    pub(crate) title: Text,
     #[prop_or_default]
     pub(crate) class: &'static str,
     pub(crate) children: Html,
@@ -119,10 +123,10 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
             onclose={page.on::<Event>(close.clone())}
         >
             <div class="dialog-head">
-                <h2 id="dialog-title">{ page.word(props.title) }</h2>
+                <h2 id="dialog-title">{ page.language.translate(props.title) }</h2>
                 <button
                     class="icon-button"
-                    aria-label={page.word(Word::Close)}
+                    aria-label={tr!(page.language, "Close")}
                     onclick={page.on::<MouseEvent>(close)}
                 >
                     { icon(paths::CLOSE) }
@@ -152,7 +156,7 @@ fn keys(page: &Context) -> Html {
         }
     };
     html! {
-        <Frame title={Word::KeysTitle} class="wide">
+        <Frame title={text!("Keys")} class="wide">
             <div class="key-groups">
                 { for [Group::Watch, Group::Act, Group::Page].into_iter().map(group) }
             </div>

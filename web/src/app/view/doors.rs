@@ -96,7 +96,6 @@ pub(crate) fn choices(page: &Context, current: Lab) -> Html {
         }
     };
     let [own, about_own] = code_editor::list::door(language);
-    let open_own = Action::Open(Open::Lab(writing::LAB));
     let onclick = page.on::<MouseEvent>(Action::Open(Open::Lab(writing::LAB)));
     html! {
         <>

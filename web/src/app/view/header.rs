@@ -11,9 +11,8 @@ use crate::screens::catalogue::{self, Shown};
 use crate::screens::exercise;
 use crate::screens::story;
 use crate::screens::story::strip;
-use crate::screens::story::words::TellWord;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::{Language, Word, plural};
+use crate::shared::words::{Language, plural, tr};
 
 /// The part of the page that is shown below the bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,8 +56,7 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     let to_stories = || Action::Page(Page::Stories);
     let to_exercises = || Action::Find(catalogue::Action::Show(Shown::Exercises));
     let to_laboratory = || Action::Story(story::Action::Tell(false));
-    let (stories, laboratory) =
-        (page.language.telling(TellWord::All), page.language.telling(TellWord::Laboratory));
+    let (stories, laboratory) = (tr!(page.language, "Stories"), tr!(page.language, "Laboratory"));
     let exercises = exercise::list::heading(page.language);
     // The menus keep their room until their chunk has loaded.
     let awaited = || {
@@ -75,7 +73,12 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
                 { logo() }
                 <div class="product">
                     <h1>{ "Lockstep" }</h1>
-                    <p>{ page.word(Word::Tagline) }</p>
+                    <p>
+                        { tr!(
+                            page.language,
+                            "A simulator of distributed systems: watch them run, make them fail.",
+                        ) }
+                    </p>
                 </div>
             } else {
                 <h1 class="brand">{ home(page) }</h1>
@@ -108,13 +111,14 @@ pub(crate) fn home(page: &Context) -> Html {
 fn share(model: &Model, page: &Context, place: Place) -> Html {
     let telling = model.story.as_ref().filter(|_| place == Place::Story && !model.author.writes());
     let asks = telling.is_some_and(|telling| strip::asks_quietly(telling, &model.run));
+    let label = tr!(page.language, "Share this moment");
     html! {
         <button
             class={classes!("primary", "share", asks.then_some("quiet"))}
-            aria-label={(place == Place::Laboratory).then(|| page.word(Word::ShareMoment))}
+            aria-label={(place == Place::Laboratory).then(|| label)}
             onclick={page.click(|| Action::Share)}
         >
-            { page.word(Word::Share) }
+            { tr!(page.language, "Share") }
         </button>
     }
 }

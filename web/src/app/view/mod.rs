@@ -44,7 +44,7 @@ use crate::labs::{LabPage, page as page_of};
 use crate::player::stage::space_time::Diagram;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::{Language, Word, words};
+use crate::shared::words::{Language, tr, words};
 
 /// What every component may need.
 pub type Context = Page<Action>;
@@ -103,7 +103,7 @@ fn opening(model: &Model, page: &Context) -> Html {
                     { notice::shown(model, page) }
                 } else {
                     <label class="progress">
-                        { page.word(Word::Loading) }
+                        { tr!(page.language, "Loading …") }
                         <progress max="4" value={stage} />
                     </label>
                 }

@@ -15,11 +15,10 @@ use crate::player::interventions::update::cut_off;
 use crate::player::interventions::view::offered;
 use crate::player::interventions::{self, Command, Tool, Verb, condition, leads};
 use crate::screens::story;
-use crate::screens::story::words::TellWord;
 use crate::shared::geometry::Form;
 use crate::shared::run::Selection;
 use crate::shared::run::embed::{Control, shows};
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, say, tr};
 use crate::tools::inspect::Tab;
 
 /// Draws the open menu beside its node, in a wide picture.
@@ -103,7 +102,8 @@ fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) ->
     for offer in offers.filter(|offer| offer.reason.is_none()) {
         if offer.command == Command::CutLink && is_up && cut_off(&model.run, node).is_ok() {
             let onclick = own.on(interventions::Action::CutOff(node));
-            entries.push(Entry::new(language.telling(TellWord::CutOff), onclick));
+            entries
+                .push(Entry::new(tr!(language, "Cut off", context = "button in a story"), onclick));
         }
         let label = offer.name.unwrap_or_else(|| language.command(offer.command));
         entries.push(Entry::of_button(label, offered(&own, offer, is_paused)));
@@ -115,7 +115,7 @@ fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) ->
         None if model.run.window.embed.is_some() => None,
         None => Some(Action::Page(Page::Tab(Tab::Inspect))),
     };
-    let label = language.telling(TellWord::LookInside);
+    let label = tr!(language, "Look inside");
     entries.extend(look.map(|action| Entry::new(label, page.on(action))));
     entries
 }

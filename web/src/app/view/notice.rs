@@ -7,14 +7,11 @@ use crate::app::model::{Model, Notice, SAFE_LINK};
 use crate::app::parts::viewer;
 use crate::app::view::{Context, about, paper};
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Word;
+use crate::shared::words::tr;
 use crate::tools::quiz;
-use crate::tools::quiz::QuizWord;
 use crate::tools::saved;
-use crate::tools::saved::SavedWord;
 use crate::tools::search;
 use crate::tools::search::Finding;
-use crate::tools::search::words::SearchWord;
 use crate::tools::tuning;
 
 /// What the page has to say. That something is missing to say it, is said here.
@@ -29,9 +26,14 @@ pub(crate) fn shown(model: &Model, page: &Context) -> Html {
     html! {
         <div class="notices" role="alert">
             <div class="notice trouble">
-                <p>{ page.word(Word::NotLoaded) }</p>
+                <p>
+                    { tr!(
+                        page.language,
+                        "Part of the page could not be loaded. Check your connection.",
+                    ) }
+                </p>
                 <button class="button" onclick={page.of(Action::Fetch).on::<MouseEvent>(part)}>
-                    { page.word(Word::TryAgain) }
+                    { tr!(page.language, "Try again") }
                 </button>
             </div>
         </div>
@@ -47,7 +49,7 @@ pub(crate) fn loading(model: &Model, page: &Context) -> Html {
 fn awaited(page: &Context) -> Html {
     html! {
         <div class="notices" role="status">
-            <p class="notice awaited">{ page.word(Word::Loading) }</p>
+            <p class="notice awaited">{ tr!(page.language, "Loading …") }</p>
         </div>
     }
 }
@@ -75,7 +77,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Saved(saved::Action::Details))}
                         >
-                            { page.language.saved(SavedWord::Details) }
+                            { tr!(page.language, "Link and embed code") }
                         </button>
                         { paper::code_button(page) }
                         <span class="narrow-only">{ paper::print_button(model, page) }</span>
@@ -86,7 +88,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Quiz(quiz::Action::Show))}
                         >
-                            { page.language.quiz(QuizWord::Name) }
+                            { tr!(page.language, "Name the bug") }
                         </button>
                     }
                     if let Notice::OlderRules | Notice::Warning { is_older: true, .. } = notice {
@@ -94,7 +96,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Open(Open::TodaysRules))}
                         >
-                            { page.word(Word::TodaysRules) }
+                            { tr!(page.language, "Use current rules") }
                         </button>
                     }
                     if let Notice::Tuning(_) = notice {
@@ -102,12 +104,12 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                     }
                     if let Some(why) = event {
                         <button class="button" onclick={page.on::<MouseEvent>(why)}>
-                            { page.language.search(SearchWord::Why) }
+                            { tr!(page.language, "Why?") }
                         </button>
                     }
                     <button
                         class="icon-button"
-                        aria-label={page.word(Word::Dismiss)}
+                        aria-label={tr!(page.language, "Dismiss")}
                         onclick={page.on::<MouseEvent>(Action::Page(Page::Dismiss))}
                     >
                         { icon(paths::CLOSE) }

@@ -10,12 +10,11 @@ use crate::app::model::{Dialog, Model, Theme};
 use crate::app::view::header::{Place, place};
 use crate::app::view::{Context, language_menu};
 use crate::screens::exercise_editor;
-use crate::screens::paper::words::PaperWord;
 use crate::screens::story_editor;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::licenses;
-use crate::shared::words::{Word, tr};
+use crate::shared::words::{text, tr};
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
@@ -47,34 +46,36 @@ fn Menu(props: &Props) -> Html {
     };
     let of_page = |class, label, picture, action| item(class, label, picture, Action::Page(action));
     let theme = match theme.other() {
-        Theme::Light => Word::ThemeLight,
-        Theme::Dark => Word::ThemeDark,
+        Theme::Light => text!("Light theme"),
+        Theme::Dark => text!("Dark theme"),
     };
     let has_run = matches!(place, Place::Story | Place::Laboratory) && !is_embedded;
     let can_project = has_run || *place == Place::Comparison;
-    let print = if *place == Place::Story { PaperWord::PrintHandout } else { PaperWord::Print };
-    let (projector, editor) = (page.word(Word::Projector), tr!(page.language, "Story editor"));
+    let print = if *place == Place::Story { text!("Print a handout") } else { text!("Print") };
+    let (projector, editor) =
+        (tr!(page.language, "Projector mode"), tr!(page.language, "Story editor"));
     let (write, key) =
         (Action::Author(story_editor::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
     let make_exercise = Action::ExerciseEditor(exercise_editor::Action::Begin);
     let make = page.language.translate(exercise_editor::words::MAKE);
     let name = tr!(page.language, "More");
+    let keys = tr!(page.language, "Keys");
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
             if *place != Place::Home {
                 <div class="narrow-only">{ language_menu::items(offers, page) }</div>
             }
-            { of_page("", page.word(theme), icon(paths::THEME), Page::OtherTheme) }
+            { of_page("", page.language.translate(theme), icon(paths::THEME), Page::OtherTheme) }
             if can_project {
                 { of_page("wide-only", projector, icon(paths::PROJECTOR), Page::ToggleProjector) }
             }
             if has_run {
-                { of_page("", page.language.paper(print), icon(paths::PRINTER), Page::Print) }
+                { of_page("", page.language.translate(print), icon(paths::PRINTER), Page::Print) }
                 { item("", editor, icon(paths::EDIT), write) }
                 if *place == Place::Laboratory {
                     { item("", make, Html::default(), make_exercise) }
                 }
-                { of_page("wide-only", page.word(Word::Keys), key, Page::Dialog(Dialog::Keys)) }
+                { of_page("wide-only", keys, key, Page::Dialog(Dialog::Keys)) }
             }
             { licenses::link(page.language) }
         </Dropdown>

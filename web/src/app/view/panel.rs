@@ -13,8 +13,8 @@ use crate::player::interventions::lie;
 use crate::shared::run::Selection;
 use crate::shared::run::history::Judged;
 use crate::shared::ui::icons::{icon_button, paths};
-use crate::shared::words::Word;
 use crate::shared::words::liars::failure_by_liars;
+use crate::shared::words::tr;
 use crate::tools::branches::{compare, figures, notes};
 use crate::tools::futures;
 use crate::tools::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
@@ -24,10 +24,10 @@ use crate::tools::search::{events, view as breakpoints};
 /// The panel's card.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let current = shown_tab(model);
-    let close = page.word(Word::ClosePanel);
-    let loading = || html! { <p class="hint">{ page.word(Word::Loading) }</p> };
+    let close = tr!(page.language, "Close details");
+    let loading = || html! { <p class="hint">{ tr!(page.language, "Loading …") }</p> };
     html! {
-        <aside class="panel" aria-label={page.word(Word::Panel)}>
+        <aside class="panel" aria-label={tr!(page.language, "Details")}>
             <div class="panel-head">
                 { tabs(page, current, &alarms(model), &model.tabs(page.language)) }
                 { icon_button(&page.of(Action::Page), close, paths::CLOSE, Page::Details(false)) }
@@ -167,7 +167,7 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static st
         }
     };
     html! {
-        <div class="tabs" role="tablist" aria-label={page.word(Word::Panel)}>
+        <div class="tabs" role="tablist" aria-label={tr!(page.language, "Details")}>
             { for shown.iter().enumerate().map(tab) }
         </div>
     }

@@ -12,11 +12,10 @@ use crate::labs::Shown;
 use crate::player::interventions::Interventions;
 use crate::screens::paper::handout::{Hands, steps};
 use crate::screens::paper::view::Head;
-use crate::screens::paper::words::PaperWord;
 use crate::screens::paper::{code, view};
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 
 /// The story that is told, as a handout; `None` if it has no steps.
 pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
@@ -46,13 +45,13 @@ pub(crate) fn wall(model: &Model, page: &Context, link: &str) -> Html {
 
 /// Shows the link of this moment as a code.
 pub(crate) fn code_button(page: &Context) -> Html {
-    button(page, page.word(Word::Code), Page::ShowCode)
+    button(page, tr!(page.language, "QR code"), Page::ShowCode)
 }
 
 /// Prints the run, or the handout of its story.
 pub(crate) fn print_button(model: &Model, page: &Context) -> Html {
-    let word = if model.story.is_some() { PaperWord::PrintHandout } else { PaperWord::Print };
-    button(page, page.language.paper(word), Page::Print)
+    let word = if model.story.is_some() { text!("Print a handout") } else { text!("Print") };
+    button(page, page.language.translate(word), Page::Print)
 }
 
 fn button(page: &Context, text: &'static str, action: Page) -> Html {

@@ -8,9 +8,8 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::view::Context;
 use crate::shared::run::Origin;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 use crate::tools::quiz;
-use crate::tools::quiz::QuizWord;
 
 /// The stories of the gallery that play in this lab. A run that is not of the gallery is listed
 /// first.
@@ -18,9 +17,9 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
     let other = match origin {
         _ if quiz => None,
         Origin::Gallery(_) => None,
-        Origin::Link => Some(Word::FromLink),
-        Origin::File => Some(Word::FromFile),
-        Origin::Own => Some(Word::OwnRun),
+        Origin::Link => Some(text!("From a link")),
+        Origin::File => Some(text!("From a file")),
+        Origin::Own => Some(text!("Your own run")),
     };
     let dispatch = page.dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -48,14 +47,16 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
     });
     html! {
         <div class="picker">
-            <select aria-label={page.word(Word::Scenario)} {onchange}>
+            <select aria-label={tr!(page.language, "Scenario")} {onchange}>
                 if let Some(other) = other {
-                    <option key="other" value="" selected=true>{ page.word(other) }</option>
+                    <option key="other" value="" selected=true>
+                        { page.language.translate(other) }
+                    </option>
                 }
                 { for sections }
                 if !lab.has_program() {
                     <option value="quiz" selected={quiz}>
-                        { page.language.quiz(QuizWord::Title) }
+                        { tr!(page.language, "Find the planted bug") }
                     </option>
                 }
             </select>

@@ -15,17 +15,14 @@ use crate::player::interventions::Command;
 use crate::player::interventions::view::{Offer, network_menu, offered};
 use crate::player::playback::view as playback;
 use crate::screens::story;
-use crate::screens::story::words::TellWord;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Origin, Reason};
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::icon;
-use crate::shared::words::{Word, tr};
+use crate::shared::words::tr;
 use crate::tools::inspect::Tab;
 use crate::tools::metrics;
-use crate::tools::quiz::QuizWord;
 use crate::tools::saved;
-use crate::tools::saved::SavedWord;
 use crate::tools::tuning;
 
 /// A window with a panel at its right.
@@ -66,7 +63,7 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
             if embed.is_some() {
                 { for acts.then(operate).flatten().map(|offer| offered(&own, offer, false)) }
                 <button class="button" onclick={open_alone()}>
-                    { page.language.saved(SavedWord::OpenAlone) }
+                    { tr!(page.language, "Open in Lockstep") }
                 </button>
             }
         </div>
@@ -104,11 +101,11 @@ fn Run(props: &RunProps) -> Html {
     let RunProps { page, lab, origin, is_quiz, is_draft, offers, bugs } = props;
     let language = page.language;
     let title = match origin {
-        _ if *is_quiz => language.quiz(QuizWord::Title).to_owned(),
+        _ if *is_quiz => tr!(language, "Find the planted bug").to_owned(),
         Origin::Gallery(story) => language.story(*story),
-        Origin::Link => page.word(Word::FromLink).to_owned(),
-        Origin::File => page.word(Word::FromFile).to_owned(),
-        Origin::Own => page.word(Word::OwnRun).to_owned(),
+        Origin::Link => tr!(page.language, "From a link").to_owned(),
+        Origin::File => tr!(page.language, "From a file").to_owned(),
+        Origin::Own => tr!(page.language, "Your own run").to_owned(),
     };
     let path = format!("{} › {title}", language.lab(*lab));
     let button = |label: &'static str, action: Action| {
@@ -116,6 +113,7 @@ fn Run(props: &RunProps) -> Html {
     };
     let save = Action::Saved(saved::Action::Show);
     let (own, tell) = (page.of(Action::Interventions), Action::Story(story::Action::Tell(true)));
+    let new_run = tr!(page.language, "New run");
     html! {
         <>
             <Dropdown
@@ -127,13 +125,13 @@ fn Run(props: &RunProps) -> Html {
                     { picker::list(page, *lab, *origin, *is_quiz) }
                 }
                 <div class="run-tools">
-                    { button(page.word(Word::NewRun), Action::Page(Page::Dialog(Dialog::NewRun))) }
+                    { button(new_run, Action::Page(Page::Dialog(Dialog::NewRun))) }
                     <>{ for offers.iter().map(|offer| offered(&own, *offer, false)) }</>
                     if !is_draft {
                         { tuning::view::way_in(&page.of(Action::Tuning), "") }
                         { about::open_file(page, tr!(language, "Open…")) }
-                        { button(language.saved(SavedWord::Button), save) }
-                        { button(language.telling(TellWord::Story), tell) }
+                        { button(tr!(language, "Save…"), save) }
+                        { button(tr!(language, "Show as a story"), tell) }
                     }
                 </div>
                 { doors::choices(page, *lab) }
@@ -181,12 +179,12 @@ fn details(is_open: bool, page: &Context) -> Html {
     html! {
         <button
             class="button details"
-            aria-label={page.word(Word::Panel)}
+            aria-label={tr!(page.language, "Details")}
             aria-expanded={is_open.to_string()}
             onclick={page.of(Action::Page).on::<MouseEvent>(Page::Details(!is_open))}
         >
             { icon(PANEL) }
-            <span class="wide-only">{ page.word(Word::Panel) }</span>
+            <span class="wide-only">{ tr!(page.language, "Details") }</span>
         </button>
     }
 }

@@ -14,13 +14,12 @@ use crate::player::interventions::{self, Tool};
 use crate::player::stage;
 use crate::player::stage::view::Additions;
 use crate::screens::story::marks::marks;
-use crate::screens::story::words::TellWord;
 use crate::shared::geometry::room::LEAST_SCALE;
 use crate::shared::run::Selection;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::table::Own;
-use crate::shared::words::Word;
 use crate::shared::words::number::tenths;
+use crate::shared::words::{text, tr};
 use crate::tools::inspect::Tab;
 use crate::tools::metrics;
 
@@ -71,7 +70,7 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
                     }
                     if is_hidden && !asks {
                         <button class="button" onclick={look_inside()}>
-                            { page.language.telling(TellWord::LookInside) }
+                            { tr!(page.language, "Look inside") }
                         </button>
                     }
                 </div>
@@ -105,7 +104,7 @@ fn room(model: &Model, page: &Context) -> Html {
     let width =
         scrolls.then(|| tenths(model.run.scene.layout.width * LEAST_SCALE / EM_PX + 0.05) + "em");
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
-    let fit = if is_whole { Word::LargerPicture } else { Word::WholePicture };
+    let fit = if is_whole { text!("Larger") } else { text!("Whole picture") };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
         <>
@@ -115,7 +114,7 @@ fn room(model: &Model, page: &Context) -> Html {
                 </div>
                 if is_cramped {
                     <button class="button fit" onclick={other}>
-                        { page.word(fit) }
+                        { page.language.translate(fit) }
                     </button>
                 }
                 // The laboratory has these in its View menu.

@@ -14,10 +14,9 @@ use crate::labs;
 use crate::screens::catalogue::Shown;
 use crate::screens::story::course::Drawn;
 use crate::screens::story::strip::Texts;
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Telling, answers, course, strip};
 use crate::shared::run::{Origin, Run};
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 
 /// The page.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
@@ -69,7 +68,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
                 { strip::strip(telling, run, &own, texts) }
                 <div class="picture">{ picture() }</div>
                 if telling.is_home {
-                    <nav class="doors" aria-label={page.word(Word::Labs)}>{ doors() }</nav>
+                    <nav class="doors" aria-label={tr!(page.language, "Labs")}>{ doors() }</nav>
                 } else {
                     { instead.foot.unwrap_or_else(|| foot(model, telling, page)) }
                     { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
@@ -110,7 +109,7 @@ pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> Str
         return title.to_owned();
     }
     let origin = telling.story.map_or(model.run.origin, Origin::Gallery);
-    let first = || language.telling(TellWord::First).to_owned();
+    let first = || tr!(language, "How does a cluster get its first leader?").to_owned();
     viewer().map_or_else(first, |viewer| viewer.question(language, origin))
 }
 

@@ -13,7 +13,7 @@ use crate::player::timeline::view::Over;
 use crate::player::timeline::{controls, moments, view as timeline};
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::ui::dropdown::Dropdown;
-use crate::shared::words::Word;
+use crate::shared::words::tr;
 use crate::tools::branches::{compare, notes, view as tree};
 use crate::tools::by_hand;
 use crate::tools::futures;
@@ -21,14 +21,13 @@ use crate::tools::inspect::Tab;
 use crate::tools::metrics::view as metrics;
 use crate::tools::moves;
 use crate::tools::search::view as search;
-use crate::tools::search::words::SearchWord;
 
 /// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let is_folded = model.timeline.is_folded(&model.run);
     let form = if is_folded { Some("folded") } else { model.branches.other().map(|_| "compares") };
     html! {
-        <section class={classes!("timeline", form)} aria-label={page.word(Word::Timeline)}>
+        <section class={classes!("timeline", form)} aria-label={tr!(page.language, "Timeline")}>
             { bar(model, page) }
             if !is_folded {
                 { unfolded(model, page) }
@@ -89,13 +88,13 @@ fn speed(model: &Model, page: &Context) -> Html {
     }
     let label = language.decimal(&run.player.speed.text());
     let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
-    let name = language.with_label(&page.word(Word::Speed), &label);
+    let name = language.with_label(&tr!(page.language, "Speed"), &label);
     html! {
         <Dropdown class="skip upwards" stays_open=true {name} {label}>
             { slider }
             { search::steps(model.search.target, run, &page.of(Action::Search)) }
             <button class="button" data-closes="" {onclick}>
-                { language.search(SearchWord::Breakpoints) }
+                { tr!(language, "Breakpoints") }
             </button>
         </Dropdown>
     }

@@ -26,8 +26,7 @@ use crate::player::stage::view::Details;
 use crate::screens::story::{self, Telling};
 use crate::screens::tour;
 use crate::shared::run::{Origin, Run};
-use crate::shared::words::{Language, Word};
-use crate::tools::futures::words::FutureWord;
+use crate::shared::words::{Language, text, tr};
 
 /// The interface through which the first chunk calls the viewer chunk.
 pub trait Viewer: Sync {
@@ -139,17 +138,17 @@ impl Viewer for WholeViewer {
     fn question(&self, language: Language, origin: Origin) -> String {
         let source = match origin {
             Origin::Gallery(story) => return language.story_question(story),
-            Origin::Link => Word::FromLink,
-            Origin::File => Word::FromFile,
-            Origin::Own => Word::OwnRun,
+            Origin::Link => text!("From a link"),
+            Origin::File => text!("From a file"),
+            Origin::Own => text!("Your own run"),
         };
-        language.word(source).to_owned()
+        language.translate(source).to_owned()
     }
 
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String {
         match answer {
             Answer::Run(query) => language.question(lab, query),
-            Answer::Decided(_) => language.futures(FutureWord::WhenDecided).to_owned(),
+            Answer::Decided(_) => tr!(language, "When was it decided?").to_owned(),
             Answer::Possible(query) => language.possible(&language.question(lab, query)),
             // Its author has found words for it.
             Answer::Written { .. } => String::new(),

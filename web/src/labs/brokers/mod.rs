@@ -20,7 +20,6 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs::brokers::form::PutForm;
-use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Layout, Room};
@@ -28,7 +27,7 @@ use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::Group;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::branches::figures::Figure;
 use crate::tools::inspect::Tab;
 
@@ -90,7 +89,7 @@ impl LabPage for BrokersPage {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        language.queue(QueueWord::Signs)
+        tr!(language, "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.")
     }
 
     fn group(&self, language: Language, group: Group) -> (&'static str, MessageKind) {
@@ -137,9 +136,9 @@ impl LabPage for BrokersPage {
     /// the words promise.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
-            Tab::Logs => language.queue(QueueWord::Messages),
-            Tab::Rules => language.queue(QueueWord::Promises),
-            Tab::Clients => language.queue(QueueWord::Figures),
+            Tab::Logs => tr!(language, "List", context = "noun"),
+            Tab::Rules => tr!(language, "Terms", context = "glossary"),
+            Tab::Clients => tr!(language, "Figures", context = "metrics"),
             _ => language.tab(tab),
         })
     }

@@ -5,7 +5,6 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::brokers::form::PutForm;
 use crate::labs::brokers::own;
-use crate::labs::brokers::words::QueueWord;
 use crate::player::interventions::{Tool, Verb};
 use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
@@ -15,9 +14,9 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let view = own(&run.scene.view);
     if let Some(consumer) = view.consumers.iter().find(|consumer| consumer.node == node) {
         return vec![if consumer.there {
-            Verb::new(language.queue(QueueWord::Leave), node, Order::Leave)
+            Verb::new(tr!(language, "Leave", context = "verb: leave the queue"), node, Order::Leave)
         } else {
-            Verb::new(language.queue(QueueWord::Join), node, Order::Join)
+            Verb::new(tr!(language, "Rejoin"), node, Order::Join)
         }];
     }
     let is_broker = node.0 < run.session.names().servers;

@@ -10,7 +10,7 @@ use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::labs::cache::words::{StageWord, cell_name};
+use crate::labs::cache::words::cell_name;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{LabWords, Language, say, tr};
 
@@ -52,11 +52,11 @@ impl LabWords for CacheWords {
             "cache_invalidations" => tr!(language, "Invalidations"),
             "cache_write_backs" => tr!(language, "Write-backs"),
             // The causes of misses.
-            "cold" => language.stage(StageWord::Cold),
-            "capacity" => language.stage(StageWord::Capacity),
-            "dropped" => language.stage(StageWord::Dropped),
-            "coherence" => language.stage(StageWord::Coherence),
-            "false_sharing" => language.stage(StageWord::FalseSharing),
+            "cold" => tr!(language, "cold", context = "cause of a cache miss"),
+            "capacity" => tr!(language, "capacity", context = "cause of a cache miss"),
+            "dropped" => tr!(language, "dropped", context = "cause of a cache miss"),
+            "coherence" => tr!(language, "coherence", context = "cause of a cache miss"),
+            "false_sharing" => tr!(language, "false sharing"),
             _ => "",
         }
     }
@@ -116,7 +116,10 @@ impl LabWords for CacheWords {
     }
 
     fn hint(&self, language: Language) -> &'static str {
-        language.stage(StageWord::Hint)
+        tr!(
+            language,
+            "Select a cache, a home or a message to inspect it. Select a line to follow it."
+        )
     }
 
     fn quiz(&self, language: Language) -> &'static str {

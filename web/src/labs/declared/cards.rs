@@ -13,7 +13,7 @@ use crate::shared::run::{self, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{message_icon, state_class, state_icon};
 use crate::shared::words::number::{tenths, whole};
-use crate::shared::words::{Language, Word, say, words};
+use crate::shared::words::{Language, say, tr, words};
 use crate::tools::inspect::view as inspect;
 
 /// The average width of a letter on a card.
@@ -166,7 +166,7 @@ pub(super) fn legend(
         html! { <li key={index}>{ icon }{ label }</li> }
     };
     html! {
-        <ul class="legend" aria-label={page.word(Word::Legend)}>
+        <ul class="legend" aria-label={tr!(page.language, "Legend")}>
             { for states.chain(kinds).chain(own).enumerate().map(item) }
         </ul>
     }

@@ -12,7 +12,7 @@ use crate::labs::{Action, Shown};
 use crate::player::interventions::{Deed, Tool, Verb, asking, numbers, selected_node};
 use crate::shared::run::{Reason, Run};
 use crate::shared::ui::Page;
-use crate::shared::words::{Language, Word, capitalised, tr, words};
+use crate::shared::words::{Language, capitalised, tr, words};
 
 /// A request as far as it has been typed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,7 +137,7 @@ pub(super) fn bar(
     let fields = html! {
         <>
             { asking::choice(tr!(language, "Node"), form.node.0, nodes, set_node) }
-            { asking::choice(page.word(Word::Operation), form.kind, kinds, set_kind) }
+            { asking::choice(tr!(page.language, "Operation"), form.kind, kinds, set_kind) }
             <span class="pair numbers">{ for pairs().enumerate().map(argument) }</span>
         </>
     };

@@ -10,11 +10,10 @@ use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::registry::OwnConfig;
 use yew::prelude::*;
 
-use crate::labs::detectors::words::DetectorWord;
 use crate::player::interventions::numbers;
 use crate::shared::table::Own;
 use crate::shared::ui::form::{Blank, Measure, Measured};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::{self, LabForm, Parts, Value};
 use crate::tools::quiz::LabQuiz;
@@ -94,11 +93,15 @@ impl LabForm for DetectorsForm {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         let is_delay = matches!(field, Field::DelayMax);
-        is_delay.then(|| language.detectors(DetectorWord::DelayEffect))
+        is_delay.then(|| tr!(
+            language,
+            "The longest message delay. A detector that waits less than this mistakes live nodes \
+             for dead ones.",
+        ))
     }
 
     fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
-        let name = language.detectors(DetectorWord::Nodes);
+        let name = tr!(language, "nodes");
         new_run
             .own::<String>()
             .map(|it| lab::number(language, name, it, COUNT))
@@ -114,15 +117,15 @@ impl LabForm for DetectorsForm {
         let set = parts.set(|new_run, text| new_run.own = Some(Own::new(text)));
         let named = Some(("nodes".to_owned(), about.clone()));
         let control = numbers::number(language, COUNT, nodes, fault, named, set);
-        let name = language.detectors(DetectorWord::Nodes);
-        let effect = language.detectors(DetectorWord::NodesEffect).to_owned();
+        let name = tr!(language, "nodes");
+        let effect = tr!(language, "Each node monitors all the others.").to_owned();
         let row = parts.described(about, name, control, (parts.fault(COUNT, fault), None), effect);
         let settings = parts.new_run.own_settings.iter();
         let is_wrong = fault.is_some() || parts.new_run.is_own_wrong();
         html! {
             <details key="detectors" open=true>
                 <summary class={is_wrong.then_some("wrong")}>
-                    { language.detectors(DetectorWord::Settings) }
+                    { tr!(language, "Nodes and detectors") }
                 </summary>
                 <div class="numbers-form">
                     { row }
@@ -134,6 +137,6 @@ impl LabForm for DetectorsForm {
     }
 
     fn bugs_title(&self, language: Language) -> &'static str {
-        language.detectors(DetectorWord::Bugs)
+        tr!(language, "Planted detector bugs")
     }
 }

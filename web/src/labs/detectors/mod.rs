@@ -23,14 +23,13 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Verb};
 use crate::shared::geometry::{LabStage, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::Group;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::branches::figures::Figure;
 use crate::tools::inspect::Tab;
 
@@ -120,9 +119,9 @@ impl LabPage for DetectorsPage {
     /// thinks what of whom, what the words promise, and what each detector costs.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
-            Tab::Logs => language.detectors(DetectorWord::Opinions),
-            Tab::Rules => language.detectors(DetectorWord::Promises),
-            Tab::Clients => language.detectors(DetectorWord::Figures),
+            Tab::Logs => tr!(language, "Opinions"),
+            Tab::Rules => tr!(language, "Terms", context = "glossary"),
+            Tab::Clients => tr!(language, "Figures", context = "metrics"),
             _ => language.tab(tab),
         })
     }

@@ -26,7 +26,7 @@ use crate::shared::table::Own;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
 use crate::shared::ui::kinds::Group;
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 use crate::tools::inspect::Tab;
 
 pub(crate) use crate::labs::generals::form::FORM;
@@ -103,7 +103,7 @@ impl LabPage for GeneralsPage {
             html! { <li key={word}>{ state_icon(state) }{ word }</li> }
         };
         html! {
-            <ul class="legend" aria-label={page.word(Word::Legend)}>
+            <ul class="legend" aria-label={tr!(page.language, "Legend")}>
                 { for [Waiting, Attacking, StayingBack, Down].map(item) }
             </ul>
         }

@@ -10,7 +10,7 @@ use crate::labs::pbft::request::chip;
 use crate::labs::pbft::situation::Situation;
 use crate::player::stage::drawn::{shortened, width};
 use crate::shared::geometry::{Area, Point};
-use crate::shared::words::{Word, say};
+use crate::shared::words::{say, text};
 
 const INSET: f64 = 7.0;
 /// The most replicas that a group of replies names. More are counted.
@@ -53,15 +53,15 @@ pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) ->
         }
         _ => {
             let status = match (client.up, client.paused) {
-                (false, _) => Word::Down,
-                (_, true) => Word::Paused,
-                _ => Word::Idle,
+                (false, _) => text!("down"),
+                (_, true) => text!("paused"),
+                _ => text!("idle"),
             };
             let title = say!(language, "client {name}");
             html! {
                 <>
                     { line("strong start", 0.0, 19.0, &title) }
-                    { line("quiet start", 0.0, 38.0, language.word(status)) }
+                    { line("quiet start", 0.0, 38.0, language.translate(status)) }
                 </>
             }
         }

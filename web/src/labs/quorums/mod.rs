@@ -31,7 +31,7 @@ use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
-use crate::shared::words::{Language, Word, say, tr};
+use crate::shared::words::{Language, say, tr};
 use crate::tools::branches::figures::Figure;
 
 /// The most letters of a value in a message's label.
@@ -184,8 +184,8 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
 fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
     let (area, name) = (card(shown, client.node), client.name);
     let title = match (client.up, client.paused) {
-        (false, _) => format!("{name} · {}", shown.language.word(Word::Down)),
-        (_, true) => format!("{name} · {}", shown.language.word(Word::Paused)),
+        (false, _) => format!("{name} · {}", tr!(shown.language, "down")),
+        (_, true) => format!("{name} · {}", tr!(shown.language, "paused")),
         _ => say!(shown.language, "client {name}"),
     };
     html! { <>{ rounded("body", area, area.height / 2.0) }{ centred("", area, &title, 13.0) }</> }

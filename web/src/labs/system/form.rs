@@ -10,11 +10,10 @@ use lockstep_core::labs::system::config::{MACHINES, Size};
 use lockstep_core::labs::system::protocol::rules::Bug;
 use yew::prelude::*;
 
-use crate::labs::system::words::SystemWord;
 use crate::player::interventions::numbers;
 use crate::shared::table::Own;
 use crate::shared::ui::form::{Blank, Fault, Measure, Measured};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::{LabForm, Parts, Value};
 use crate::tools::quiz::LabQuiz;
@@ -36,9 +35,13 @@ const fn count(low: u64, high: u64) -> Blank {
 /// What workers and shops are read as: a cache must be left for one of the other kind.
 const NODES: Blank = count(1, CACHES.high - MACHINES.low - 1);
 /// The numbers that are typed: each with its name, its label and what it does.
-const NUMBERS: [(&str, SystemWord, SystemWord); 2] = [
-    ("workers", SystemWord::Workers, SystemWord::WorkersEffect),
-    ("shops", SystemWord::Shops, SystemWord::ShopsEffect),
+const NUMBERS: [(&str, Text, Text); 2] = [
+    ("workers", text!("workers"), text!("Workers take orders from the queue and pack them.")),
+    (
+        "shops",
+        text!("shops"),
+        text!("Shops place orders. At most eight machines, workers and shops in total."),
+    ),
 ];
 /// An order that is slow enough to be caught between its sale and its message.
 const SLOW_ORDER: &str =
@@ -127,15 +130,21 @@ impl LabForm for SystemForm {
 
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         match field {
-            Field::Servers => Some(language.system(SystemWord::MachinesEffect)),
-            Field::Load => Some(language.system(SystemWord::LoadEffect)),
+            Field::Servers => Some(tr!(
+                language,
+                "Each machine runs Raft, locks, a cache, a queue and failure detectors."
+            )),
+            Field::Load => Some(tr!(
+                language,
+                "Time between a shop's automatic orders. Leave empty for manual orders only."
+            )),
             _ => None,
         }
     }
 
     fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
         let texts = new_run.own::<Typed>().into_iter().flat_map(|typed| &typed.texts);
-        let names = NUMBERS.map(|(_, name, _)| language.system(name).to_owned());
+        let names = NUMBERS.map(|(_, name, _)| language.translate(name).to_owned());
         names.into_iter().zip(texts.cloned()).collect()
     }
 
@@ -144,7 +153,7 @@ impl LabForm for SystemForm {
     }
 
     fn bugs_title(&self, language: Language) -> &'static str {
-        language.system(SystemWord::Shop)
+        tr!(language, "Shop")
     }
 }
 
@@ -189,9 +198,9 @@ fn number(parts: &Parts<'_>, typed: &Typed, place: usize) -> Html {
     );
     parts.described(
         about,
-        language.system(label),
+        language.translate(label),
         control,
         (parts.fault(NODES, fault), None),
-        language.system(effect).to_owned(),
+        language.translate(effect).to_owned(),
     )
 }

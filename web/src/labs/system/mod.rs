@@ -29,14 +29,13 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs;
-use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::branches::figures::Figure;
 use crate::tools::inspect::Tab;
 
@@ -126,7 +125,7 @@ impl LabPage for SystemPage {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        language.system(SystemWord::Signs)
+        tr!(language, "M\u{a0}modified · E\u{a0}exclusive · S\u{a0}shared · I\u{a0}invalid")
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
@@ -158,11 +157,7 @@ impl LabPage for SystemPage {
     }
 
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
-        Some(if tab == Tab::Clients {
-            language.system(SystemWord::Shop)
-        } else {
-            language.tab(tab)
-        })
+        Some(if tab == Tab::Clients { tr!(language, "Shop") } else { language.tab(tab) })
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

@@ -8,7 +8,6 @@ use lockstep_core::labs::system::lab_of_topic;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::Story;
 
-use crate::labs::system::words::SystemWord;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{LabWords, Language, tr, words};
 
@@ -93,7 +92,11 @@ impl LabWords for SystemWords {
     }
 
     fn hint(&self, language: Language) -> &'static str {
-        language.system(SystemWord::Hint)
+        tr!(
+            language,
+            "Select a machine and crash it: its card shows what each layer loses. Select a row's \
+             name to expand the row.",
+        )
     }
 
     fn lists_history(&self) -> bool {
@@ -101,7 +104,11 @@ impl LabWords for SystemWords {
     }
 
     fn quiz(&self, language: Language) -> &'static str {
-        language.system(SystemWord::Quiz)
+        tr!(
+            language,
+            "The shop has one planted bug. Sell out an item, change a price, or pause or crash \
+             the shop or the post office until a check fails. Then name the bug.",
+        )
     }
 
     fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::player::interventions::Action;
 use crate::player::interventions::view::cancel;
 use crate::shared::ui::{ENTER, Page};
-use crate::shared::words::Word;
+use crate::shared::words::tr;
 
 /// The row. `fault`: what is wrong with what stands in it.
 pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>) -> Html {
@@ -17,13 +17,13 @@ pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>
         send.emit(Action::Confirm);
     });
     html! {
-        <form class="tools asking" aria-label={page.word(Word::Operate)} {onsubmit}>
+        <form class="tools asking" aria-label={tr!(page.language, "Operation")} {onsubmit}>
             { fields }
             if let Some(fault) = fault {
                 <small class="effect wrong" role="status">{ fault }</small>
             }
             <button class="button strong" type="submit" aria-disabled={fault.is_some().to_string()}>
-                { page.word(Word::Send) }
+                { tr!(page.language, "Send") }
                 <kbd>{ ENTER }</kbd>
             </button>
             { cancel(page) }

@@ -11,7 +11,7 @@ use crate::shared::geometry::Area;
 use crate::shared::run::{self, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, Word, columns, say};
+use crate::shared::words::{Language, columns, say, tr};
 
 /// The width and the height of a cell with its gap, as in `menus.css`.
 const CELL: (f64, f64) = (96.0, 30.0);
@@ -106,7 +106,7 @@ pub(crate) fn beside(run: &Run, node: NodeId, entries: Vec<Entry>) -> Html {
 /// Draws the menu as a sheet, with the node's name and a button that closes it.
 pub(crate) fn sheet<A>(run: &Run, page: &Page<A>, node: NodeId, entries: Vec<Entry>) -> Html {
     let name = run.session.names().name(node).to_string();
-    let clear = page.word(Word::ClearSelection);
+    let clear = tr!(page.language, "Clear selection");
     let close = page.act::<MouseEvent>(run::Action::Select(None));
     html! {
         <div class="menu node-menu node-sheet" role="group" aria-label={name.clone()}>

@@ -20,7 +20,7 @@ use crate::shared::table::Own;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::{ENTER, ESCAPE, Page};
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Word, say, tr};
+use crate::shared::words::{Text, say, text, tr};
 
 /// An intervention as it is offered now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,7 +82,7 @@ fn at_hand(run: &Run, page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> 
     let offers: Vec<Offer> = of_message.chain(heal).collect();
     html! {
         if !offers.is_empty() {
-            <div class="tools" role="toolbar" aria-label={page.word(Word::Actions)}>
+            <div class="tools" role="toolbar" aria-label={tr!(page.language, "Interventions")}>
                 { for offers.iter().map(|offer| offered(page, *offer, is_held(run))) }
             </div>
         }
@@ -130,7 +130,7 @@ pub(crate) fn button(page: &Page<Action>, command: Command) -> Html {
 pub(crate) fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html {
     let Offer { command, name, reason } = offer;
     let label = name.unwrap_or_else(|| match command {
-        Command::Pause if resumes => page.word(Word::ResumeNode),
+        Command::Pause if resumes => tr!(page.language, "Resume"),
         Command::Hold if resumes => page.language.release(),
         _ => page.language.command(command),
     });
@@ -195,7 +195,7 @@ pub(crate) fn cancel(page: &Page<Action>) -> Html {
             class="button"
             onclick={page.on::<MouseEvent>(Action::Cancel)}
         >
-            { page.word(Word::Cancel) }
+            { tr!(page.language, "Cancel") }
             <kbd>{ ESCAPE }</kbd>
         </button>
     }
@@ -204,7 +204,7 @@ pub(crate) fn cancel(page: &Page<Action>) -> Html {
 /// Asks for the other end of the link that is to be cut.
 fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clogs: bool) -> Html {
     let name = names.name(from);
-    let choice = |label: Word, other: [bool; 2]| {
+    let choice = |label: Text, other: [bool; 2]| {
         let tool = Tool::Cut { from, both_ways: other[0], clogs: other[1] };
         html! {
             <button
@@ -212,7 +212,7 @@ fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clo
                 aria-pressed={(other == [both_ways, clogs]).to_string()}
                 onclick={page.on::<MouseEvent>(Action::Take(tool))}
             >
-                { page.word(label) }
+                { page.language.translate(label) }
             </button>
         }
     };
@@ -222,15 +222,15 @@ fn cut_bar(page: &Page<Action>, names: Names, from: NodeId, both_ways: bool, clo
         false => say!(page.language, "Cut {name} {arrow} … Choose the other end."),
     };
     html! {
-        <div class="tools asking" role="group" aria-label={page.word(Word::CutLink)}>
+        <div class="tools asking" role="group" aria-label={tr!(page.language, "Cut link")}>
             <p class="ask" role="status">{ ask }</p>
             <span class="pair">
-                { choice(Word::CutIt, [both_ways, false]) }
-                { choice(Word::Clog, [both_ways, true]) }
+                { choice(text!("Cut"), [both_ways, false]) }
+                { choice(text!("Slow down"), [both_ways, true]) }
             </span>
             <span class="pair">
-                { choice(Word::BothWays, [true, clogs]) }
-                { choice(Word::OneWay, [false, clogs]) }
+                { choice(text!("Both ways"), [true, clogs]) }
+                { choice(text!("One way"), [false, clogs]) }
             </span>
             if !clogs {
                 { all_links(page, from, name) }
@@ -272,7 +272,7 @@ fn node_button(page: &Page<Action>, node: NodeId, text: String) -> Html {
 /// Asks who is to lead.
 fn transfer_bar(page: &Page<Action>, names: Names, from: NodeId) -> Html {
     let others = (0..names.servers).map(NodeId).filter(|node| *node != from);
-    let text = page.word(Word::HandOver);
+    let text = tr!(page.language, "Transfer to");
     html! {
         <div class="tools asking" role="group" aria-label={text}>
             <p class="ask" role="status">{ format!("{} → {text} …", names.name(from)) }</p>
@@ -287,11 +287,15 @@ fn members_bar(page: &Page<Action>, names: Names, leader: NodeId, sets: [NodeSet
     let title = page.language.command(Command::Members);
     let server = |node: NodeId| {
         let word = match sets.map(|set| set.contains(node)) {
-            [true, _] => Word::Member,
-            [_, true] => Word::Learner,
-            _ => Word::Outside,
+            [true, _] => text!("member"),
+            [_, true] => text!("learner"),
+            _ => text!("outside"),
         };
-        node_button(page, node, page.language.with_label(&names.name(node), &page.word(word)))
+        node_button(
+            page,
+            node,
+            page.language.with_label(&names.name(node), &page.language.translate(word)),
+        )
     };
     html! {
         <div class="tools asking" role="group" aria-label={title}>
@@ -323,7 +327,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
     let ready = !side.is_empty() && !others.is_empty();
     let (side, others) = (page.language.list(&side), page.language.list(&others));
     html! {
-        <div class="tools asking" role="group" aria-label={page.word(Word::Partition)}>
+        <div class="tools asking" role="group" aria-label={tr!(page.language, "Partition")}>
             <p class="ask" role="status">
                 if ready {
                     { format!("{side} | {others}") }
@@ -339,7 +343,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
                 aria-disabled={(!ready).to_string()}
                 onclick={page.on::<MouseEvent>(Action::Confirm)}
             >
-                { page.word(Word::Split) }
+                { tr!(page.language, "Split here") }
                 <kbd>{ ENTER }</kbd>
             </button>
             { cancel(page) }
@@ -357,16 +361,17 @@ fn operation_bar(page: &Page<Action>, config: &LabConfig, form: &OperationForm) 
     });
     let has_old = form.kind == OperationKind::CompareAndSet;
     let has_value = form.kind != OperationKind::Get;
-    let value_label = if has_old { Word::NewValue } else { Word::Value };
+    let value_label = if has_old { text!("New value") } else { text!("Value") };
+    let expected = text!("Expected value");
     html! {
-        <form class="tools asking" aria-label={page.word(Word::Operate)} {onsubmit}>
+        <form class="tools asking" aria-label={tr!(page.language, "Operation")} {onsubmit}>
             <strong class="ask">{ names.name(form.client).to_string() }</strong>
             { kinds(page, config, form) }
             { for form.server.map(|server| servers(page, names, form, server)) }
-            { field(page, form, Word::Key, &form.key, |form, text| form.key = text) }
+            { field(page, form, text!("Key"), &form.key, |form, text| form.key = text) }
             <span class="field-box">
                 if has_old {
-                    { field(page, form, Word::OldValue, &form.old, |form, text| form.old = text) }
+                    { field(page, form, expected, &form.old, |form, text| form.old = text) }
                 }
             </span>
             <span class="field-box">
@@ -375,7 +380,7 @@ fn operation_bar(page: &Page<Action>, config: &LabConfig, form: &OperationForm) 
                 }
             </span>
             <button class="button strong" type="submit">
-                { page.word(Word::Send) }
+                { tr!(page.language, "Send") }
                 <kbd>{ ENTER }</kbd>
             </button>
             { cancel(page) }
@@ -407,7 +412,7 @@ fn kinds(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html 
         }
     });
     html! {
-        <select class="field" aria-label={page.word(Word::Operation)} {onchange}>
+        <select class="field" aria-label={tr!(page.language, "Operation")} {onchange}>
             { for OperationKind::ALL.iter().filter(is_offered).map(|kind| html! {
                 <option key={kind.name()} value={kind.name()} selected={*kind == form.kind}>
                     { kind.name() }
@@ -420,7 +425,7 @@ fn kinds(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html 
 fn field(
     page: &Page<Action>,
     form: &OperationForm,
-    label: Word,
+    label: Text,
     value: &str,
     set: fn(&mut OperationForm, String),
 ) -> Html {
@@ -433,7 +438,7 @@ fn field(
     });
     html! {
         <label class="labelled">
-            <span>{ page.word(label) }</span>
+            <span>{ page.language.translate(label) }</span>
             <input class="field" size="6" maxlength="24" value={value.to_owned()} {oninput} />
         </label>
     }

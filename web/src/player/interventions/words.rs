@@ -9,23 +9,23 @@ use lockstep_core::sim::process::NodeId;
 use crate::player::interventions::Command;
 use crate::player::interventions::drag::Aim;
 use crate::shared::ui::form::{Blank, Fault, Measure};
-use crate::shared::words::{Language, Word, say, tr};
+use crate::shared::words::{Language, say, text, tr};
 
 impl Language {
     /// What a button of an intervention says.
     #[must_use]
     pub fn command(self, command: Command) -> &'static str {
-        self.word(match command {
-            Command::Crash => Word::Crash,
-            Command::Restart => Word::Restart,
-            Command::Pause => Word::PauseNode,
-            Command::TimeOut => Word::TimeOut,
-            Command::CutLink => Word::CutLink,
-            Command::Partition => Word::Partition,
-            Command::Heal => Word::Heal,
-            Command::Lose => Word::Lose,
-            Command::Duplicate => Word::Duplicate,
-            Command::Operate => Word::Operate,
+        self.translate(match command {
+            Command::Crash => text!("Crash"),
+            Command::Restart => text!("Restart"),
+            Command::Pause => text!("Pause"),
+            Command::TimeOut => text!("Time out"),
+            Command::CutLink => text!("Cut link"),
+            Command::Partition => text!("Partition"),
+            Command::Heal => text!("Heal"),
+            Command::Lose => text!("Lose"),
+            Command::Duplicate => text!("Duplicate"),
+            Command::Operate => text!("Operation"),
             Command::Delay => return tr!(self, "Delay", context = "verb: a message"),
             Command::Hold => return tr!(self, "Hold", context = "verb: a message"),
             Command::Deliver => return tr!(self, "Deliver"),

@@ -9,8 +9,8 @@ use crate::shared::run::speed::Speed;
 use crate::shared::run::{Action, Play, Replay, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Word;
 use crate::shared::words::number::{digest, grouped, rest_of_seconds};
+use crate::shared::words::{text, tr};
 
 /// Draws the buttons, the time and the speed in one row.
 pub(crate) fn row<A>(run: &Run, page: &Page<A>) -> Html {
@@ -28,13 +28,13 @@ pub(crate) fn buttons<A>(run: &Run, page: &Page<A>) -> Html {
     let at_start = run.scene.moment == Moment::START;
     let playing = run.player.playing;
     let (play, picture) =
-        if playing { (Word::Pause, paths::PAUSE) } else { (Word::Play, paths::PLAY) };
+        if playing { (text!("Pause"), paths::PAUSE) } else { (text!("Play"), paths::PLAY) };
     let step = |word, picture, events: i64, disabled: bool| {
         html! {
             <button
                 class="icon-button"
-                aria-label={page.word(word)}
-                title={page.word(word)}
+                aria-label={page.language.translate(word)}
+                title={page.language.translate(word)}
                 aria-disabled={disabled.to_string()}
                 onclick={page.act::<MouseEvent>(Action::Play(Play::Step(events)))}
             >
@@ -47,16 +47,16 @@ pub(crate) fn buttons<A>(run: &Run, page: &Page<A>) -> Html {
             if shows(run.window.embed, Control::Play) {
                 <button
                     class="play"
-                    aria-label={page.word(play)}
-                    title={page.word(play)}
+                    aria-label={page.language.translate(play)}
+                    title={page.language.translate(play)}
                     onclick={page.act::<MouseEvent>(Action::Play(Play::Toggle))}
                 >
                     { icon(picture) }
                 </button>
             }
             if shows(run.window.embed, Control::Step) {
-                { step(Word::StepBack, paths::BACK, -1, at_start) }
-                { step(Word::StepForward, paths::FORWARD, 1, false) }
+                { step(text!("One event back"), paths::BACK, -1, at_start) }
+                { step(text!("One event forward"), paths::FORWARD, 1, false) }
             }
         </div>
     }
@@ -73,7 +73,7 @@ pub(crate) fn clock<A>(run: &Run, page: &Page<A>) -> Html {
                 { " s" }
             </span>
             <span class="steps">
-                { format!("{} {}", page.word(Word::Step), grouped(steps)) }
+                { format!("{} {}", tr!(page.language, "step"), grouped(steps)) }
             </span>
         </div>
     }
@@ -93,7 +93,7 @@ pub(crate) fn speed_slider<A>(run: &Run, page: &Page<A>) -> Html {
     });
     html! {
         <label class="speed">
-            <span>{ page.word(Word::Speed) }</span>
+            <span>{ tr!(page.language, "Speed") }</span>
             <input
                 type="range"
                 min="0"
@@ -112,17 +112,19 @@ pub(crate) fn replay_state<A>(run: &Run, page: &Page<A>) -> Html {
     let travelling = run.session.is_travelling() && !run.player.playing && !run.player.is_held;
     let short = |value| digest(value)[..4].to_owned();
     let (class, text) = match run.replay {
-        Replay::Underway { .. } => ("underway", page.word(Word::Replaying).to_owned()),
-        _ if travelling => ("underway", page.word(Word::Replaying).to_owned()),
+        Replay::Underway { .. } => ("underway", tr!(page.language, "Replaying…").to_owned()),
+        _ if travelling => ("underway", tr!(page.language, "Replaying…").to_owned()),
         Replay::Unclaimed => ("own", String::new()),
         Replay::Verified(value) => {
-            ("verified", format!("✓ {} #{}", page.word(Word::ReplayVerified), short(value)))
+            ("verified", format!("✓ {} #{}", tr!(page.language, "Replay verified"), short(value)))
         }
         Replay::Differs { expected, found } => {
-            let word = page.word(Word::ReplayDiffers);
+            let word = tr!(page.language, "Replay differs");
             ("differs", format!("✕ {word} #{} ≠ #{}", short(found), short(expected)))
         }
-        Replay::OtherEngine => ("differs", format!("! {}", page.word(Word::OtherEngine))),
+        Replay::OtherEngine => {
+            ("differs", format!("! {}", tr!(page.language, "Made by another engine version")))
+        }
     };
     html! { <p class={classes!("replay", class)} role="status">{ text }</p> }
 }

@@ -13,7 +13,7 @@ use crate::shared::geometry::{Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, Word, say};
+use crate::shared::words::{Language, say, text};
 
 /// What a card says below its name: the operation, and its answer or how far it has come.
 pub(crate) fn lines(
@@ -22,11 +22,11 @@ pub(crate) fn lines(
     client: &ClientView,
     told: bool,
 ) -> [String; 2] {
-    let alone = |word| [language.word(word).to_owned(), String::new()];
+    let alone = |word| [language.translate(word).to_owned(), String::new()];
     let last = match &client.last {
-        _ if !client.up => return alone(Word::Down),
-        _ if client.paused => return alone(Word::Paused),
-        None => return alone(Word::Idle),
+        _ if !client.up => return alone(text!("down")),
+        _ if client.paused => return alone(text!("paused")),
+        None => return alone(text!("idle")),
         Some(last) => last,
     };
     let answer = match (&last.outcome, stored_by(view, client).count()) {

@@ -15,7 +15,7 @@ use crate::player::stage::message::within;
 use crate::player::stage::server::{Label, label_as, standing, state};
 use crate::shared::geometry::{Area, Form, LABEL_DROP, Layout, Point};
 use crate::shared::run::Run;
-use crate::shared::words::{Language, Word, is_wide, tr};
+use crate::shared::words::{Language, is_wide, tr};
 
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
@@ -114,7 +114,7 @@ fn fitted(language: Language, layout: &Layout, server: usize, text: String) -> S
     }
     let (centre, wide) = (layout.place(server), BOLD * width(&text));
     if let Some((role, detail)) = text.split_once(" · ")
-        && role == language.word(Word::Follower)
+        && role == tr!(language, "follower")
         && layout.form == Form::Narrow
         && layout.server_count() > 5
     {

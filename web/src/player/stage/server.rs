@@ -16,7 +16,7 @@ use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{real, tenths, whole};
-use crate::shared::words::{Language, Word, columns, say, tr};
+use crate::shared::words::{Language, Text, columns, say, text, tr};
 
 /// A share of a ring, in thousandths: finer would not be seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -143,11 +143,11 @@ impl Sign {
     }
 
     /// What it means.
-    pub(crate) const fn word(self) -> Word {
+    pub(crate) const fn word(self) -> Text {
         match self {
-            Self::Snapshot => Word::Snapshot,
-            Self::Blank => Word::BlankEntry,
-            Self::Members => Word::Members,
+            Self::Snapshot => text!("snapshot"),
+            Self::Blank => text!("no-op"),
+            Self::Members => text!("members"),
         }
     }
 }
@@ -214,20 +214,21 @@ pub(crate) fn role_word(language: Language, view: &LabView, server: &ServerView)
 fn role_word_as(language: Language, server: &ServerView, standing: Standing) -> String {
     let state = state(server);
     let role = language.lane_state(state);
+    let is_outside = matches!(standing, Standing::Learner | Standing::Outside);
     let standing = match standing {
         Standing::Voter => None,
-        Standing::Joining => Some(Word::Joining),
-        Standing::Leaving => Some(Word::Leaving),
-        Standing::Learner => Some(Word::Learner),
-        Standing::Outside => Some(Word::Outside),
+        Standing::Joining => Some(text!("joining")),
+        Standing::Leaving => Some(text!("leaving")),
+        Standing::Learner => Some(text!("learner")),
+        Standing::Outside => Some(text!("outside")),
     };
     match (standing, &server.transfer) {
         (_, Some(to)) if state == LaneState::Leader => format!("{role} → {to}"),
-        // What it follows, it does not belong to.
-        (Some(word @ (Word::Learner | Word::Outside)), _) if state == LaneState::Follower => {
-            language.word(word).to_owned()
+        // A learner or an outsider is no member, so "follower" would mislead.
+        (Some(word), _) if is_outside && state == LaneState::Follower => {
+            language.translate(word).to_owned()
         }
-        (Some(word), _) => format!("{role} · {}", language.word(word)),
+        (Some(word), _) => format!("{role} · {}", language.translate(word)),
         _ if !server.reads.is_empty() => {
             format!("{role} · {}", language.waiting_reads(server.reads.len()))
         }
@@ -364,7 +365,7 @@ pub(crate) fn ServerMark(props: &Props) -> Html {
             <circle class="halo" r={tenths(radius + RING_GAP + 6.0)} />
             <circle class="disc" r={tenths(*radius)} />
             { ring(*radius, props.ring) }
-            { face(props, page.word(Word::Term)) }
+            { face(props, tr!(page.language, "term")) }
             <>{ for (0..).zip(word.split('\n')).map(role) }</>
             <g aria-hidden="true">{ for saving }</g>
             <Strip
@@ -381,7 +382,7 @@ pub(crate) fn ServerMark(props: &Props) -> Html {
 /// What can be read of a server, in the same order: who speaks to the page can say what they see.
 /// (The spaces around its texts keep their words apart; they are not drawn.)
 fn label(props: &Props) -> String {
-    let term = format!("{} {}", props.page.word(Word::Term), props.term);
+    let term = format!("{} {}", tr!(props.page.language, "term"), props.term);
     // A term that is not written comes last.
     let mut label = match props.shows_term {
         true => format!("{} {term} {}", props.name, props.word),

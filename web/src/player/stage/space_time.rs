@@ -16,8 +16,8 @@ use crate::player::stage::message::translate;
 use crate::shared::geometry::{Form, Point};
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
 use crate::shared::words::number::{fraction, real, tenths};
+use crate::shared::words::tr;
 
 /// The names of the events. A run with more events has no diagram.
 const LETTERS: [&str; 12] = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l"];
@@ -65,7 +65,7 @@ impl<'a> Diagram<'a> {
                 class={classes!("stage", "space-time", form)}
                 viewBox={view_box}
                 role="group"
-                aria-label={page.word(Word::Stage)}
+                aria-label={tr!(page.language, "Stage")}
             >
                 <g>{ for nodes.map(|(node, name)| self.node(node, name, page)) }</g>
                 <g>{ for past().filter_map(|(index, tick)| self.delivery(index, tick)) }</g>

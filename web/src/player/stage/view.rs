@@ -21,8 +21,8 @@ use crate::player::stage::{client, crowd, server};
 use crate::shared::geometry::{Form, Lane, Layout, Point, flight};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
 use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::tr;
 
 /// The most message labels on a map or in a narrow picture. More would cover the nodes, so all
 /// messages are then drawn as plain shapes.
@@ -106,7 +106,7 @@ pub(crate) fn drawing(
     let long = (layout.height > 1.5 * layout.width).then_some("long");
     let class = classes!("stage", form, asks.then_some("asks"), long);
     let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
-    let label = page.word(Word::Stage);
+    let label = tr!(page.language, "Stage");
     let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());

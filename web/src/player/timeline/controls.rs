@@ -4,14 +4,14 @@ use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
 use crate::player::timeline::hit::Hit;
-use crate::player::timeline::words::TimelineWord;
+use crate::player::timeline::words::TOO_DENSE;
 use crate::player::timeline::{Action, Filter, Timeline};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::{icon, icon_button, message_icon, paths};
 use crate::shared::ui::kinds::Group;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text, tr};
 
 /// A group of messages that can be shown and hidden: what a lab calls it, and the kind whose shape
 /// stands for it.
@@ -19,7 +19,7 @@ pub(crate) type Named = (Group, &'static str, MessageKind);
 
 /// Draws the arrow that unfolds the timeline, or folds it.
 pub(crate) fn arrow(is_folded: bool, page: &Page<Action>) -> Html {
-    let label = page.language.timeline(TimelineWord::Unfold);
+    let label = tr!(page.language, "Lanes and branches");
     html! {
         <button
             class="icon-button unfold"
@@ -36,12 +36,12 @@ pub(crate) fn arrow(is_folded: bool, page: &Page<Action>) -> Html {
 /// Draws the row above the unfolded lanes.
 pub(crate) fn row(timeline: &Timeline, run: &Run, page: &Page<Action>, groups: Vec<Named>) -> Html {
     html! {
-        <div class="lens" role="group" aria-label={page.language.timeline(TimelineWord::Row)}>
+        <div class="lens" role="group" aria-label={tr!(page.language, "What the timeline shows")}>
             <View page={page.clone()} filter={timeline.filter} {groups} />
             <p class="picked" role="status">{ pointed_at(timeline, run, page.language) }</p>
             if timeline.window.is_some() {
                 <button class="chip" onclick={page.on::<MouseEvent>(Action::Whole)}>
-                    { page.language.timeline(TimelineWord::Whole) }
+                    { tr!(page.language, "Whole run") }
                 </button>
             }
         </div>
@@ -67,14 +67,14 @@ fn View(props: &ViewProps) -> Html {
     let key = |(_, word, kind): &Named| {
         html! { <li key={*word}>{ message_icon(*kind, 1) }{ *word }</li> }
     };
-    let label = language.timeline(TimelineWord::View);
-    let all = language.timeline(TimelineWord::Messages);
+    let label = tr!(language, "Zoom and filter");
+    let all = tr!(language, "Messages");
     html! {
         <>
             <Dropdown class="view upwards" stays_open=true {label}>
                 <div class="zoom">
-                    { zoom(page, TimelineWord::ZoomOut, paths::MINUS, 2.0) }
-                    { zoom(page, TimelineWord::ZoomIn, paths::PLUS, 0.5) }
+                    { zoom(page, text!("Zoom out"), paths::MINUS, 2.0) }
+                    { zoom(page, text!("Zoom in"), paths::PLUS, 0.5) }
                 </div>
                 <div>{ switch(page, filter.messages, Action::Messages, Html::default(), all) }</div>
                 <div class="groups">{ for groups.iter().map(group) }</div>
@@ -101,8 +101,8 @@ fn switch(page: &Page<Action>, on: bool, action: Action, mark: Html, word: &'sta
 }
 
 /// A button that makes the window `by` times as long.
-fn zoom(page: &Page<Action>, word: TimelineWord, path: &'static str, by: f64) -> Html {
-    icon_button(page, page.language.timeline(word), path, Action::Zoom(by, None))
+fn zoom(page: &Page<Action>, word: Text, path: &'static str, by: f64) -> Html {
+    icon_button(page, page.language.translate(word), path, Action::Zoom(by, None))
 }
 
 /// What is pointed at, else what is selected, in words.
@@ -129,7 +129,7 @@ fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
         return language.arrow(&run.session, arrow);
     }
     if timeline.reading.timeline_data().is_none() && timeline.filter.messages {
-        return language.timeline(TimelineWord::Dense).to_owned();
+        return language.translate(TOO_DENSE).to_owned();
     }
     String::new()
 }

@@ -17,14 +17,13 @@ use crate::player::timeline::ruler::{
 use crate::player::timeline::strokes::Stroke;
 use crate::player::timeline::tiles::{Shared, Tile};
 use crate::player::timeline::update::TALLER;
-use crate::player::timeline::words::TimelineWord;
 use crate::player::timeline::{Action, Frame, Input, Kept, Timeline, Touch, picture};
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::scale::{ems, text_scale, view_box};
 use crate::shared::words::number::{fraction, tenths, whole};
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 
 /// The element on which the lanes are drawn.
 pub(crate) const SURFACE: &str = ".scrubber";
@@ -67,7 +66,7 @@ pub(crate) fn handle(page: &Page<Action>, frame: &Frame) -> Html {
             role="separator"
             tabindex="0"
             aria-orientation="horizontal"
-            aria-label={page.language.timeline(TimelineWord::Taller)}
+            aria-label={tr!(page.language, "Height of the timeline")}
             aria-valuenow={frame.bottom().to_string()}
             onkeydown={move |event| _ = by_key.emit(event)}
             onpointerdown={grip}
@@ -105,7 +104,7 @@ pub(crate) fn line(
                 class={classes!("scrubber", timeline.pointed.map(|_| "pointing"))}
                 role="slider"
                 tabindex="0"
-                aria-label={page.word(Word::Moment)}
+                aria-label={tr!(page.language, "Moment")}
                 aria-valuemin="0"
                 aria-valuemax={(horizon_us / 1_000).to_string()}
                 aria-valuenow={(now_us / 1_000).to_string()}
@@ -428,7 +427,7 @@ fn Marks(props: &MarksProps) -> Html {
             }
             MarkKind::Choices { count, .. } => (format!("×{count}"), format!("×{count}")),
             MarkKind::Failure => {
-                (language.word(Word::Fails).to_owned(), language.word(Word::Fails).to_owned())
+                (tr!(language, "fails").to_owned(), tr!(language, "fails").to_owned())
             }
         };
         let class = match &mark.kind {

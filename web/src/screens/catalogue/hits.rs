@@ -17,9 +17,8 @@ use crate::screens::catalogue::links;
 use crate::screens::catalogue::query::{Query, Words, items, searched, versions};
 use crate::screens::catalogue::register::{ABSENT, SHELVES, is_named_by_general_term};
 use crate::screens::catalogue::shelves::Group;
-use crate::screens::catalogue::words::FindWord;
 use crate::shared::run::stories;
-use crate::shared::words::{Language, Text, text};
+use crate::shared::words::{Language, Text, text, tr};
 
 /// How many questions are offered where a search finds none.
 const MAX_NEAREST: usize = 4;
@@ -200,7 +199,7 @@ impl Hits {
             }
             return hits;
         }
-        if is_called(&|language| language.find(FindWord::All)) {
+        if is_called(&|language| tr!(language, "All stories")) {
             return Self::all();
         }
         let index = Index::of(language);

@@ -6,7 +6,7 @@ use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::Hits;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::register::WEEKS;
-use crate::screens::catalogue::{Action, BODY, Find, Request, Shown, catalogue, links};
+use crate::screens::catalogue::{Action, BODY, Find, Request, Shown, links, shelves};
 use crate::screens::exercise::list;
 use crate::shared::words::Language;
 

@@ -5,121 +5,10 @@ use lockstep_core::lab::Lab;
 use crate::screens::catalogue::progress::Score;
 use crate::screens::catalogue::register::INCIDENTS;
 use crate::screens::catalogue::shelves::Group;
-use crate::screens::paper::words::PaperWord;
 use crate::shared::words::{Language, Text, plural, say, sentences, tr};
 use crate::tools::saved::link::is_local;
 
-/// A fixed text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum FindWord {
-    /// The label of the search field.
-    Ask,
-    /// What stands in it while it is empty.
-    Examples,
-    /// A button that empties it.
-    Clear,
-    /// The search that lists every story.
-    All,
-    /// The name of the catalogue's index.
-    Contents,
-    /// The heading of the code lab's challenges.
-    Challenges,
-    /// Below the heading of the comparisons.
-    Compared,
-    /// A link to the view of logs.
-    Logs,
-    /// Above the stories that are nearest to an absent subject.
-    Nearest,
-    /// A link to the course.
-    ForCourse,
-    /// Beside the heading of incidents.
-    Reports,
-    /// A button: the story is told.
-    Play,
-    /// A button: its link is copied.
-    CopyLink,
-    /// A button: the course is copied.
-    CopyLinks,
-    /// A button: the page is printed.
-    Print,
-    /// A button: the story is printed.
-    PrintHandout,
-    /// The name of the pane that shows the chosen hit.
-    Preview,
-    /// Before other searches.
-    TryInstead,
-    /// A link to the catalogue, where nothing was found.
-    Browse,
-    /// The heading of the course.
-    Course,
-    /// Above the course.
-    WeekIsList,
-    /// The heading of a column.
-    Week,
-    /// The same.
-    Topic,
-    /// The same.
-    Questions,
-    /// Below the course.
-    Books,
-    /// A button: the editor opens on an empty run.
-    Write,
-    /// Before the reader's progress, once every part of the tour was seen.
-    TourFinished,
-    /// A button: the reader's progress is forgotten.
-    Forget,
-}
-
 impl Language {
-    pub(super) fn find(self, word: FindWord) -> &'static str {
-        match word {
-            FindWord::Ask => tr!(self, "What do you want to see?"),
-            FindWord::Examples => {
-                // Translators: Each example must find a story in your language.
-                tr!(self, "Search: deadlock, twice, split brain …")
-            }
-            FindWord::Clear => tr!(self, "Clear the search"),
-            FindWord::All => tr!(self, "All stories"),
-            FindWord::Contents => {
-                tr!(self, "Contents", context = "table of contents")
-            }
-            FindWord::Challenges => tr!(self, "Challenges"),
-            FindWord::Compared => tr!(self, "The same faults under Raft, Multi-Paxos and PBFT"),
-            FindWord::Logs => tr!(self, "Open your own logs"),
-            FindWord::Nearest => tr!(self, "Nearest in Lockstep"),
-            FindWord::ForCourse => tr!(self, "For a course"),
-            FindWord::Reports => {
-                tr!(self, "Simulated from public reports, with what would have helped")
-            }
-            FindWord::Play => tr!(self, "Play", context = "start a story"),
-            FindWord::CopyLink => tr!(self, "Copy link"),
-            FindWord::CopyLinks => tr!(self, "Copy all links"),
-            FindWord::Print => self.paper(PaperWord::Print),
-            FindWord::PrintHandout => self.paper(PaperWord::PrintHandout),
-            FindWord::Preview => tr!(self, "Preview"),
-            FindWord::TryInstead => tr!(self, "Try instead:"),
-            FindWord::Browse => tr!(self, "Browse all stories"),
-            FindWord::Course => {
-                tr!(self, "A course in distributed systems")
-            }
-            FindWord::Write => tr!(self, "New story"),
-            FindWord::TourFinished => {
-                tr!(self, "✓ You have finished the tour.")
-            }
-            FindWord::Forget => tr!(self, "Clear my progress"),
-            FindWord::WeekIsList => tr!(
-                self,
-                "Each week is a list to start from. Change it as you like, and hand out one link.",
-            ),
-            FindWord::Week => tr!(self, "Week", context = "of a course"),
-            FindWord::Topic => tr!(self, "Topic"),
-            FindWord::Questions => tr!(self, "Stories"),
-            FindWord::Books => {
-                tr!(self, "The numbers are each week's chapters and sections in these books:")
-            }
-        }
-    }
-
     /// The name of a group: the search that lists it.
     pub(super) fn group(self, group: Group) -> String {
         match group {
@@ -223,7 +112,7 @@ impl Language {
     pub(super) fn tour_result(self, score: Score, parts: usize) -> String {
         let seen = score.seen;
         let result = if seen == parts {
-            self.find(FindWord::TourFinished).to_owned()
+            tr!(self, "✓ You have finished the tour.").to_owned()
         } else {
             say!(self, "The tour ends here. You have seen {seen} of its {parts} parts.")
         };

@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::labs::register::doors::emblem;
 use crate::screens::exercise::words;
 use crate::shared::words::{Language, say, tr};
-use crate::tools::quiz::QuizWord;
 
 const PREFIX: &str = "exercise=";
 
@@ -101,7 +100,7 @@ pub(crate) fn by_lab(
         let bug = html! {
             <li key="planted-bug">
                 <button class="exercise-card" onclick={find_bug.reform(move |_| lab)}>
-                    <b>{ language.quiz(QuizWord::Title) }{ ticked }</b>
+                    <b>{ tr!(language, "Find the planted bug") }{ ticked }</b>
                     <span>{ hunt }</span>
                     <small>{ any_moves }</small>
                 </button>

@@ -9,19 +9,19 @@ use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 
-use crate::shared::words::{Language, Word, capitalised, plural, say, tr, words};
+use crate::shared::words::{Language, capitalised, plural, say, tr, words};
 
 /// Returns the name of a kind of move, as on its button.
 pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
     let name = match kind {
-        MoveKind::Crash => language.word(Word::Crash),
-        MoveKind::Restart => language.word(Word::Restart),
-        MoveKind::Pause => language.word(Word::PauseNode),
+        MoveKind::Crash => tr!(language, "Crash"),
+        MoveKind::Restart => tr!(language, "Restart"),
+        MoveKind::Pause => tr!(language, "Pause"),
         MoveKind::Resume => tr!(language, "Resume", context = "a paused node"),
-        MoveKind::Timeout => language.word(Word::TimeOut),
-        MoveKind::Cut => language.word(Word::CutLink),
-        MoveKind::Heal => language.word(Word::Heal),
-        MoveKind::Partition => language.word(Word::Partition),
+        MoveKind::Timeout => tr!(language, "Time out"),
+        MoveKind::Cut => tr!(language, "Cut link"),
+        MoveKind::Heal => tr!(language, "Heal"),
+        MoveKind::Partition => tr!(language, "Partition"),
         MoveKind::Lose => tr!(language, "Lose a message"),
         MoveKind::Duplicate => tr!(language, "Duplicate a message"),
         MoveKind::Delay => tr!(language, "Delay a message"),

@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
-use crate::screens::paper::words::PaperWord;
-use crate::shared::words::{Language, Word};
+use crate::screens::paper::words::NO_CODE_FOR_LOCAL;
+use crate::shared::words::{Language, tr};
 use crate::tools::saved::link::is_local;
 
 /// The longest link, in bytes. The code of a longer one has over 120 squares a side, which are too
@@ -36,7 +36,7 @@ pub(crate) fn picture(language: Language, link: &str) -> Option<Html> {
             class="qr"
             viewBox={format!("0 0 {side} {side}")}
             role="img"
-            aria-label={language.word(Word::Code)}
+            aria-label={tr!(language, "QR code")}
         >
             <rect width="100%" height="100%" fill="#fff" />
             <path d={path} fill="#000" shape-rendering="crispEdges" />
@@ -48,7 +48,7 @@ pub(crate) fn picture(language: Language, link: &str) -> Option<Html> {
 pub(crate) fn wall(language: Language, title: String, link: &str) -> Html {
     let Some(code) = picture(language, link) else {
         let reason = if is_local(link) {
-            language.paper(PaperWord::NoCodeForLocal).to_owned()
+            language.translate(NO_CODE_FOR_LOCAL).to_owned()
         } else {
             language.too_long_for_code(link.len())
         };

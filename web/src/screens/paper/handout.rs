@@ -6,11 +6,10 @@ use lockstep_core::scenario::{Answer, Caption, Words};
 use lockstep_core::sim::run::Goal;
 
 use crate::screens::paper::answers::Answers as Counted;
-use crate::screens::paper::words::PaperWord;
 use crate::screens::story::Telling;
 use crate::shared::geometry::Form;
 use crate::shared::run::Run;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 
 /// A step as it is printed. `P` is its picture.
 #[derive(Debug)]
@@ -114,7 +113,14 @@ fn asked(
         }
         Answer::Decided(_) | Answer::Possible(_) => (
             Vec::new(),
-            counted.unwrap_or_else(|| language.paper(PaperWord::FuturesAnswer).to_owned()),
+            counted.unwrap_or_else(|| {
+                tr!(
+                    language,
+                    "This answer needs many simulated runs. Use the page's print button to include \
+                 it.",
+                )
+                .to_owned()
+            }),
         ),
     };
     Some(Asked { words, choices, answer })

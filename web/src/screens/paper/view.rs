@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::screens::paper::code;
 use crate::screens::paper::handout::{Asked, Step};
-use crate::screens::paper::words::PaperWord;
-use crate::shared::words::{Language, say};
+use crate::screens::paper::words::NO_CODE_FOR_LOCAL;
+use crate::shared::words::{Language, say, tr};
 use crate::tools::saved::link::is_local;
 
 /// What stands above the steps.
@@ -36,9 +36,16 @@ pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) 
                 <div>
                     <h1>{ title.clone() }</h1>
                     if code.is_some() {
-                        <p>{ language.paper(PaperWord::PlayIt) }</p>
+                        <p>
+                            { tr!(
+                                language,
+                                "Scan the code to play this story and try your own faults.",
+                            ) }
+                        </p>
                     } else if has_local_link {
-                        <p class="trouble">{ language.paper(PaperWord::NoCodeForLocal) }</p>
+                        <p class="trouble">
+                            { language.translate(NO_CODE_FOR_LOCAL) }
+                        </p>
                     }
                     if let Some(link) = typed {
                         <p class="address">{ link }</p>
@@ -78,7 +85,7 @@ fn step(language: Language, nth: usize, step: &Step<Html>) -> Html {
             </div>
             // The next sentence often begins with the answer, so it starts a new page.
             if step.question.is_some() {
-                <p class="fold">{ language.paper(PaperWord::Cover) }</p>
+                <p class="fold">{ tr!(language, "Answer before you turn the page.") }</p>
             }
         </section>
     }

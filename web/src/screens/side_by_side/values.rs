@@ -5,7 +5,7 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnySetting;
 
 use crate::shared::ui::form::{Blank, as_set};
-use crate::shared::words::{Language, Word, capitalised, tr};
+use crate::shared::words::{Language, capitalised, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::{Value, form};
 
@@ -52,8 +52,8 @@ fn values(language: Language, config: &LabConfig) -> Vec<Value> {
         };
         let (name, text) = match field {
             Field::ElectionMin | Field::DelayMin => continue,
-            Field::ElectionMax => (language.word(Word::ElectionTimeout), range(Field::ElectionMin)),
-            Field::DelayMax => (language.word(Word::Delay), range(Field::DelayMin)),
+            Field::ElectionMax => (tr!(language, "election timeout"), range(Field::ElectionMin)),
+            Field::DelayMax => (tr!(language, "message delay"), range(Field::DelayMin)),
             _ => (language.field(field), as_set(field, config)),
         };
         put(name, if new_run.has(field) { language.decimal(&text) } else { String::new() });

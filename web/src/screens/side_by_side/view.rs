@@ -11,7 +11,7 @@ use crate::screens::side_by_side::{Action, SideBySide};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::{Language, Word, capitalised, tr};
+use crate::shared::words::{Language, capitalised, tr};
 use crate::tools::metrics::totals;
 
 /// The number of metrics below each picture.
@@ -88,7 +88,7 @@ fn column(page: &Page<Action>, index: usize, texts: Column, picture: Html) -> Ht
                 if let Some(variant) = index.checked_sub(1) {
                     <button
                         class="icon-button"
-                        aria-label={page.language.with_label(&page.word(Word::Close), &title)}
+                        aria-label={page.language.with_label(&tr!(page.language, "Close"), &title)}
                         onclick={page.on::<MouseEvent>(Action::Close(variant))}
                     >
                         { icon(paths::CLOSE) }

@@ -4,18 +4,17 @@ use lockstep_core::lab::query::{Answers, NOBODY};
 use lockstep_core::scenario::{Answer, Words};
 use yew::prelude::*;
 
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, text, tr};
 
 /// Next to the sentence, the answers to choose from, as long as a sentence asks.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<Html> {
     if telling.asked(run)?.words != Words::Sentence {
         return None;
     }
-    let guess = page.language.telling(TellWord::Guess);
+    let guess = tr!(page.language, "Your guess:");
     Some(html! {
         <div class="foot-row" role="group" aria-label={guess}>
             <span class="guess">{ guess }</span>
@@ -28,11 +27,13 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<H
 /// all of the picture is in sight, it has buttons too.
 pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let tap = match telling.answers(run) {
-        Some(Answers::Server) => Some(TellWord::TapServer),
-        Some(Answers::Client) => Some(TellWord::TapClient),
+        // Translators: Buttons with the other answers follow.
+        Some(Answers::Server) => Some(text!("Tap a server, or")),
+        // Translators: Buttons with the other answers follow.
+        Some(Answers::Client) => Some(text!("Tap a client, or")),
         _ => match telling.asked(run).map(|question| &question.answer) {
-            Some(Answer::Decided(_)) => Some(TellWord::TapTimeline),
-            Some(Answer::Possible(_)) => Some(TellWord::MarkAll),
+            Some(Answer::Decided(_)) => Some(text!("Tap the timeline.")),
+            Some(Answer::Possible(_)) => Some(text!("Mark all that are possible.")),
             _ => None,
         },
     };
@@ -40,8 +41,8 @@ pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
     let nodes = if is_hidden { nodes(telling, run) } else { Vec::new() };
     let tap = tap.filter(|_| nodes.is_empty());
     html! {
-        <span class="answers" role="group" aria-label={page.language.telling(TellWord::Guess)}>
-            { for tap.map(|tap| html! { <b class="tap">{ page.language.telling(tap) }</b> }) }
+        <span class="answers" role="group" aria-label={tr!(page.language, "Your guess:")}>
+            { for tap.map(|tap| html! { <b class="tap">{ page.language.translate(tap) }</b> }) }
             { for buttons(page, nodes) }
             { for buttons(page, others(telling, run, page.language)) }
         </span>

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
 use crate::shared::run::speed::Tempo;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::text;
 
 /// Three small buttons beside the way on. Each has its place, so that nothing moves when one of
 /// them is of no use. Where less motion is asked for there is no way to be watched.
@@ -18,8 +18,8 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let tempo = run.player.tempo;
     let next = if tempo == Tempo::Quarter { Tempo::Usual } else { tempo.slower() };
     let (halt, picture) = match telling.is_moving() {
-        true => (TellWord::Halt, paths::PAUSE),
-        false => (TellWord::GoOn, paths::PLAY),
+        true => (text!("Stop", context = "button in a story"), paths::PAUSE),
+        false => (text!("Go on"), paths::PLAY),
     };
     let button = |label: String, is_of_use: bool, action: Action, content: Html| {
         html! {
@@ -33,7 +33,7 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
             </button>
         }
     };
-    let word = |word| page.language.telling(word).to_owned();
+    let word = |word| page.language.translate(word).to_owned();
     html! {
         <div class="tempo">
             { button(
@@ -43,7 +43,7 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
                 html! { tempo.text() },
             ) }
             { button(
-                word(TellWord::Again),
+                word(text!("Once more")),
                 telling.way_behind(run).is_some(),
                 Action::Again,
                 icon(paths::AGAIN),

@@ -13,13 +13,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::player::timeline::ruler::horizon_us;
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths, state_class};
 use crate::shared::words::number::{fraction, real, tenths, whole};
-use crate::shared::words::{Language, Word, columns, say};
+use crate::shared::words::{Language, columns, say, tr};
 
 /// From a node's line to the next, in pixels, where there are few.
 const PITCH: f64 = 7.0;
@@ -74,11 +73,11 @@ pub(crate) fn course(
             let _ = touched.release_pointer_capture(event.pointer_id());
         }
     };
-    let label = page.language.telling(TellWord::Taller);
+    let label = tr!(page.language, "Timeline with messages");
     html! {
         <section
             class={classes!("course", is_tall.then_some("tall"))}
-            aria-label={page.word(Word::Timeline)}
+            aria-label={tr!(page.language, "Timeline")}
         >
             <button
                 class="pull"
@@ -301,7 +300,7 @@ fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item
         let is_committed = !run.session.config().only_puts_and_gets()
             && matches!(choice, Choice::Operate { node, .. }
             if run.session.operations_begun(*node, at.time_us).any(|one| is_answered_write(&one)));
-        let came_to = is_committed.then(|| language.telling(TellWord::Committed).to_owned());
+        let came_to = is_committed.then(|| tr!(language, "committed").to_owned());
         Some(Phase { at_us: at.time_us, text, came_to, class: "done" })
     })
 }

@@ -3,8 +3,7 @@
 use lockstep_core::scenario::Source;
 use yew::prelude::*;
 
-use crate::screens::story::words::TellWord;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 
 /// The date, and a link that leaves the page as it is.
 pub(crate) fn source(source: &Source, language: Language) -> Html {
@@ -18,7 +17,7 @@ pub(crate) fn source(source: &Source, language: Language) -> Html {
                 target="_blank"
                 rel="noopener noreferrer"
             >
-                { language.telling(TellWord::Report) }
+                { tr!(language, "Report", context = "noun") }
             </a>
         </small>
     }

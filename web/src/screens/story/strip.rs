@@ -4,11 +4,10 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 use yew::prelude::*;
 
 use crate::screens::story::source::source;
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Action, Detour, Telling, answers, controls};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::{Language, columns, is_wide, say};
+use crate::shared::words::{Language, columns, is_wide, say, text, tr};
 
 /// Longer sentences are written a little smaller, so that the strip keeps its height.
 pub(crate) const LONG: usize = 125;
@@ -109,8 +108,9 @@ fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent
 /// The title of the story; on another branch, what that is called.
 fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Html {
     let is_left = telling.is_left(run);
+    let changed = tr!(page.language, "You changed the run. The original story is unchanged.");
     if is_left && run.session.has_acted(Moment::START, Moment::after(LONGEST_RUN_US)) {
-        return html! { page.language.telling(TellWord::OwnWay) };
+        return html! { changed };
     }
     if is_left || telling.came_from.is_some() {
         return html! { branch_name(run, page, run.scene.branch) };
@@ -146,7 +146,7 @@ fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
         }
     };
     html! {
-        <ol class="dots" aria-label={page.language.telling(TellWord::Steps)}>
+        <ol class="dots" aria-label={tr!(page.language, "Steps")}>
             { for (0..telling.steps(run).len()).map(dot) }
         </ol>
     }
@@ -174,25 +174,29 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     // Nothing competes with a guess.
     let asks = asks_quietly(telling, run);
     let next = match is_left || telling.steps(run).is_empty() {
-        _ if telling.is_on_its_way() && telling.is_moving() => TellWord::Skip,
-        _ if telling.is_on_its_way() => TellWord::GoOn,
-        _ if telling.detour == Detour::Guessed => TellWord::Check,
-        _ if telling.detour == Detour::Ahead => TellWord::ShowOther,
-        _ if telling.detour == Detour::Taken => TellWord::Next,
-        _ if asks => TellWord::ShowMe,
-        true => TellWord::GoOn,
-        false if telling.is_home => TellWord::Start,
-        false if at_end && telling.came_from.is_some() => TellWord::Return,
-        false if at_end && telling.is_last_item => TellWord::BackToList,
-        false if at_end && telling.is_listed => TellWord::NextInList,
-        false if at_end && telling.of_gallery(run).is_some() => TellWord::NextStory,
-        false if at_end => TellWord::GoOn,
-        false => TellWord::Next,
+        _ if telling.is_on_its_way() && telling.is_moving() => text!("Skip ahead"),
+        _ if telling.is_on_its_way() => text!("Go on"),
+        _ if telling.detour == Detour::Guessed => text!("Check my guess"),
+        _ if telling.detour == Detour::Ahead => text!("Show the other outcome"),
+        _ if telling.detour == Detour::Taken => text!("Next", context = "button in a story"),
+        _ if asks => text!("Just show me"),
+        true => text!("Go on"),
+        false if telling.is_home => text!("Start the election"),
+        false if at_end && telling.came_from.is_some() => text!("Back to the story"),
+        false if at_end && telling.is_last_item => text!("Back to the list"),
+        false if at_end && telling.is_listed => text!("Next in the list"),
+        false if at_end && telling.of_gallery(run).is_some() => text!("Next story"),
+        false if at_end => text!("Go on"),
+        false => text!("Next", context = "button in a story"),
     };
     // One button that leads back is enough.
     let is_away = is_left || telling.detour == Detour::Taken;
-    let returns = is_away || telling.is_at_parting(run) && next != TellWord::Return;
-    let back = if returns { TellWord::Return } else { TellWord::Back };
+    let returns = is_away || telling.is_at_parting(run) && next != text!("Back to the story");
+    let back = if returns {
+        text!("Back to the story")
+    } else {
+        text!("Back", context = "button in a story")
+    };
     let at_start = telling.step(run).unwrap_or(0) == 0 && !returns;
     html! {
         <div class="on">
@@ -202,14 +206,14 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
                     aria-disabled={at_start.to_string()}
                     onclick={page.on::<MouseEvent>(Action::Back)}
                 >
-                    { page.language.telling(back) }
+                    { page.language.translate(back) }
                 </button>
             }
             <button
                 class={classes!("primary", "next", asks.then_some("quiet"))}
                 onclick={next_once(page)}
             >
-                { page.language.telling(next) }
+                { page.language.translate(next) }
             </button>
         </div>
     }

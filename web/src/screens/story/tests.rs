@@ -14,11 +14,10 @@ use crate::app::update::tests::{act, page, settle};
 use crate::player::interventions::Command;
 use crate::screens::story;
 use crate::screens::story::strip::LONG;
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Telling, Verdict};
 use crate::shared::run::{Origin, Play, Selection, Surroundings};
 use crate::shared::ui;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::saved::trail::Place;
 
 /// The page as it welcomes somebody.
@@ -123,7 +122,7 @@ fn the_shell_says_what_the_first_story_begins_with() {
     let (model, first) = (Model::new(Preferences::default(), Surroundings::default()), 0);
     let said = &model.run.captions[first].english;
     assert!(shell.contains(&format!("class=\"sentence\" data-text=\"story\">{said}<")), "{said}");
-    let asked = Language::ENGLISH.telling(TellWord::First);
+    let asked = tr!(Language::ENGLISH, "How does a cluster get its first leader?");
     assert!(shell.contains(&format!("class=\"asked\" data-text=\"\">{asked}<")), "{asked}");
     assert!(include_str!("../../../language.js").contains(&format!(".length > {LONG})")));
 }

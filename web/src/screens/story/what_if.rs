@@ -5,12 +5,11 @@ use yew::prelude::*;
 
 use crate::player::interventions::Command;
 use crate::screens::story::strip::branch_name;
-use crate::screens::story::words::TellWord;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::tr;
 
 /// The row below the picture. `command`: intervenes; `signs`: what letters and numbers in the
 /// picture mean; `offer`: what else can be asked here.
@@ -23,7 +22,10 @@ pub(crate) fn row(
     offer: Option<Html>,
 ) -> Html {
     selected(run, page, command).unwrap_or_else(|| {
-        let hint = page.language.telling(TellWord::Hint);
+        let hint = tr!(
+            page.language,
+            "Tap anything in the picture: you can crash it, cut it off, or look inside."
+        );
         // A phone has room for one of them: first for what one can do, then for what one sees.
         let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
         html! {
@@ -41,7 +43,7 @@ pub(crate) fn row(
 /// Draws the button that heals all links, if any is cut.
 fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
     let is_cut = !run.scene.view.cuts.is_empty();
-    is_cut.then(|| button(page.word(Word::Heal), command.reform(|_| Command::Heal)))
+    is_cut.then(|| button(tr!(page.language, "Heal"), command.reform(|_| Command::Heal)))
 }
 
 /// Draws the actions for the selected message, if there is one. A node has its menu instead.
@@ -51,14 +53,14 @@ pub(crate) fn selected(
     command: &Callback<Command>,
 ) -> Option<Html> {
     let Selection::Message(id) = run.selection? else { return None };
-    let look = page.language.telling(TellWord::LookInside);
+    let look = tr!(page.language, "Look inside");
     Some(html! {
         <>
             <b class="chosen-name">{ run.session.names().message(id).to_string() }</b>
-            { button(page.word(Word::Lose), command.reform(|_| Command::Lose)) }
+            { button(tr!(page.language, "Lose"), command.reform(|_| Command::Lose)) }
             { for heal(run, page, command) }
             { button(look, page.on(Action::LookInside)) }
-            { button(page.word(Word::ClearSelection), page.act(run::Action::Select(None))) }
+            { button(tr!(page.language, "Clear selection"), page.act(run::Action::Select(None))) }
         </>
     })
 }

@@ -8,13 +8,12 @@ use yew::prelude::*;
 use crate::player::timeline::ruler::{horizon_us, tick_us};
 use crate::screens::story::course::{Extent, SayChoice, line};
 use crate::screens::story_editor::notes::place;
-use crate::screens::story_editor::words::AuthorWord;
 use crate::screens::story_editor::{Action, Author};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::scale::{ems, view_box};
 use crate::shared::words::number::{fraction, microseconds, real, tenths};
-use crate::shared::words::{Language, Word, columns};
+use crate::shared::words::{Language, columns, tr};
 
 /// The height of a sentence on the timeline.
 const HEIGHT: f64 = 30.0;
@@ -37,7 +36,7 @@ pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayCh
     let extent = Extent { end_us: horizon_us(run), seen_us: seen.time_us, pitch: None };
     let axis = Axis::of(extent.end_us, run.window.line_px);
     html! {
-        <section class="course hung" aria-label={page.word(Word::Timeline)}>
+        <section class="course hung" aria-label={tr!(page.language, "Timeline")}>
             <div class="axis" onpointerdown={seek(page, axis)} onpointermove={seek(page, axis)}>
                 { line(run, page.language, extent, say, None) }
             </div>
@@ -110,7 +109,7 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
         let said = if is_hidden { String::new() } else { said(note, page.language) };
         chip(Chip { nth: *nth, said, time_us: *time_us, at, room, width, is_here }, page, axis)
     };
-    let hint = page.language.author(AuthorWord::Hint);
+    let hint = tr!(page.language, "Tap a moment to add a caption.");
     let has_room = first > real(columns(hint) as u64) * LETTER + 12.0;
     html! {
         <svg
@@ -119,7 +118,7 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
             height={ems(ROW)}
             viewBox={view_box(run.window.line_px, ROW)}
             role="group"
-            aria-label={page.language.author(AuthorWord::Hung)}
+            aria-label={tr!(page.language, "Your captions and their times")}
         >
             if has_room {
                 <text class="quiet" x="0" y="25">{ hint }</text>

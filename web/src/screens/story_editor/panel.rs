@@ -10,13 +10,13 @@ use crate::player::stage::message::translate;
 use crate::screens::story_editor::asking::{Asking, Offer, Own};
 use crate::screens::story_editor::notes::at;
 use crate::screens::story_editor::view::{button, field, title};
-use crate::screens::story_editor::words::AuthorWord;
 use crate::screens::story_editor::{Action, Author, Field, Stage};
 use crate::shared::geometry::Point;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::tenths;
+use crate::shared::words::{text, tr};
 
 /// What is asked there: a query.
 fn query<'a>(asking: &Asking, run: &'a Run) -> Option<&'a String> {
@@ -31,9 +31,9 @@ pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     let usual = query(asking, run).map(|query| {
         let answers = topic(lab, names, query, true).map(|topic| topic.answers);
         let how = match answers {
-            Ok(Answers::Server) => AuthorWord::TapsServer,
-            Ok(Answers::Client) => AuthorWord::TapsClient,
-            _ => AuthorWord::Chooses,
+            Ok(Answers::Server) => text!("The class taps a server, or “nobody”."),
+            Ok(Answers::Client) => text!("The class taps a client, or “nobody”."),
+            _ => text!("The class chooses an answer."),
         };
         (page.language.asked_until(&page.language.question(lab, query)), how)
     });
@@ -45,11 +45,11 @@ pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
             <div class="question">
                 if let Some(([before, after], how)) = usual {
                     <h2>{ before }{ times(asking, run, page) }{ after }</h2>
-                    <span class="hint">{ page.language.author(how) }</span>
+                    <span class="hint">{ page.language.translate(how) }</span>
                 } else {
                     <h2>
                         { written.map_or_else(
-                            || page.language.author(AuthorWord::Ask),
+                            || tr!(page.language, "Ask the class"),
                             |written| page.language.text(written),
                         ) }
                     </h2>
@@ -81,7 +81,7 @@ fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     };
     let moments = asking.moments(run);
     html! {
-        <select class="gap" aria-label={page.language.author(AuthorWord::When)} {onchange}>
+        <select class="gap" aria-label={tr!(page.language, "When the run answers")} {onchange}>
             { for moments.iter().map(|at| option(at.time_us)) }
         </select>
     }
@@ -89,29 +89,34 @@ fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
 
 /// The list of questions; or the form for one's own.
 pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
-    let word = |word| page.language.author(word);
     if author.hides_answers() {
         return html! {
-            <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
-                <p class="answers-hidden">{ word(AuthorWord::AnswersHidden) }</p>
-                { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+            <section class="ask-panel" aria-label={tr!(page.language, "Ask the class")}>
+                <p class="answers-hidden">
+                    { tr!(
+                        page.language,
+                        "The answers are hidden, so that you can guess first. Show the answers to \
+                         edit the questions.",
+                    ) }
+                </p>
+                { button(page, "button", text!("Show the answers"), Action::ShowAnswers) }
             </section>
         };
     }
     let (own, other) = match asking.own {
-        Some(_) => (false, AuthorWord::OfRun),
-        None => (true, AuthorWord::Own),
+        Some(_) => (false, text!("Let the run give the answer")),
+        None => (true, text!("Write my own question")),
     };
     html! {
-        <section class="ask-panel" aria-label={word(AuthorWord::Ask)}>
+        <section class="ask-panel" aria-label={tr!(page.language, "Ask the class")}>
             <button class="offer other" onclick={page.on::<MouseEvent>(Action::Own(own))}>
-                { word(other) }
+                { page.language.translate(other) }
             </button>
             if let Some(question) = &asking.own {
                 { form(author, question, run, page) }
             } else {
                 <div class="ask-head">
-                    <b>{ word(AuthorWord::Ask) }</b>
+                    <b>{ tr!(page.language, "Ask the class") }</b>
                     <b>{ page.language.answer_at(asking.later.time_us) }</b>
                 </div>
                 <ul>{ for asking.offers.iter().map(|one| offer(asking, one, run, page)) }</ul>
@@ -126,7 +131,11 @@ fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html
     let is_chosen = query(asking, run) == Some(asked);
     let question = page.language.question(run.session.config().lab(), asked);
     let since = asking.since_us.map(|since_us| page.language.since(since_us));
-    let look = if asking.looks { AuthorWord::LookBack } else { AuthorWord::Look };
+    let look = if asking.looks {
+        text!("Back", context = "return from the answer")
+    } else {
+        text!("Show me")
+    };
     html! {
         <li key={asked.clone()} class={classes!(is_chosen.then_some("chosen"))}>
             <button
@@ -142,14 +151,14 @@ fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html
                     { since }
                     { " " }
                     <button class="look" onclick={page.on::<MouseEvent>(Action::Look)}>
-                        { page.language.author(look) }
+                        { page.language.translate(look) }
                     </button>
                     { " " }
                     <button
                         class="look"
                         onclick={page.on::<MouseEvent>(Action::Choose(asked.clone()))}
                     >
-                        { page.language.author(AuthorWord::AskNot) }
+                        { tr!(page.language, "Do not ask") }
                     </button>
                 </p>
             }
@@ -159,7 +168,7 @@ fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html
 
 /// A question with its answers, as the author is writing it.
 fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
-    let right = page.language.author(AuthorWord::Right);
+    let right = tr!(page.language, "This one is right");
     let answer = |(nth, answer): (usize, &Wording)| {
         let label = page.language.answer_number(nth);
         html! {
@@ -178,11 +187,11 @@ fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
     };
     html! {
         <>
-            { field(author, run, page, Field::Question, &own.words, AuthorWord::Question.into()) }
-            <p class="since">{ page.language.author(AuthorWord::MarkRight) }</p>
+            { field(author, run, page, Field::Question, &own.words, text!("Your question").into()) }
+            <p class="since">{ tr!(page.language, "Mark the right answer.") }</p>
             <ul>{ for own.answers.iter().enumerate().map(answer) }</ul>
             if own.answers.len() < ANSWERS.1 {
-                { button(page, "button", AuthorWord::More, Action::More) }
+                { button(page, "button", text!("Another answer"), Action::More) }
             }
         </>
     }
@@ -211,7 +220,7 @@ pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Ht
             <path d="M-5 0l3.5 4L5-3.5" />
             <text x={tenths(x)} y="0">{ text }</text>
             <text class="quiet" x={tenths(x)} y="16">
-                { page.language.author(AuthorWord::OnlyYou) }
+                { tr!(page.language, "hidden in the story") }
             </text>
         </g>
     })
@@ -221,8 +230,12 @@ pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Ht
 pub(crate) fn pencil(author: &Author, page: &Page<Action>) -> Html {
     let writes = author.writes();
     let is_preview = author.stage == Stage::Preview;
-    let word = if is_preview { AuthorWord::WriteOn } else { AuthorWord::Write };
-    let label = page.language.author(word);
+    let word = if is_preview {
+        text!("Back to writing")
+    } else {
+        text!("Write", context = "write a story")
+    };
+    let label = page.language.translate(word);
     html! {
         <button
             class={classes!("pencil", is_preview.then_some("button strong"))}

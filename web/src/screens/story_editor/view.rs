@@ -7,12 +7,11 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::screens::story_editor::notes::{at, worded};
-use crate::screens::story_editor::words::AuthorWord;
 use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel};
 use crate::shared::run::{Origin, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text, tr};
 
 /// What the story is called. One of the gallery is called by what it asks.
 pub(crate) fn title(run: &Run, language: Language) -> Wording {
@@ -35,7 +34,7 @@ pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
     let title = title(run, page.language);
     let form = html! {
         <>
-            { field(author, run, page, Field::Title, &title, AuthorWord::Title.into()) }
+            { field(author, run, page, Field::Title, &title, text!("Title").into()) }
             { field(
                 author,
                 run,
@@ -47,16 +46,17 @@ pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
         </>
     };
     let (word, next) = match author.asking {
-        Some(_) => (AuthorWord::Done, Action::Ask(false)),
-        None => (AuthorWord::Preview, Action::Preview),
+        Some(_) => (text!("Done", context = "close the form"), Action::Ask(false)),
+        None => (text!("Preview"), Action::Preview),
     };
+    let label = tr!(page.language, "Write", context = "write a story");
     html! {
-        <section class="strip form" aria-label={page.language.author(AuthorWord::Write)}>
+        <section class="strip form" aria-label={label}>
             <div class="saying">
                 { author.asking.as_ref().map_or(form, |asking| panel::head(asking, run, page)) }
             </div>
             <button class="primary next" onclick={page.on::<MouseEvent>(next)}>
-                { page.language.author(word) }
+                { page.language.translate(word) }
             </button>
         </section>
     }
@@ -64,12 +64,12 @@ pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
 
 /// What a field is called.
 pub(crate) enum Label {
-    Word(AuthorWord),
+    Word(Text),
     Text(String),
 }
 
-impl From<AuthorWord> for Label {
-    fn from(word: AuthorWord) -> Self {
+impl From<Text> for Label {
+    fn from(word: Text) -> Self {
         Self::Word(word)
     }
 }
@@ -90,7 +90,7 @@ pub(crate) fn field(
     label: Label,
 ) -> Html {
     let label = match label {
-        Label::Word(word) => page.language.author(word).to_owned(),
+        Label::Word(word) => page.language.translate(word).to_owned(),
         Label::Text(text) => text,
     };
     let (value, other) = author.shown(run, field, text, page.language);
@@ -148,7 +148,8 @@ fn asked(run: &Run, language: Language) -> Option<String> {
 /// Draws the tools below the picture. `faults`: the buttons for what is selected, if anything is.
 pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Option<Html>) -> Html {
     let hint = || {
-        let fault = || page.language.author(AuthorWord::FaultHint).to_owned();
+        let fault =
+            || tr!(page.language, "Tap a node to crash it, pause it or cut it off.").to_owned();
         asked(run, page.language).unwrap_or_else(fault)
     };
     let has_selection = faults.is_some();
@@ -157,11 +158,11 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
         Some(faults) => faults,
         None => html! {
             <>
-                { button(page, "button strong", AuthorWord::Ask, Action::Ask(true)) }
+                { button(page, "button strong", text!("Ask the class"), Action::Ask(true)) }
                 if author.hides_answers() {
-                    { button(page, "button", AuthorWord::ShowAnswers, Action::ShowAnswers) }
+                    { button(page, "button", text!("Show the answers"), Action::ShowAnswers) }
                 } else {
-                    { button(page, "button", AuthorWord::Own, Action::AskOwn) }
+                    { button(page, "button", text!("Write my own question"), Action::AskOwn) }
                 }
                 <span class="hint">{ hint() }</span>
             </>
@@ -177,11 +178,11 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                     onclick={page.on::<MouseEvent>(Action::Undo)}
                 >
                     { icon(paths::UNDO) }
-                    { page.language.author(AuthorWord::Undo) }
+                    { tr!(page.language, "Undo") }
                 </button>
                 if !has_selection {
-                    { button(page, "button", AuthorWord::New, Action::New) }
-                    { button(page, "button", AuthorWord::MakeExercise, Action::MakeExercise) }
+                    { button(page, "button", text!("New story"), Action::New) }
+                    { button(page, "button", text!("Make an exercise"), Action::MakeExercise) }
                 }
             </div>
         </div>
@@ -189,12 +190,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
 }
 
 /// Draws a button with a fixed label.
-pub(crate) fn button(
-    page: &Page<Action>,
-    class: &'static str,
-    word: AuthorWord,
-    action: Action,
-) -> Html {
+pub(crate) fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {
     let onclick = page.on::<MouseEvent>(action);
-    html! { <button {class} {onclick}>{ page.language.author(word) }</button> }
+    html! { <button {class} {onclick}>{ page.language.translate(word) }</button> }
 }

@@ -4,7 +4,6 @@ use lockstep_core::scenario::gallery::TourPart;
 
 use crate::screens::tour::Action;
 use crate::shared::words::{Language, say, tr};
-use crate::tools::quiz::QuizWord;
 
 impl Language {
     /// A part by its number.
@@ -27,7 +26,7 @@ impl Language {
         match action {
             Action::Events => tr!(self, "Show the events"),
             Action::Metrics => tr!(self, "Show the metrics"),
-            Action::Quiz => self.quiz(QuizWord::Title),
+            Action::Quiz => tr!(self, "Find the planted bug"),
         }
     }
 

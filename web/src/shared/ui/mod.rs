@@ -12,7 +12,7 @@ pub(crate) mod slots;
 use yew::prelude::*;
 
 use crate::shared::run;
-use crate::shared::words::{Language, Word};
+use crate::shared::words::Language;
 
 /// The key that confirms what is put together, as it is printed on buttons.
 pub const ENTER: &str = "Enter";
@@ -37,14 +37,6 @@ impl<A> PartialEq for Page<A> {
     /// Actions have one way to go, and never another.
     fn eq(&self, other: &Self) -> bool {
         (self.language, self.is_whole) == (other.language, other.is_whole)
-    }
-}
-
-impl<A> Page<A> {
-    /// A fixed text.
-    #[must_use]
-    pub fn word(&self, word: Word) -> &'static str {
-        self.language.word(word)
     }
 }
 

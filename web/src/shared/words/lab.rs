@@ -12,7 +12,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::shared::table::Table;
 use crate::shared::words::queries::Asked;
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 
 /// The words of a lab, in every language. Whatever is given is of this lab.
 pub trait LabWords: Sync {
@@ -151,7 +151,7 @@ pub trait LabWords: Sync {
 
     /// What to try first, where nothing is selected.
     fn hint(&self, language: Language) -> &'static str {
-        language.word(Word::Hint)
+        tr!(language, "Select a server, a client or a message to look inside.")
     }
 
     /// Whether the side panel lists what clients saw.

@@ -8,7 +8,7 @@ use lockstep_core::lab::view::{
 };
 use lockstep_core::raft::message::Message;
 
-use crate::shared::words::{Language, Word, say, tr, words};
+use crate::shared::words::{Language, say, text, tr, words};
 
 impl Language {
     /// Returns the name that a kind of message has in a lab.
@@ -134,22 +134,22 @@ impl Language {
     /// A role, in a word.
     #[must_use]
     pub fn role(self, role: RoleView) -> &'static str {
-        self.word(match role {
-            RoleView::Follower => Word::Follower,
-            RoleView::Candidate => Word::Candidate,
-            RoleView::Leader => Word::Leader,
-            RoleView::PreCandidate => Word::PreCandidate,
+        self.translate(match role {
+            RoleView::Follower => text!("follower"),
+            RoleView::Candidate => text!("candidate"),
+            RoleView::Leader => text!("leader"),
+            RoleView::PreCandidate => text!("pre-candidate"),
         })
     }
 
     /// Translates a role that the core or a recording names in English. Other names stay.
     pub(crate) fn role_named(self, name: &str) -> &str {
-        self.word(match name {
-            "follower" => Word::Follower,
-            "candidate" => Word::Candidate,
-            "leader" => Word::Leader,
-            "pre-candidate" => Word::PreCandidate,
-            "learner" => Word::Learner,
+        self.translate(match name {
+            "follower" => text!("follower"),
+            "candidate" => text!("candidate"),
+            "leader" => text!("leader"),
+            "pre-candidate" => text!("pre-candidate"),
+            "learner" => text!("learner"),
             _ => return name,
         })
     }
@@ -157,14 +157,14 @@ impl Language {
     /// What a lane is painted with, in a word.
     #[must_use]
     pub fn lane_state(self, state: LaneState) -> &'static str {
-        self.word(match state {
-            LaneState::Follower => Word::Follower,
-            LaneState::Candidate => Word::Candidate,
-            LaneState::PreCandidate => Word::PreCandidate,
-            LaneState::Leader => Word::Leader,
-            LaneState::Down => Word::Down,
-            LaneState::Paused => Word::Paused,
-            LaneState::Client => Word::Client,
+        self.translate(match state {
+            LaneState::Follower => text!("follower"),
+            LaneState::Candidate => text!("candidate"),
+            LaneState::PreCandidate => text!("pre-candidate"),
+            LaneState::Leader => text!("leader"),
+            LaneState::Down => text!("down"),
+            LaneState::Paused => text!("paused"),
+            LaneState::Client => text!("client"),
             LaneState::Waiting => {
                 return tr!(self, "waiting", context = "node state");
             }
@@ -221,9 +221,9 @@ impl Language {
     pub fn outcome(self, operation: &OperationView) -> String {
         match (&operation.outcome, &operation.answer) {
             (OutcomeView::Ok, Some(answer)) => answer.to_string(),
-            (OutcomeView::Ok, None) => self.word(Word::Done).to_owned(),
-            (OutcomeView::Pending, _) => self.word(Word::Pending).to_owned(),
-            (OutcomeView::Unknown, _) => self.word(Word::Unknown).to_owned(),
+            (OutcomeView::Ok, None) => tr!(self, "done").to_owned(),
+            (OutcomeView::Pending, _) => tr!(self, "pending").to_owned(),
+            (OutcomeView::Unknown, _) => tr!(self, "unknown").to_owned(),
         }
     }
 }

@@ -14,7 +14,6 @@ pub(crate) mod evidence;
 pub(crate) mod exams;
 pub(crate) mod file_problems;
 pub(crate) mod findings;
-pub(crate) mod fixed;
 pub(crate) mod incidents;
 mod joining;
 pub(crate) mod lab;
@@ -33,7 +32,6 @@ pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stories;
 
-pub use crate::shared::words::fixed::Word;
 pub(crate) use crate::shared::words::lab::words;
 pub use crate::shared::words::lab::{LabWords, WORDS};
 pub(crate) use crate::shared::words::language::INDONESIAN;

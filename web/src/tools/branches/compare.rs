@@ -9,12 +9,11 @@ use crate::player::timeline::{Frame, Input, Timeline, view as lanes};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::scale::{ems, view_box};
-use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, text, tr};
 use crate::tools::branches::figures::failed_checks;
 use crate::tools::branches::titles::titles;
 use crate::tools::branches::view::button;
-use crate::tools::branches::words::BranchWord;
 use crate::tools::branches::{Action, Branches, Compared};
 use crate::tools::metrics::{Metrics, terms, totals};
 
@@ -152,7 +151,7 @@ pub(crate) fn words(branches: &Branches, run: &Run, page: &Page<Action>) -> Html
     let (language, names) = (page.language, run.branch_names(page.language));
     let sides = compared.comparison.sides();
     let time_us = match compared.comparison.finding() {
-        None => return html! { <p>{ language.branches(BranchWord::Comparing) }</p> },
+        None => return html! { <p>{ tr!(language, "Comparing…") }</p> },
         Some(Finding::Alike) => {
             return html! { <p>{ language.alike(compared.until_us) }</p> };
         }
@@ -167,7 +166,7 @@ pub(crate) fn words(branches: &Branches, run: &Run, page: &Page<Action>) -> Html
         <div class="difference">
             <p>
                 { language.first_difference(time_us) }
-                { button(page, BranchWord::GoThere, Action::GoToDifference) }
+                { button(page, text!("Go there", context = "to an event"), Action::GoToDifference) }
             </p>
             <div>{ for lines }</div>
         </div>

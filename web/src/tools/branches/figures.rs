@@ -10,9 +10,8 @@ use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
 use crate::shared::run::Run;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::branches::Compared;
-use crate::tools::branches::words::BranchWord;
 
 /// How many steps of the other branch an update takes at most.
 const FOLLOWED_STEPS: u64 = 5_000;
@@ -114,7 +113,7 @@ pub(crate) fn table(
             <table class="peers beside">
                 <thead>
                     <tr>
-                        <th scope="col">{ language.branches(BranchWord::Branches) }</th>
+                        <th scope="col">{ tr!(language, "Branches") }</th>
                         <th scope="col">{ current.clone() }</th>
                         <th scope="col">{ other_name }</th>
                     </tr>

@@ -7,17 +7,16 @@ use crate::player::timeline::Frame;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
-use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::branches::Action;
-use crate::tools::branches::words::BranchWord;
 
 /// The star of a flag, centred on the ruler below its labels.
 const STAR: &str = "M0 8l2 4.2 4.6.5-3.4 3.2.9 4.6L0 18.2l-4.1 2.3.9-4.6-3.4-3.2 4.6-.5z";
 
 /// A small button with a picture.
-fn small(page: &Page<Action>, word: BranchWord, picture: &'static str, action: Action) -> Html {
-    icon_button(page, page.language.branches(word), picture, action)
+fn small(page: &Page<Action>, word: Text, picture: &'static str, action: Action) -> Html {
+    icon_button(page, page.language.translate(word), picture, action)
 }
 
 /// What a note says, or asks.
@@ -36,8 +35,8 @@ pub(crate) fn walk(run: &Run, page: &Page<Action>) -> Html {
     html! {
         <span class="walk">
             if !run.captions.is_empty() {
-                { small(page, BranchWord::Previous, paths::PREVIOUS, Action::Previous) }
-                { small(page, BranchWord::Next, paths::NEXT, Action::Next) }
+                { small(page, text!("Previous note"), paths::PREVIOUS, Action::Previous) }
+                { small(page, text!("Next note"), paths::NEXT, Action::Next) }
             }
         </span>
     }
@@ -50,7 +49,7 @@ pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
             <div class="note-tools">
                 <button class="button" onclick={page.on::<MouseEvent>(Action::Write)}>
                     { icon(paths::EDIT) }
-                    { page.language.branches(BranchWord::Write) }
+                    { tr!(page.language, "Write a note") }
                 </button>
                 { walk(run, page) }
             </div>
@@ -103,13 +102,16 @@ fn list(run: &Run, page: &Page<Action>) -> Html {
                     <span class="when">{ place }</span>
                     { text(note, page.language) }
                 </button>
-                { small(page, BranchWord::Edit, paths::EDIT, Action::Edit(nth)) }
-                { small(page, BranchWord::Delete, paths::CLOSE, Action::Drop(nth)) }
+                { small(page, text!("Edit", context = "a note"), paths::EDIT, Action::Edit(nth)) }
+                { small(page, text!("Delete"), paths::CLOSE, Action::Drop(nth)) }
             </li>
         }
     };
     if run.captions.is_empty() {
-        return html! { <p class="nothing">{ page.language.branches(BranchWord::NoNotes) }</p> };
+        return html! { <p class="nothing">{ tr!(
+            page.language,
+            "A note bookmarks a moment with your comment. Shared links include notes.",
+        ) }</p> };
     }
     html! { <ul>{ for run.captions.iter().enumerate().map(item) }</ul> }
 }

@@ -12,8 +12,7 @@ use crate::shared::run::Run;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, tenths};
-use crate::shared::words::{Language, Word};
-use crate::tools::branches::words::BranchWord;
+use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::branches::{Action, Branches, ENTRY_FIELD, compare, pitch};
 use crate::tools::metrics::Metrics;
 
@@ -65,14 +64,14 @@ fn below(branches: &Branches, run: &Run, frame: &Frame, page: &Page<Action>) -> 
 }
 
 /// A button that does something to branches.
-pub(crate) fn button(page: &Page<Action>, word: BranchWord, action: Action) -> Html {
+pub(crate) fn button(page: &Page<Action>, word: Text, action: Action) -> Html {
     html! {
         <button
             type="button"
             class="button"
             onclick={page.on::<MouseEvent>(action)}
         >
-            { page.language.branches(word) }
+            { page.language.translate(word) }
         </button>
     }
 }
@@ -87,7 +86,7 @@ fn tree(run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
             class="tree"
             {height}
             role="group"
-            aria-label={page.language.branches(BranchWord::Branches)}
+            aria-label={tr!(page.language, "Branches")}
         >
             { for all.iter().enumerate().map(row) }
         </svg>
@@ -210,16 +209,16 @@ fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
             </option>
         }
     };
-    let none = (None, page.language.branches(BranchWord::NoBranch));
+    let none = (None, tr!(page.language, "none", context = "no branch"));
     let others = names.iter().enumerate().filter(|(place, _)| *place != current);
     let others = others.map(|(place, name)| (Some(place), *name));
     html! {
         <div class="author-row branch-row">
             <strong>{ names[current].to_owned() }</strong>
-            { button(page, BranchWord::Rename, Action::Rename) }
-            { button(page, BranchWord::Delete, Action::Remove) }
+            { button(page, text!("Rename"), Action::Rename) }
+            { button(page, text!("Delete"), Action::Remove) }
             <label class="picker">
-                <span>{ page.language.branches(BranchWord::CompareWith) }</span>
+                <span>{ tr!(page.language, "Compare with") }</span>
                 <select {onchange}>
                     { for std::iter::once(none).chain(others).map(option) }
                 </select>
@@ -242,8 +241,8 @@ fn removal_row(run: &Run, page: &Page<Action>, branch: usize) -> Html {
             <p role="alert">
                 { page.language.ask_to_remove(names[branch], own, lost, &children) }
             </p>
-            { button(page, BranchWord::Delete, Action::ConfirmRemove) }
-            { button(page, BranchWord::Keep, Action::Cancel) }
+            { button(page, text!("Delete"), Action::ConfirmRemove) }
+            { button(page, text!("Keep it"), Action::Cancel) }
         </div>
     }
 }
@@ -261,7 +260,7 @@ fn entry_row(run: &Run, page: &Page<Action>, (branch, name): &(usize, String)) -
         event.prevent_default();
         enter.emit(Action::Enter);
     });
-    let label = page.language.branches(BranchWord::Name);
+    let label = tr!(page.language, "Branch name");
     html! {
         <form class="author-row" aria-label={label} {onsubmit}>
             <strong>{ before }</strong>
@@ -275,14 +274,14 @@ fn entry_row(run: &Run, page: &Page<Action>, (branch, name): &(usize, String)) -
                 {oninput}
             />
             <button class="button strong" type="submit">
-                { page.language.branches(BranchWord::Save) }
+                { tr!(page.language, "Save") }
             </button>
             <button
                 type="button"
                 class="button"
                 onclick={page.on::<MouseEvent>(Action::Cancel)}
             >
-                { page.word(Word::Cancel) }
+                { tr!(page.language, "Cancel") }
             </button>
         </form>
     }

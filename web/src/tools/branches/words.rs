@@ -6,67 +6,7 @@ use lockstep_core::sim::network::MessageId;
 
 use crate::shared::words::{Language, append_sentence, say, sentences, tr};
 
-/// A fixed text about what an author does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BranchWord {
-    /// The tree.
-    Branches,
-    /// To give another name.
-    Rename,
-    /// The name of a branch.
-    Name,
-    /// To take away.
-    Delete,
-    /// To leave as it is.
-    Keep,
-    /// To keep what was written.
-    Save,
-    /// To compare with another branch.
-    CompareWith,
-    /// None.
-    NoBranch,
-    /// It is not known yet.
-    Comparing,
-    /// To go to the first difference.
-    GoThere,
-    /// To write at this moment.
-    Write,
-    /// To write it otherwise.
-    Edit,
-    /// Further on.
-    Next,
-    /// Back.
-    Previous,
-    /// There is none.
-    NoNotes,
-}
-
 impl Language {
-    /// A fixed text about what an author does.
-    #[must_use]
-    pub fn branches(self, word: BranchWord) -> &'static str {
-        match word {
-            BranchWord::Branches => tr!(self, "Branches"),
-            BranchWord::Rename => tr!(self, "Rename"),
-            BranchWord::Name => tr!(self, "Branch name"),
-            BranchWord::Delete => tr!(self, "Delete"),
-            BranchWord::Keep => tr!(self, "Keep it"),
-            BranchWord::Save => tr!(self, "Save"),
-            BranchWord::CompareWith => tr!(self, "Compare with"),
-            BranchWord::NoBranch => tr!(self, "none", context = "no branch"),
-            BranchWord::Comparing => tr!(self, "Comparing…"),
-            BranchWord::GoThere => tr!(self, "Go there", context = "to an event"),
-            BranchWord::Write => tr!(self, "Write a note"),
-            BranchWord::Edit => tr!(self, "Edit", context = "a note"),
-            BranchWord::Next => tr!(self, "Next note"),
-            BranchWord::Previous => tr!(self, "Previous note"),
-            BranchWord::NoNotes => tr!(
-                self,
-                "A note bookmarks a moment with your comment. Shared links include notes.",
-            ),
-        }
-    }
-
     /// Where a branch grew.
     #[must_use]
     pub fn origin(self, parent: &str, time_us: u64) -> String {

@@ -9,12 +9,10 @@ pub mod still;
 mod tests;
 pub(crate) mod update;
 pub(crate) mod view;
-pub(crate) mod words;
 
 use lockstep_core::sim::time::Moment;
 
 use crate::tools::film::still::{Format, Still, Subject};
-pub use crate::tools::film::words::FilmWord;
 
 /// How long a film is, in milliseconds.
 const LENGTH_MS: u32 = 5_000;

@@ -4,49 +4,61 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::film::update::read;
-use crate::tools::film::{Action, Film, FilmWord, Kind};
+use crate::tools::film::{Action, Film, Kind};
 
 /// What is in the dialog.
 pub(crate) fn dialog(film: &Film, page: &Page<Action>) -> Html {
-    let word = |word| page.language.film(word);
     let has_times = read(film).is_some();
     html! {
         <section>
-            <p>{ word(FilmWord::About) }</p>
+            <p>
+                { tr!(
+                    page.language,
+                    "Record the stage between two moments of the run, for chats and slides.",
+                ) }
+            </p>
             if let Some(taking) = &film.taking {
                 <div class="dialog-tools">
                     <progress
                         max="100"
                         value={taking.percent().to_string()}
-                        aria-label={page.word(Word::FilmTitle)}
+                        aria-label={tr!(page.language, "Export a five-second video")}
                     />
-                    { button(page, FilmWord::Stop, Action::Stop, true) }
+                    { button(page, text!("Stop"), Action::Stop, true) }
                 </div>
             } else {
                 <div class="dialog-tools ends">
-                    { end(film, page, 0, FilmWord::From) }
-                    { end(film, page, 1, FilmWord::To) }
+                    { end(film, page, 0, text!("From second")) }
+                    { end(film, page, 1, text!("to second")) }
                 </div>
                 <div class="dialog-tools">
-                    { button(page, FilmWord::Gif, Action::Begin(Kind::Gif), has_times) }
-                    { button(page, FilmWord::Video, Action::Begin(Kind::Video), has_times) }
+                    { button(page, text!("Make a GIF"), Action::Begin(Kind::Gif), has_times) }
+                    { button(page, text!("Make a video"), Action::Begin(Kind::Video), has_times) }
                 </div>
-                <p class="hint">{ word(FilmWord::Hint) }</p>
+                <p class="hint">
+                    { tr!(
+                        page.language,
+                        "A GIF plays in any chat or slide. A video is smoother and smaller.",
+                    ) }
+                </p>
             }
             <p class="trouble" role="alert">
                 if !has_times {
-                    { word(FilmWord::NoTimes) }
+                    { tr!(page.language, "Enter two times in seconds, the earlier one first.") }
                 } else if let Some(kind) = film.failed {
-                    { word(if kind == Kind::Video { FilmWord::NoVideo } else { FilmWord::NoGif }) }
+                    { page.language.translate(if kind == Kind::Video { text!(
+                        "The video could not be made. It needs HTTPS and a browser with a video \
+                         encoder. Try a GIF.",
+                    ) } else { text!("The GIF could not be made.") }) }
                 }
             </p>
         </section>
     }
 }
 
-fn button(page: &Page<Action>, word: FilmWord, action: Action, works: bool) -> Html {
+fn button(page: &Page<Action>, word: Text, action: Action, works: bool) -> Html {
     html! {
         <button
             type="button"
@@ -54,13 +66,13 @@ fn button(page: &Page<Action>, word: FilmWord, action: Action, works: bool) -> H
             aria-disabled={(!works).to_string()}
             onclick={page.on::<MouseEvent>(action)}
         >
-            { page.language.film(word) }
+            { page.language.translate(word) }
         </button>
     }
 }
 
 /// A field for one of the two moments.
-fn end(film: &Film, page: &Page<Action>, nth: usize, word: FilmWord) -> Html {
+fn end(film: &Film, page: &Page<Action>, nth: usize, word: Text) -> Html {
     let dispatch = page.dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
@@ -70,7 +82,7 @@ fn end(film: &Film, page: &Page<Action>, nth: usize, word: FilmWord) -> Html {
     let value = page.language.decimal(&film.ends[nth]);
     html! {
         <label>
-            { page.language.film(word) }
+            { page.language.translate(word) }
             <input class="field" inputmode="decimal" {value} {oninput} />
         </label>
     }

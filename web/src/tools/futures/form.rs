@@ -9,8 +9,7 @@ use yew::prelude::*;
 
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::words;
-use crate::tools::futures::words::FutureWord;
+use crate::shared::words::{Text, text, tr, words};
 use crate::tools::futures::{Action, Form, Mode};
 use crate::tools::search::compose::{fields, is_whole};
 use crate::tools::search::events::{chosen, option};
@@ -19,24 +18,19 @@ use crate::tools::search::events::{chosen, option};
 const LATER_MS: [u64; 7] = [100, 250, 500, 1_000, 2_000, 5_000, 20_000];
 
 /// A button with a fixed text.
-pub(crate) fn button(
-    class: &'static str,
-    word: FutureWord,
-    action: Action,
-    page: &Page<Action>,
-) -> Html {
-    let text = page.language.futures(word);
+pub(crate) fn button(class: &'static str, word: Text, action: Action, page: &Page<Action>) -> Html {
+    let text = page.language.translate(word);
     html! { <button {class} onclick={page.on::<MouseEvent>(action)}>{ text }</button> }
 }
 
 /// Asks from when on the run was to end so.
 pub(crate) fn from_when(outcome: Outcome, page: &Page<Action>) -> Html {
-    button("button from-when-on", FutureWord::FromWhenOn, Action::FromWhen(outcome), page)
+    button("button from-when-on", text!("When did it go wrong?"), Action::FromWhen(outcome), page)
 }
 
 /// Draws the same button for an outcome that is no failure.
 pub(crate) fn when_decided(outcome: Outcome, page: &Page<Action>) -> Html {
-    button("button from-when-on", FutureWord::WhenDecided, Action::FromWhen(outcome), page)
+    button("button from-when-on", text!("When was it decided?"), Action::FromWhen(outcome), page)
 }
 
 /// What people usually fear in this lab, as far as the run has what it is about.
@@ -50,20 +44,39 @@ pub(crate) fn fears(session: &Session) -> Vec<Outcome> {
 /// The form of one question.
 pub(crate) fn form(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let (intro, asks, body) = match form.mode {
-        Mode::FromWhen => (FutureWord::FromWhenIntro, FutureWord::Play, goal(form, run, page)),
-        Mode::CanHappen => (FutureWord::CanHappenIntro, FutureWord::Play, query(form, run, page)),
-        Mode::GoWrong => (FutureWord::GoWrongIntro, FutureWord::Search, fear(form, run, page)),
+        Mode::FromWhen => (
+            text!(
+                "Choose an outcome of this run. Lockstep simulates 100 futures from each earlier \
+                 moment to find when it was decided.",
+            ),
+            text!("Play the futures"),
+            goal(form, run, page),
+        ),
+        Mode::CanHappen => (
+            text!("Lockstep continues the run from here many times, each with a different seed."),
+            text!("Play the futures"),
+            query(form, run, page),
+        ),
+        Mode::GoWrong => (
+            text!("Choose a failure to search for, and the faults to inject."),
+            text!("Look for it"),
+            fear(form, run, page),
+        ),
     };
     let is_too_soon = form.mode == Mode::FromWhen && run.session.steps() == 0;
-    let intro = if is_too_soon { FutureWord::PlayFirst } else { intro };
+    let intro = if is_too_soon {
+        text!("Nothing has happened yet. Play the run up to what you want to ask about.")
+    } else {
+        intro
+    };
     let disabled =
         is_too_soon || form.mode != Mode::CanHappen && !is_whole(&form.draft, &run.session);
     html! {
         <div class="compose">
-            <p class="nothing">{ page.language.futures(intro) }</p>
+            <p class="nothing">{ page.language.translate(intro) }</p>
             { body }
             <button class="primary" {disabled} onclick={page.on::<MouseEvent>(Action::Ask)}>
-                { page.language.futures(asks) }
+                { page.language.translate(asks) }
             </button>
         </div>
     }
@@ -72,7 +85,7 @@ pub(crate) fn form(form: &Form, run: &Run, page: &Page<Action>) -> Html {
 /// Any condition.
 fn goal(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let is_plain_fact = Outcome::of(form.draft.clone(), true).is_fact_at_any_time();
-    let any_time = page.language.futures(FutureWord::AnyTime);
+    let any_time = tr!(page.language, "at any time, not only at the end");
     html! {
         <div class="compose">
             { fields(&form.draft, run, &page.of(Action::Edit)) }
@@ -92,10 +105,11 @@ fn query(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     });
     let choose = |query| Some(Action::Query(query));
     let wait = |later_us: String| later_us.parse().ok().map(Action::Later);
+    let question = text!("Question to ask each future");
     html! {
         <>
-            { list(FutureWord::Question, form.queries.iter().map(asked).collect(), choose, page) }
-            { list(FutureWord::AnsweredWhen, later.into(), wait, page) }
+            { list(question, form.queries.iter().map(asked).collect(), choose, page) }
+            { list(text!("When to check the answer"), later.into(), wait, page) }
         </>
     }
 }
@@ -114,12 +128,12 @@ fn fear(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let allow = |it| tick(language.family(it), form.allowed().has(it), Action::Allow(it), page);
     html! {
         <>
-            { list(FutureWord::Feared, options, choose, page) }
+            { list(text!("Failure to search for"), options, choose, page) }
             <details>
-                <summary>{ language.futures(FutureWord::OtherFear) }</summary>
+                <summary>{ tr!(language, "Something else") }</summary>
                 { goal(form, run, page) }
             </details>
-            <div class="families" role="group" aria-label={language.futures(FutureWord::Allowed)}>
+            <div class="families" role="group" aria-label={tr!(language, "Allowed faults")}>
                 { for Family::ALL.map(allow) }
             </div>
         </>
@@ -127,12 +141,12 @@ fn fear(form: &Form, run: &Run, page: &Page<Action>) -> Html {
 }
 
 fn list(
-    label: FutureWord,
+    label: Text,
     options: Vec<Html>,
     choose: impl Fn(String) -> Option<Action> + 'static,
     page: &Page<Action>,
 ) -> Html {
-    let (label, onchange) = (page.language.futures(label), chosen(page, choose));
+    let (label, onchange) = (page.language.translate(label), chosen(page, choose));
     html! { <select class="field" aria-label={label} {onchange}>{ for options }</select> }
 }
 

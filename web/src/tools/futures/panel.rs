@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
+use crate::shared::words::{text, tr};
 use crate::shared::worker::futures::Finding;
 use crate::tools::futures::form::{button, form};
-use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::words::NOT_A_PROOF;
 use crate::tools::futures::{Action, Asked, Futures, Mode, Progress, shares};
 use crate::tools::search::events::toggle;
 
@@ -27,8 +28,10 @@ pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {
             </div>
             if let Some(asked) = &futures.asked {
                 { answer(asked, futures.left.is_some(), run, page) }
-                <p class="nothing">{ language.futures(FutureWord::Honest) }</p>
-                { button("button", FutureWord::AskOther, Action::Mode(draft.mode), page) }
+                <p class="nothing">
+                    { language.translate(NOT_A_PROOF) }
+                </p>
+                { button("button", text!("Change the question"), Action::Mode(draft.mode), page) }
             } else {
                 { form(draft, run, page) }
             }
@@ -42,8 +45,10 @@ fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html 
     if asked.branch(session).is_none() && !is_away {
         return html! {
             <>
-                <p class="decided" role="status">{ language.futures(FutureWord::Outdated) }</p>
-                { button("primary", FutureWord::AskAgain, Action::Ask, page) }
+                <p class="decided" role="status">
+                    { tr!(language, "The run has changed since you asked.") }
+                </p>
+                { button("primary", text!("Ask again"), Action::Ask, page) }
             </>
         };
     }
@@ -52,7 +57,7 @@ fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html 
         Some(Finding::Tally(..)) => shares::list(asked, run, page),
         Some(Finding::Search(_, Some(found))) => feared(found, run, page),
         Some(Finding::Search(..)) if asked.progress == Progress::Over => {
-            button("primary", FutureWord::SearchOn, Action::GoOn, page)
+            button("primary", text!("Keep looking"), Action::GoOn, page)
         }
         _ => Html::default(),
     };
@@ -65,7 +70,7 @@ fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html 
             </p>
             { progress(asked, page) }
             if is_away || asked.visited(session).is_some() && !asked.is_here(run) {
-                { button("button strong", FutureWord::Return, Action::Return, page) }
+                { button("button strong", text!("Back to your run"), Action::Return, page) }
             }
             { details }
         </>
@@ -75,11 +80,11 @@ fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html 
 /// How much has been counted, and a way to stop.
 pub(crate) fn progress(asked: &Asked, page: &Page<Action>) -> Html {
     let Progress::Counting(percent) = asked.progress else { return Html::default() };
-    let label = page.language.futures(FutureWord::Counting);
+    let label = tr!(page.language, "Playing futures…");
     html! {
         <span class="counting">
             <progress max="100" value={percent.to_string()} aria-label={label} />
-            { button("button small", FutureWord::Stop, Action::Stop, page) }
+            { button("button small", text!("Stop"), Action::Stop, page) }
         </span>
     }
 }
@@ -88,12 +93,13 @@ pub(crate) fn progress(asked: &Asked, page: &Page<Action>) -> Html {
 fn decided(asked: &Asked, shown: Kind, page: &Page<Action>) -> Html {
     let language = page.language;
     let kind = |kind| toggle(page, language.future_kind(kind), kind == shown, Action::Kind(kind));
+    let go = text!("Go there", context = "to a moment");
     html! {
         <>
             if let Some(decision) = asked.decision() {
                 <div class="compose-row">
-                    { button("primary", FutureWord::ShowOther, Action::Show(0), page) }
-                    { button("button", FutureWord::GoThere, Action::Go, page) }
+                    { button("primary", text!("Show the other outcome"), Action::Show(0), page) }
+                    { button("button", go, Action::Go, page) }
                 </div>
                 <p>{ language.sureness(decision) }</p>
             }
@@ -116,10 +122,10 @@ fn feared(found: &Found, run: &Run, page: &Page<Action>) -> Html {
         <>
             <ol class="needed">{ for found.needed.iter().enumerate().map(needed) }</ol>
             <div class="compose-row">
-                { button("primary", FutureWord::ShowFound, Action::Show(0), page) }
-                { button("button", FutureWord::Link, Action::Share, page) }
+                { button("primary", text!("Show me"), Action::Show(0), page) }
+                { button("button", text!("Copy link"), Action::Share, page) }
                 if !found.needed.is_empty() {
-                    { button("button", FutureWord::FindAnother, Action::GoOn, page) }
+                    { button("button", text!("Find another"), Action::GoOn, page) }
                 }
             </div>
         </>

@@ -12,10 +12,10 @@ use lockstep_core::labs::raft::electable::Support;
 use crate::player::stage::drawn::shortened;
 use crate::shared::run::Run;
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, plural, say, sentences, tr};
+use crate::shared::words::{Language, plural, say, sentences, text, tr};
 use crate::shared::worker::futures::{Course, Finding, Question, Shape};
 use crate::tools::futures::shares::{candidates, support};
-use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::words::CHOOSE_AN_ANSWER;
 use crate::tools::futures::{Asked, Progress};
 
 /// A guess is right if it is off by less than such a part of the run.
@@ -57,17 +57,17 @@ impl Language {
     pub(crate) fn finding_of_futures(self, session: &Session, asked: &Asked) -> String {
         let known = match &asked.finding {
             Some(Finding::Curve(course)) => self.curve(session.names(), course, &asked.events),
-            Some(Finding::Tally(..)) => Some(self.futures(FutureWord::SeeOne).to_owned()),
+            Some(Finding::Tally(..)) => Some(self.translate(CHOOSE_AN_ANSWER).to_owned()),
             Some(Finding::Search(tried, found)) => Some(self.feared(*tried, found.as_ref())),
             None => None,
         };
         let word = match (asked.progress, known) {
-            (Progress::Failed, _) => FutureWord::Failed,
+            (Progress::Failed, _) => text!("The futures of this run could not be played."),
             (_, Some(known)) => return known,
-            (Progress::Over, None) => FutureWord::Stopped,
-            (Progress::Counting(_), None) => FutureWord::Counting,
+            (Progress::Over, None) => text!("Stopped before there was an answer."),
+            (Progress::Counting(_), None) => text!("Playing futures…"),
         };
-        self.futures(word).to_owned()
+        self.translate(word).to_owned()
     }
 
     fn feared(self, tried: u64, found: Option<&Found>) -> String {

@@ -10,12 +10,12 @@ use yew::prelude::*;
 use crate::player::timeline::ruler::tick_us;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
-use crate::shared::words::Word;
 use crate::shared::words::number::{fraction, microseconds, real, tenths};
+use crate::shared::words::{Language, tr};
 use crate::tools::futures::curve::plot;
 use crate::tools::futures::panel::progress;
-use crate::tools::futures::words::FutureWord;
+use crate::tools::futures::words::CHOOSE_AN_ANSWER;
+use crate::tools::futures::words::NOT_A_PROOF;
 use crate::tools::futures::{Action, Asked, shares};
 
 /// An arrow key moves the guess by such a part of the line.
@@ -81,10 +81,10 @@ pub(crate) fn timeline(
     // The last time needs room for its digits too.
     let last_us = lines.end_us.saturating_sub(room_us / 2);
     let ticks = (0..last_us.div_ceil(every_us)).map(|nth| nth * every_us).filter(is_free);
-    let guess = language.futures(FutureWord::YourTap);
+    let guess = tr!(language, "your guess");
     let guess = asked.tapped_us.map(|at_us| lines.mark("tapped", at_us, guess.into(), "100%"));
     html! {
-        <section class="course futures-course" aria-label={page.word(Word::Timeline)}>
+        <section class="course futures-course" aria-label={tr!(page.language, "Timeline")}>
             <div class="futures-lanes">
                 { lines.drawn.clone() }
                 <svg class="over" aria-hidden="true">
@@ -150,7 +150,9 @@ fn chart(asked: &Asked, end_us: u64, run: &Run, page: &Page<Action>) -> Html {
             <p class="chart-row"><b>{ language.counted(&run.session, asked) }</b>{ above }</p>
             <div class="futures-plot">{ plot(asked, Window::new(0, end_us)) }</div>
             <p class="chart-row below">
-                <span class="nothing">{ language.futures(FutureWord::Honest) }</span>
+                <span class="nothing">
+                    { language.translate(NOT_A_PROOF) }
+                </span>
                 { progress(asked, page) }
                 { below }
             </p>
@@ -182,7 +184,7 @@ fn tap(asked: &Asked, end_us: u64, page: &Page<Action>) -> Html {
             class="tap-time"
             role="slider"
             tabindex="0"
-            aria-label={page.language.futures(FutureWord::WhenDecided)}
+            aria-label={tr!(page.language, "When was it decided?")}
             aria-valuemin="0"
             aria-valuemax={Language::ENGLISH.brief(last_us)}
             aria-valuenow={Language::ENGLISH.brief(now_us)}
@@ -214,7 +216,9 @@ pub(crate) fn answers(asked: &Asked, is_revealed: bool, run: &Run, page: &Page<A
         <div class="foot">
             <div class="foot-row">
                 if is_revealed {
-                    <span class="guess">{ language.futures(FutureWord::SeeOne) }</span>
+                    <span class="guess">
+                        { language.translate(CHOOSE_AN_ANSWER) }
+                    </span>
                     { shares::buttons(asked, page) }
                 } else {
                     <div class="tally">{ for choices.iter().map(mark) }</div>

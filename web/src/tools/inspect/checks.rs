@@ -15,7 +15,7 @@ use crate::shared::run::history::Judged;
 use crate::shared::run::{Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::liars::failure_by_liars;
-use crate::shared::words::{Language, Word, tr, words};
+use crate::shared::words::{Language, Text, text, tr, words};
 use crate::tools::futures::form::from_when;
 use crate::tools::inspect::{Action, Tab};
 use crate::tools::search::Search;
@@ -38,12 +38,12 @@ fn verdict_class(verdict: &Verdict) -> &'static str {
     }
 }
 
-const fn verdict_word(verdict: &Verdict) -> Word {
+const fn verdict_word(verdict: &Verdict) -> Text {
     match verdict {
-        Verdict::Holds => Word::Holds,
-        Verdict::Fails(_) => Word::Fails,
-        Verdict::NotReached => Word::NotReached,
-        Verdict::AssumptionVoid(_) => Word::AssumptionVoid,
+        Verdict::Holds => text!("holds"),
+        Verdict::Fails(_) => text!("fails"),
+        Verdict::NotReached => text!("not reached"),
+        Verdict::AssumptionVoid(_) => text!("not applicable"),
     }
 }
 
@@ -116,7 +116,9 @@ fn Summary(props: &SummaryProps) -> Html {
             <li key={report.check.name()} class={verdict_class(&report.verdict)}>
                 { verdict_icon(&report.verdict) }
                 <span>{ page.language.check(report.check) }</span>
-                <span class="verdict">{ page.word(verdict_word(&report.verdict)) }</span>
+                <span class="verdict">
+                    { page.language.translate(verdict_word(&report.verdict)) }
+                </span>
             </li>
         }
     };
@@ -124,7 +126,7 @@ fn Summary(props: &SummaryProps) -> Html {
         entries(page.language, &props.reports, line, props.history.clone());
     html! {
         <div class="check-summary">
-            <h3 class="section">{ page.word(Word::Checks) }</h3>
+            <h3 class="section">{ tr!(page.language, "Checks") }</h3>
             <ul class="checks">{ for failed }</ul>
             <p class="check-count">{ tally }</p>
         </div>
@@ -142,7 +144,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
         return Some((STALE_READ, mark(EMPTY_SET), word));
     }
     let mut like = Verdict::NotReached;
-    let mut word = page.word(Word::NotReached);
+    let mut word = tr!(page.language, "not reached");
     if run.session.completed_operations() > 0 {
         let judged = run.watch.last_judged(&run.session).map(|judged| &judged.verdict);
         word = page.language.linearizability_verdict(judged);
@@ -230,7 +232,9 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
                 <div>
                     <p class="check-name">
                         { page.language.check(report.check) }
-                        <span class="verdict">{ page.word(verdict_word(&report.verdict)) }</span>
+                        <span class="verdict">
+                            { page.language.translate(verdict_word(&report.verdict)) }
+                        </span>
                     </p>
                     <p class="meaning">{ page.language.check_meaning(report.check) }</p>
                     <div class="failure-box">{ for missing }{ for failure }</div>
@@ -246,7 +250,9 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
         entries(page.language, reports, report, linearizability_report(run, page));
     html! {
         <div class="check-reports">
-            <p class="nothing">{ page.word(Word::ChecksIntro) }</p>
+            <p class="nothing">
+                { tr!(page.language, "Checked after every step, from outside the nodes.") }
+            </p>
             <p class="check-count">{ tally }</p>
             <ul class="reports">{ for failed }</ul>
             <details open={run.window.prints}>
@@ -274,7 +280,7 @@ fn failure_line(run: &Run, page: &Page<Action>, report: &CheckReport) -> Option<
         <p key="failure" class="failure">
             { text }
             <button class="button" onclick={page.act::<MouseEvent>(show)}>
-                { page.word(Word::ShowFailure) }
+                { tr!(page.language, "Show the moment") }
             </button>
         </p>
     })

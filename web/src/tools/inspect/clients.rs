@@ -16,7 +16,7 @@ use crate::shared::run::history::{Judged, Picked};
 use crate::shared::run::{Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, tenths};
-use crate::shared::words::{Word, columns};
+use crate::shared::words::{columns, tr};
 use crate::tools::futures::form::from_when;
 use crate::tools::inspect::Action;
 use crate::tools::search::compose::fact;
@@ -85,7 +85,9 @@ pub(crate) fn list(
 ) -> Html {
     let listed = &run.scene.operations;
     if listed.rows.is_empty() {
-        return html! { <p class="nothing">{ page.word(Word::NoOperations) }</p> };
+        return html! {
+            <p class="nothing">{ tr!(page.language, "No client has sent a request yet.") }</p>
+        };
     }
     let judged = run.watch.last_judged(&run.session);
     let detected: Vec<Picked> =
@@ -131,7 +133,7 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
         let go = run::Action::Play(Play::Seek(violation.to));
         html! {
             <button class="button" onclick={page.act::<MouseEvent>(go)}>
-                { page.word(Word::ShowFailure) }
+                { tr!(page.language, "Show the moment") }
             </button>
         }
     });

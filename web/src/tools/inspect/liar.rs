@@ -11,7 +11,7 @@ use crate::player::stage::server::{command, state};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::liars::{COPIES, copy_name};
-use crate::shared::words::{Language, Word, say, tr, words};
+use crate::shared::words::{Language, say, tr, words};
 
 /// The number of entries that are shown of the end of a Raft log.
 const LAST_ENTRIES: usize = 3;
@@ -109,7 +109,7 @@ fn raft_facts(run: &Run, language: Language, liar: &LiarView) -> Option<[Facts; 
         });
         let store = server.store.iter().map(|(key, value)| format!("{key}={value}"));
         let lines = |lines: Vec<String>| match lines.is_empty() {
-            true => language.word(Word::Empty).to_owned(),
+            true => tr!(language, "empty").to_owned(),
             false => lines.join("\n"),
         };
         vec![
@@ -118,7 +118,7 @@ fn raft_facts(run: &Run, language: Language, liar: &LiarView) -> Option<[Facts; 
             ("votedFor", server.voted_for.map_or(NO_VALUE.to_owned(), |name| name.to_string())),
             ("log", lines(entries.collect())),
             ("commitIndex", server.commit_index.to_string()),
-            (language.word(Word::Store), lines(store.collect())),
+            (tr!(language, "Store"), lines(store.collect())),
         ]
     };
     Some([facts(first), facts(&second)])

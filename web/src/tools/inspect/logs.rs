@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::player::stage::server::{Cell, Sign, cell, term_class};
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 use crate::tools::inspect::Action;
 
 /// How many columns there is room for.
@@ -14,7 +14,9 @@ const COLUMNS: u64 = 12;
 /// The logs of a cluster.
 pub(crate) fn matrix(page: &Page<Action>, view: &LabView) -> Html {
     if view.last_index == 0 {
-        return html! { <p class="nothing">{ page.word(Word::NoEntries) }</p> };
+        return html! {
+            <p class="nothing">{ tr!(page.language, "No server has an entry yet.") }</p>
+        };
     }
     let first = (view.last_index + 1).saturating_sub(COLUMNS).max(1);
     let indexes: Vec<u64> = (first..=view.last_index).collect();
@@ -54,7 +56,7 @@ fn table(page: &Page<Action>, indexes: &[u64], rows: &[Row]) -> Html {
     let all = rows.iter().flat_map(|row| &row.cells);
     let seen: Vec<Sign> = all.filter_map(|cell| cell.sign).collect();
     let signs = Sign::ALL.into_iter().filter(|sign| seen.contains(sign)).map(|sign| {
-        let word = page.word(sign.word());
+        let word = page.language.translate(sign.word());
         html! { <li key={word}><span class="sample">{ sign.letter() }</span>{ word }</li> }
     });
     html! {
@@ -71,12 +73,18 @@ fn table(page: &Page<Action>, indexes: &[u64], rows: &[Row]) -> Html {
                 </table>
             </div>
             <ul class="entry-legend">
-                <li><span class="sample committed term-1"></span>{ page.word(Word::Committed) }</li>
-                <li><span class="sample stored term-1"></span>{ page.word(Word::NotCommitted) }</li>
-                <li><span class="sample missing"></span>{ page.word(Word::Missing) }</li>
+                <li>
+                    <span class="sample committed term-1"></span>
+                    { tr!(page.language, "committed") }
+                </li>
+                <li>
+                    <span class="sample stored term-1"></span>
+                    { tr!(page.language, "not committed") }
+                </li>
+                <li><span class="sample missing"></span>{ tr!(page.language, "missing") }</li>
                 { for signs }
             </ul>
-            <h3 class="section">{ page.word(Word::Last) }</h3>
+            <h3 class="section">{ tr!(page.language, "last") }</h3>
             <ul class="newest">{ for newest }</ul>
         </div>
     }
@@ -84,20 +92,20 @@ fn table(page: &Page<Action>, indexes: &[u64], rows: &[Row]) -> Html {
 
 fn entry(page: &Page<Action>, cell: &Cell) -> Html {
     let (class, mut term, state) = match cell.entry {
-        None if cell.sign.is_some() => (classes!("compacted"), String::new(), Word::Snapshot),
-        None => (classes!("missing"), String::new(), Word::Missing),
+        None if cell.sign.is_some() => (classes!("compacted"), String::new(), text!("snapshot")),
+        None => (classes!("missing"), String::new(), text!("missing")),
         Some((term, true)) => {
-            (classes!("committed", term_class(term)), term.to_string(), Word::Committed)
+            (classes!("committed", term_class(term)), term.to_string(), text!("committed"))
         }
         Some((term, false)) => {
-            (classes!("stored", term_class(term)), term.to_string(), Word::NotCommitted)
+            (classes!("stored", term_class(term)), term.to_string(), text!("not committed"))
         }
     };
-    let mut title = page.word(state).to_owned();
+    let mut title = page.language.translate(state).to_owned();
     if let Some(sign) = cell.sign {
         term.push_str(sign.letter());
         if cell.entry.is_some() {
-            title = page.language.with_clause(&page.word(sign.word()), &title);
+            title = page.language.with_clause(&page.language.translate(sign.word()), &title);
         }
     }
     html! {

@@ -11,7 +11,6 @@ use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr, words};
 use crate::tools::inspect::Action;
 use crate::tools::search;
-use crate::tools::search::words::SearchWord;
 
 /// Draws the rules of the last step, which stay in view, and below them all rules in their groups.
 pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
@@ -40,7 +39,13 @@ pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
                 if now.is_empty() { <p class="nothing">{ none }</p> } else { { for now } }
             </div>
             if run.scene.lab.has_raft() {
-                <p class="nothing">{ language.search(SearchWord::RulesIntro) }</p>
+                <p class="nothing">
+                    { tr!(
+                        language,
+                        "Raft's rules (figure 2 of the paper). Rules that just fired are \
+                         highlighted. Click one to go to its next firing.",
+                    ) }
+                </p>
             }
             <div>{ for groups(run, language).into_iter().map(group) }</div>
         </div>
@@ -74,7 +79,7 @@ fn item(page: &Page<Action>, rule: Rule, node: Option<String>) -> Html {
             (format!("{}/{}.rs", lab.name(), rule.file), rule.function, rule.section)
         }
     };
-    let (is_lit, code) = (node.is_some(), language.search(SearchWord::Code));
+    let (is_lit, code) = (node.is_some(), tr!(language, "code", context = "source code"));
     let current = is_lit.then_some("step");
     let text = html! {
         <>

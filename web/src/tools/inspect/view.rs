@@ -18,7 +18,7 @@ use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, message_icon, paths, state_icon};
-use crate::shared::words::{Language, Word, say};
+use crate::shared::words::{Language, Text, say, text, tr};
 use crate::tools::inspect::{Action, tuning};
 use crate::tools::search::{Search, why};
 
@@ -52,7 +52,7 @@ pub(crate) fn selected(
                     _ => html! {
                         <div class="inspect">
                             { title(page, Html::default(), names.message(id).to_string(), "") }
-                            <p>{ page.word(Word::Gone) }</p>
+                            <p>{ tr!(page.language, "No longer in flight.") }</p>
                         </div>
                     },
                 },
@@ -74,7 +74,7 @@ pub(crate) fn title<A>(page: &Page<A>, mark: Html, name: String, remark: &str) -
             <span class="remark">{ remark.to_owned() }</span>
             <button
                 class="icon-button"
-                aria-label={page.word(Word::ClearSelection)}
+                aria-label={tr!(page.language, "Clear selection")}
                 onclick={page.act::<MouseEvent>(run::Action::Select(None))}
             >
                 { icon(paths::CLOSE) }
@@ -97,11 +97,11 @@ fn line(name: &'static str, value: String, remark: &'static str) -> Html {
 /// A server. `carried`: what only its lab knows of it.
 fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html) -> Html {
     let view = &*run.scene.view;
-    let durable = page.word(Word::Durable);
-    let nobody = || page.word(Word::Nobody).to_owned();
+    let durable = tr!(page.language, "durable");
+    let nobody = || tr!(page.language, "nobody").to_owned();
     let name = |name: Option<NodeName>| name.map_or_else(nobody, |name| name.to_string());
     let log = match (server.first_index, server.last_index) {
-        (first, last) if last < first => page.word(Word::Empty).to_owned(),
+        (first, last) if last < first => tr!(page.language, "empty").to_owned(),
         (first, last) => format!("{first}–{last} · {last}@{}", server.last_term),
     };
     let mut lines = vec![
@@ -111,14 +111,14 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
     ];
     if let Some(snapshot) = &server.snapshot {
         let text = format!("1–{}@{}", snapshot.last_index, snapshot.last_term);
-        lines.push(line(page.word(Word::Snapshot), text, durable));
+        lines.push(line(tr!(page.language, "snapshot"), text, durable));
     }
-    let committed = if server.members_committed { "" } else { page.word(Word::NotCommitted) };
-    lines.push(line(page.word(Word::Members), server.members.to_string(), committed));
+    let committed = if server.members_committed { "" } else { tr!(page.language, "not committed") };
+    lines.push(line(tr!(page.language, "members"), server.members.to_string(), committed));
     if server.up {
         lines.push(line("commitIndex", server.commit_index.to_string(), ""));
         lines.push(line("lastApplied", server.last_applied.to_string(), ""));
-        lines.push(line(page.word(Word::Effects), server.effects.to_string(), ""));
+        lines.push(line(tr!(page.language, "commands run"), server.effects.to_string(), ""));
     }
     lines.extend(of_leader(page, server));
     lines.extend(timers(run, &page.of(Action::Interventions), server.node));
@@ -128,10 +128,10 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
     }
     if server.role == RoleView::Candidate && server.up {
         let votes = format!("{} / {}", server.votes, server.majority);
-        lines.push(line(page.word(Word::Votes), votes, ""));
+        lines.push(line(tr!(page.language, "votes"), votes, ""));
     }
     if server.syncing {
-        lines.push(line("disk", page.word(Word::WritingToDisk).to_owned(), ""));
+        lines.push(line("disk", tr!(page.language, "writing to disk").to_owned(), ""));
     }
     html! {
         <div class="inspect">
@@ -163,12 +163,14 @@ fn of_leader(page: &Page<Action>, server: &ServerView) -> Vec<Html> {
     };
     let reads: Vec<String> = server.reads.iter().map(read).collect();
     let facts = [
-        (Word::HandOver, server.transfer.map(|to| to.to_string())),
-        (Word::WaitsFor, server.target.as_ref().map(ToString::to_string)),
-        (Word::Lease, server.lease_left_us.map(|left_us| page.language.duration(left_us))),
-        (Word::HeldReads, (!reads.is_empty()).then(|| reads.join(", "))),
+        (text!("Transfer to"), server.transfer.map(|to| to.to_string())),
+        (text!("next members"), server.target.as_ref().map(ToString::to_string)),
+        (text!("lease"), server.lease_left_us.map(|left_us| page.language.duration(left_us))),
+        (text!("reads held"), (!reads.is_empty()).then(|| reads.join(", "))),
     ];
-    let fact = |(word, value): (Word, Option<String>)| Some(line(page.word(word), value?, ""));
+    let fact = |(word, value): (Text, Option<String>)| {
+        Some(line(page.language.translate(word), value?, ""))
+    };
     facts.into_iter().filter_map(fact).collect()
 }
 
@@ -178,7 +180,7 @@ fn sessions(page: &Page<Action>, sessions: &[SessionView]) -> Html {
         let name = format!("{}#{}", session.client, session.request);
         (name, session.answer.to_string())
     });
-    listed(page.word(Word::SessionTable), &rows.collect::<Vec<_>>())
+    listed(tr!(page.language, "Sessions"), &rows.collect::<Vec<_>>())
 }
 
 /// The role, and since when.
@@ -238,7 +240,7 @@ fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
         // A split leader can be told of entries that only its other copy has.
         let share = (peer.match_index.min(*last_index) * 100).checked_div(*last_index).unwrap_or(0);
         let heard = peer.heard_us.map_or_else(
-            || page.word(Word::Never).to_owned(),
+            || tr!(page.language, "never").to_owned(),
             |heard_us| page.language.duration(now_us.saturating_sub(heard_us)),
         );
         html! {
@@ -260,10 +262,10 @@ fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
         <table class="peers">
             <thead>
                 <tr>
-                    <th scope="col">{ page.word(Word::Peers) }</th>
-                    <th scope="col">{ page.word(Word::Match) }</th>
-                    <th scope="col">{ page.word(Word::Next) }</th>
-                    <th scope="col" colspan="2">{ page.word(Word::LastHeard) }</th>
+                    <th scope="col">{ tr!(page.language, "Peers") }</th>
+                    <th scope="col">{ tr!(page.language, "match") }</th>
+                    <th scope="col">{ tr!(page.language, "next") }</th>
+                    <th scope="col" colspan="2">{ tr!(page.language, "last heard") }</th>
                 </tr>
             </thead>
             <tbody>{ for server.peers.iter().map(row) }</tbody>
@@ -283,7 +285,7 @@ fn next(peer: &PeerView) -> String {
 }
 
 fn store(page: &Page<Action>, store: &[(String, String)]) -> Html {
-    listed(page.word(Word::Store), store)
+    listed(tr!(page.language, "Store"), store)
 }
 
 /// Names and values under a title; nothing where there are none.
@@ -311,12 +313,12 @@ fn of_client(run: &Run, page: &Page<Action>, client: &ClientView) -> Html {
         _ => LaneState::Client,
     };
     let mut lines = vec![
-        line(page.word(Word::Target), client.target.to_string(), ""),
-        line(page.word(Word::Waiting), client.waiting.to_string(), ""),
+        line(tr!(page.language, "sends to"), client.target.to_string(), ""),
+        line(tr!(page.language, "waiting"), client.waiting.to_string(), ""),
     ];
     lines.extend(timers(run, &page.of(Action::Interventions), client.node));
     if let Some(last) = &client.last {
-        lines.push(line(page.word(Word::Last), last.operation.to_string(), ""));
+        lines.push(line(tr!(page.language, "last"), last.operation.to_string(), ""));
         lines.push(line("", page.language.outcome(last), ""));
     }
     html! {
@@ -361,14 +363,18 @@ fn of_message(
     let now_us = run.scene.view.time_us;
     let mark = message_icon(message.kind, message.entries);
     let due = match (message.held, message.breaks_us) {
-        (true, _) => page.word(Word::Held).to_owned(),
-        (_, Some(_)) => page.word(Word::WillBreak).to_owned(),
+        (true, _) => tr!(page.language, "held back").to_owned(),
+        (_, Some(_)) => tr!(page.language, "will be lost").to_owned(),
         _ => page.language.duration(message.due_us.saturating_sub(now_us)),
     };
     let kind = page.language.message_in(run.scene.lab, message.kind, message.kind_name);
     let times = [
-        line(page.word(Word::Sent), format!("{} s", page.language.seconds(message.sent_us)), ""),
-        line(page.word(Word::Due), due, ""),
+        line(
+            tr!(page.language, "sent"),
+            format!("{} s", page.language.seconds(message.sent_us)),
+            "",
+        ),
+        line(tr!(page.language, "due"), due, ""),
     ];
     let fields = fields.iter().map(|(name, value)| line(name, value.clone(), ""));
     html! {

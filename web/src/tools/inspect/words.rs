@@ -1,22 +1,21 @@
 //! The texts of the side panel's tabs and of its lists of checks.
 
-use crate::shared::words::{Language, Word, plural, say, tr};
-use crate::tools::futures::words::FutureWord;
+use crate::shared::words::{Language, plural, say, text, tr};
 use crate::tools::inspect::Tab;
 
 impl Language {
     /// The name of a page of the side panel.
     #[must_use]
     pub fn tab(self, tab: Tab) -> &'static str {
-        self.word(match tab {
-            Tab::Inspect => Word::Inspect,
-            Tab::Logs => Word::Logs,
-            Tab::Events => Word::Events,
-            Tab::Checks => Word::Checks,
-            Tab::Clients => Word::Clients,
-            Tab::Rules => Word::Rules,
+        self.translate(match tab {
+            Tab::Inspect => text!("Inspect"),
+            Tab::Logs => text!("Logs"),
+            Tab::Events => text!("Events"),
+            Tab::Checks => text!("Checks"),
+            Tab::Clients => text!("Clients"),
+            Tab::Rules => text!("Rules"),
             Tab::Notes => return tr!(self, "Notes"),
-            Tab::Futures => return self.futures(FutureWord::Futures),
+            Tab::Futures => return tr!(self, "Futures"),
         })
     }
 

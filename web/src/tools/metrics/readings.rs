@@ -3,9 +3,8 @@
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Kind, Series, Split};
 
-use crate::shared::words::Language;
+use crate::shared::words::{Language, text};
 use crate::tools::metrics::chart::is_told_apart;
-use crate::tools::metrics::words::MetricWord;
 
 /// The most nodes whose lines have their own colours and numbers.
 pub(super) const MAX_TOLD: usize = 3;
@@ -60,10 +59,13 @@ pub(super) fn readings(
     }
     if is_long && (known.iter().all(|value| *value == 0.0) || !is_told_apart(series)) {
         let (word, text) = match metric.is_gauge_of_nodes() && !metric.is_additive {
-            true => (MetricWord::Each, language.metric_range(metric, &known)),
-            false => (MetricWord::All, Some(language.metric_value(metric, known.iter().sum()))),
+            true => (text!("each", context = "per node"), language.metric_range(metric, &known)),
+            false => (
+                text!("all", context = "sum over nodes"),
+                Some(language.metric_value(metric, known.iter().sum())),
+            ),
         };
-        return vec![reading(language.metrics(word).to_owned(), String::new(), text)];
+        return vec![reading(language.translate(word).to_owned(), String::new(), text)];
     }
     // A long list leaves its zeros out.
     let told = lines.into_iter().enumerate();

@@ -6,11 +6,10 @@ use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
 use yew::prelude::*;
 
 use crate::shared::run::Run;
-use crate::shared::words::Language;
 use crate::shared::words::number::{grouped, real};
+use crate::shared::words::{Language, text, tr};
 use crate::tools::metrics::Metrics;
 use crate::tools::metrics::readings::NO_VALUE;
-use crate::tools::metrics::words::MetricWord;
 
 /// The number of values that [`rank`] returns.
 const RANKS: usize = 4;
@@ -131,11 +130,14 @@ pub(crate) fn table(
     [own_title, other_title]: [String; 2],
     language: Language,
 ) -> Html {
-    let heading =
-        if differences.is_some() { MetricWord::DiffersSoFar } else { MetricWord::Measuring };
+    let heading = if differences.is_some() {
+        text!("Differences so far")
+    } else {
+        text!("Measuring the run …")
+    };
     let unknown = [NO_VALUE; 2].map(str::to_owned);
     let failed = failed_checks.map_or(unknown, |counts| counts.map(|count| count.to_string()));
-    let failed = (language.metrics(MetricWord::FailedChecks).to_owned(), failed);
+    let failed = (tr!(language, "Failed checks").to_owned(), failed);
     let rows = std::iter::once(failed).chain(differences.into_iter().flatten().take(max_rows));
     let row = |(label, [own, other]): Row| {
         html! {
@@ -150,7 +152,7 @@ pub(crate) fn table(
         <table>
             <thead>
                 <tr>
-                    <th scope="col">{ language.metrics(heading) }</th>
+                    <th scope="col">{ language.translate(heading) }</th>
                     <th scope="col">{ own_title }</th>
                     <th scope="col">{ other_title }</th>
                 </tr>

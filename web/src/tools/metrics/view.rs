@@ -18,7 +18,6 @@ use crate::shared::words::number::{fraction, tenths};
 use crate::shared::words::tr;
 use crate::tools::metrics::chart::{Chart, HEIGHT, WIDTH, at, chart, is_told_apart};
 use crate::tools::metrics::readings::{MAX_TOLD, Reading, readings, shown_lines};
-use crate::tools::metrics::words::MetricWord;
 use crate::tools::metrics::{Action, Metrics};
 
 /// The button that opens it.
@@ -26,11 +25,11 @@ pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
     html! {
         <button
             class="button metrics-button"
-            title={page.language.metrics(MetricWord::Opens)}
+            title={tr!(page.language, "Show charts of this run instead of the stage")}
             aria-pressed={is_open.to_string()}
             onclick={page.on::<MouseEvent>(Action::Toggle)}
         >
-            { page.language.metrics(MetricWord::Metrics) }
+            { tr!(page.language, "Metrics") }
         </button>
     }
 }
@@ -66,7 +65,7 @@ pub(crate) fn charts(
     };
     let Some(own) = of_branch(run.session.current_branch()) else {
         return html! {
-            <p class="charts nothing">{ page.language.metrics(MetricWord::Measuring) }</p>
+            <p class="charts nothing">{ tr!(page.language, "Measuring the run …") }</p>
         };
     };
     let other = other.and_then(of_branch);
@@ -75,7 +74,7 @@ pub(crate) fn charts(
         <ul
             class={classes!("charts", other.map(|_| "pairs"))}
             tabindex="0"
-            aria-label={page.language.metrics(MetricWord::Metrics)}
+            aria-label={tr!(page.language, "Metrics")}
         >
             if run.session.was_manual() {
                 <li class="led-by-hand">{ tr!(

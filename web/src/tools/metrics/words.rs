@@ -6,40 +6,7 @@ use lockstep_core::lab::metrics::{Kind, Metric};
 use crate::shared::words::number::{grouped, microseconds, tenths};
 use crate::shared::words::{Language, tr, words};
 
-/// A fixed text about metrics.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MetricWord {
-    /// What it is called, and the button that opens it.
-    Metrics,
-    /// What the button does.
-    Opens,
-    /// While a run is measured.
-    Measuring,
-    /// Before a number, where several nodes are counted together.
-    All,
-    /// The word before the value, or the range of values, that several nodes have each.
-    Each,
-    /// The heading of a comparison's result.
-    DiffersSoFar,
-    /// The first row of a comparison's result.
-    FailedChecks,
-}
-
 impl Language {
-    /// A fixed text about metrics.
-    #[must_use]
-    pub fn metrics(self, word: MetricWord) -> &'static str {
-        match word {
-            MetricWord::Metrics => tr!(self, "Metrics"),
-            MetricWord::Opens => tr!(self, "Show charts of this run instead of the stage"),
-            MetricWord::Measuring => tr!(self, "Measuring the run …"),
-            MetricWord::All => tr!(self, "all", context = "sum over nodes"),
-            MetricWord::Each => tr!(self, "each", context = "per node"),
-            MetricWord::DiffersSoFar => tr!(self, "Differences so far"),
-            MetricWord::FailedChecks => tr!(self, "Failed checks"),
-        }
-    }
-
     /// Writes the lowest and the highest of some values, or one number if they are equal.
     pub(super) fn metric_range(self, metric: &Metric, values: &[f64]) -> Option<String> {
         let [low, high] = [f64::min, f64::max].map(|pick| {

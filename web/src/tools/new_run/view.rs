@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::player::interventions::numbers;
 use crate::shared::ui::Page;
 use crate::shared::ui::form::{Blank, Fault};
-use crate::shared::words::{Word, sentences, words};
+use crate::shared::words::{sentences, tr, words};
 use crate::tools::new_run::lab::{Parts, form};
 use crate::tools::new_run::{Action, NewRun};
 
@@ -216,7 +216,7 @@ impl Parts<'_> {
                     if self.new_run.compares {
                         { page.language.compare() }
                     } else {
-                        { page.word(Word::Begin) }
+                        { tr!(page.language, "Begin") }
                     }
                 </button>
             </div>
@@ -279,7 +279,7 @@ impl Parts<'_> {
         });
         html! {
             <div class="row">
-                <label for="seed">{ page.word(Word::Seed) }</label>
+                <label for="seed">{ tr!(page.language, "seed") }</label>
                 <span class="seed-box">
                     <input
                         id="seed"
@@ -297,7 +297,7 @@ impl Parts<'_> {
                         class="button"
                         onclick={page.on::<MouseEvent>(Action::OtherSeed)}
                     >
-                        { page.word(Word::OtherSeed) }
+                        { tr!(page.language, "Another seed") }
                     </button>
                 </span>
             </div>

@@ -23,8 +23,6 @@ use lockstep_core::scenario::Scenario;
 
 use crate::shared::table::Table;
 
-pub use crate::tools::quiz::words::QuizWord;
-
 /// How long such a run is worth watching, in microseconds.
 const UNTIL_US: u64 = 20_000_000;
 

@@ -5,8 +5,8 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::shared::ui::Page;
-use crate::shared::words::words;
-use crate::tools::quiz::{Action, Quiz, QuizWord};
+use crate::shared::words::{Text, text, tr, words};
+use crate::tools::quiz::{Action, Quiz};
 
 /// The search.
 pub(crate) fn card(quiz: &Quiz, page: &Page<Action>) -> Html {
@@ -24,7 +24,7 @@ pub(crate) fn card(quiz: &Quiz, page: &Page<Action>) -> Html {
     });
     html! {
         <section key="quiz" class="quiz" aria-labelledby="quiz-title">
-            <h3 id="quiz-title" class="question">{ language.quiz(QuizWord::Title) }</h3>
+            <h3 id="quiz-title" class="question">{ tr!(language, "Find the planted bug") }</h3>
             <p>{ guide }</p>
             <div role="status">
                 <p class={if quiz.wrong.is_some() { "wrong" } else { "hint" }}>
@@ -40,17 +40,17 @@ pub(crate) fn card(quiz: &Quiz, page: &Page<Action>) -> Html {
             }
             <div class="dialog-tools">
                 if !over {
-                    { button(page, QuizWord::Hint, Action::Hint) }
-                    { button(page, QuizWord::GiveUp, Action::GiveUp) }
+                    { button(page, text!("Hint"), Action::Hint) }
+                    { button(page, text!("Give up"), Action::GiveUp) }
                 }
-                { button(page, QuizWord::Again, Action::Begin) }
+                { button(page, text!("Another bug"), Action::Begin) }
             </div>
         </section>
     }
 }
 
-fn button(page: &Page<Action>, word: QuizWord, action: Action) -> Html {
-    let name = page.language.quiz(word);
+fn button(page: &Page<Action>, word: Text, action: Action) -> Html {
+    let name = page.language.translate(word);
     html! {
         <button
             key={name}
@@ -87,9 +87,9 @@ fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
     };
     html! {
         <div class="dialog-tools">
-            <select class="field" aria-label={page.language.quiz(QuizWord::Which)} {onchange}>
+            <select class="field" aria-label={tr!(page.language, "Which bug is it?")} {onchange}>
                 <option value="" selected={picked.is_none()}>
-                    { page.language.quiz(QuizWord::Choose) }
+                    { tr!(page.language, "choose…") }
                 </option>
                 { for words(quiz.lab()).areas(page.language).into_iter().filter_map(group) }
             </select>
@@ -99,7 +99,7 @@ fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
                 aria-disabled={picked.is_none().to_string()}
                 onclick={page.on::<MouseEvent>(Action::Answer)}
             >
-                { page.language.quiz(QuizWord::Answer) }
+                { tr!(page.language, "Submit", context = "give an answer") }
             </button>
         </div>
     }

@@ -5,48 +5,7 @@ use lockstep_core::lab::numbered::AnyBug;
 use crate::shared::words::{Language, append_sentence, say, tr, words};
 use crate::tools::quiz::{End, Quiz};
 
-/// A fixed text about the bug that is to be found.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuizWord {
-    /// What it is called.
-    Title,
-    /// The list of rules.
-    Which,
-    /// Nothing is chosen.
-    Choose,
-    /// Gives the answer.
-    Answer,
-    /// Tells what the rule is about.
-    Hint,
-    /// Tells everything.
-    GiveUp,
-    /// Begins anew.
-    Again,
-    /// To where the answer is given.
-    Name,
-    /// A check has failed.
-    Broken,
-}
-
 impl Language {
-    /// A fixed text about the bug that is to be found.
-    #[must_use]
-    pub fn quiz(self, word: QuizWord) -> &'static str {
-        match word {
-            QuizWord::Title => tr!(self, "Find the planted bug"),
-            QuizWord::Which => tr!(self, "Which bug is it?"),
-            QuizWord::Choose => tr!(self, "choose…"),
-            QuizWord::Answer => tr!(self, "Submit", context = "give an answer"),
-            QuizWord::Hint => tr!(self, "Hint"),
-            QuizWord::GiveUp => tr!(self, "Give up"),
-            QuizWord::Again => tr!(self, "Another bug"),
-            QuizWord::Name => tr!(self, "Name the bug"),
-            QuizWord::Broken => {
-                tr!(self, "A check fails: something is broken.")
-            }
-        }
-    }
-
     /// How the search stands.
     #[must_use]
     pub fn quiz_status(self, quiz: &Quiz) -> String {

@@ -5,7 +5,7 @@ use lockstep_core::scenario::export::Format;
 use crate::player::timeline::ruler::{Mark, MarkKind, label_length, marks};
 use crate::player::timeline::{Picture, file};
 use crate::shared::run::{Origin, Run};
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 use crate::shared::worker::Errand;
 
 /// What the timeline shows, as a picture: the file's name and its text.
@@ -16,7 +16,7 @@ pub(crate) fn drawing(run: &Run, picture: &Picture, language: Language) -> (Stri
         let text = match &kind {
             MarkKind::Choice(choice) => language.choice_label(run.session.names(), choice),
             MarkKind::Choices { count, .. } => format!("×{count}"),
-            MarkKind::Failure => language.word(Word::Fails).to_owned(),
+            MarkKind::Failure => tr!(language, "fails").to_owned(),
         };
         (at, text, kind.is_fault())
     };

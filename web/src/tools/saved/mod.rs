@@ -30,8 +30,6 @@ use crate::shared::run::Origin;
 use crate::tools::saved::link::Inside;
 use crate::tools::saved::trail::Last;
 
-pub use crate::tools::saved::words::SavedWord;
-
 /// The longest name of a run, in characters.
 pub const LONGEST_NAME: usize = 60;
 

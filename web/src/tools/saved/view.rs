@@ -7,33 +7,39 @@ use yew::prelude::*;
 
 use crate::shared::run::Origin;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 use crate::tools::saved::link::{LONGEST_LINK, embed_code};
 use crate::tools::saved::trail::Last;
-use crate::tools::saved::{Action, Edit, Kept, LONGEST_NAME, Saved, SavedWord, clean_name};
+use crate::tools::saved::{Action, Edit, Kept, LONGEST_NAME, Saved, clean_name};
 
 /// Runs that are kept, files, and exports.
 pub(crate) fn dialog(saved: &Saved, page: &Page<Action>, files: Html) -> Html {
-    let word = |word| page.language.saved(word);
     html! {
         <>
             { keep(saved, page) }
             if !saved.last.is_empty() {
                 <section>
-                    <h3>{ word(SavedWord::LastRuns) }</h3>
-                    <p class="hint">{ word(SavedWord::LastRunsHint) }</p>
+                    <h3>{ tr!(page.language, "Recent runs") }</h3>
+                    <p class="hint">
+                        { tr!(page.language, "Autosaved until newer runs replace them.") }
+                    </p>
                     <ul class="kept last">
                         { for saved.last.iter().map(|last| resume(page, last)) }
                     </ul>
                 </section>
             }
             <section>
-                <h3>{ word(SavedWord::Files) }</h3>
+                <h3>{ tr!(page.language, "Scenario files") }</h3>
                 <div class="dialog-tools">{ files }</div>
-                <p class="hint">{ word(SavedWord::DropHint) }</p>
+                <p class="hint">
+                    { tr!(
+                        page.language,
+                        "You can also drop a scenario or your own logs anywhere on the page.",
+                    ) }
+                </p>
             </section>
             <section>
-                <h3>{ word(SavedWord::Exports) }</h3>
+                <h3>{ tr!(page.language, "Export this run up to here") }</h3>
                 { exports(saved, page) }
             </section>
         </>
@@ -54,19 +60,24 @@ fn button(page: &Page<Action>, keep: Action, text: &str) -> Html {
 
 /// The runs in the browser's memory, and the way there.
 fn keep(saved: &Saved, page: &Page<Action>) -> Html {
-    let word = |word| page.language.saved(word);
     let taken = saved.has(&clean_name(&saved.name));
-    let save = if taken { SavedWord::Overwrite } else { SavedWord::Save };
+    let save = if taken { text!("Overwrite") } else { text!("Save") };
     html! {
         <section>
-            <h3>{ word(SavedWord::InBrowser) }</h3>
+            <h3>{ tr!(page.language, "Save in this browser") }</h3>
             <form class="dialog-tools" onsubmit={submit(page, Action::Save)}>
                 { name(page, &saved.name, Action::Name) }
-                <button class="primary" type="submit">{ word(save) }</button>
+                <button class="primary" type="submit">{ page.language.translate(save) }</button>
             </form>
-            <p class="hint">{ word(SavedWord::InBrowserHint) }</p>
+            <p class="hint">
+                { tr!(
+                    page.language,
+                    "Saved on this device only. Some browsers delete a site's data after a week \
+                     without a visit, so save a file to be safe.",
+                ) }
+            </p>
             if saved.kept.is_empty() {
-                <p class="hint">{ word(SavedWord::NothingKept) }</p>
+                <p class="hint">{ tr!(page.language, "No saved runs yet.") }</p>
             }
             <ul class="kept">
                 { for saved.kept.iter().map(|kept| row(page, saved.editing.as_ref(), kept)) }
@@ -79,9 +90,9 @@ fn keep(saved: &Saved, page: &Page<Action>) -> Html {
 fn resume(page: &Page<Action>, last: &Last) -> Html {
     let name = match last.place.origin {
         Origin::Gallery(story) => page.language.story(story),
-        Origin::Link => page.word(Word::FromLink).to_owned(),
-        Origin::File => page.word(Word::FromFile).to_owned(),
-        Origin::Own => page.word(Word::OwnRun).to_owned(),
+        Origin::Link => tr!(page.language, "From a link").to_owned(),
+        Origin::File => tr!(page.language, "From a file").to_owned(),
+        Origin::Own => tr!(page.language, "Your own run").to_owned(),
     };
     html! {
         <li key={last.place.text()}>
@@ -111,8 +122,8 @@ fn name(page: &Page<Action>, value: &str, typed: impl Fn(String) -> Action + 'st
     html! {
         <input
             class="field"
-            aria-label={page.language.saved(SavedWord::Name)}
-            placeholder={page.language.saved(SavedWord::Name)}
+            aria-label={tr!(page.language, "Name", context = "of a saved run")}
+            placeholder={tr!(page.language, "Name", context = "of a saved run")}
             maxlength={LONGEST_NAME.to_string()}
             required=true
             value={value.to_owned()}
@@ -130,9 +141,8 @@ fn submit(page: &Page<Action>, keep: Action) -> Callback<SubmitEvent> {
 
 /// A kept run: open, rename, delete.
 fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Html {
-    let word = |word| page.language.saved(word);
     let begin = |edit, text| {
-        let label = page.language.with_label(&word(text), &kept.name);
+        let label = page.language.with_label(&page.language.translate(text), &kept.name);
         let editing = Action::Edit(Some((kept.name.clone(), edit)));
         html! {
             <button
@@ -140,11 +150,11 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
                 aria-label={label}
                 onclick={page.on::<MouseEvent>(editing)}
             >
-                { word(text) }
+                { page.language.translate(text) }
             </button>
         }
     };
-    let cancel = || button(page, Action::Edit(None), page.word(Word::Cancel));
+    let cancel = || button(page, Action::Edit(None), tr!(page.language, "Cancel"));
     let content = match editing.filter(|(name, _)| *name == kept.name) {
         Some((old, Edit::Rename(typed))) => {
             let old = old.clone();
@@ -152,7 +162,7 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
             html! {
                 <form class="dialog-tools" onsubmit={submit(page, Action::Confirm)}>
                     { name(page, typed, typed_on) }
-                    <button class="button" type="submit">{ word(SavedWord::Rename) }</button>
+                    <button class="button" type="submit">{ tr!(page.language, "Rename") }</button>
                     { cancel() }
                 </form>
             }
@@ -160,15 +170,15 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
         Some((_, Edit::Delete)) => html! {
             <div class="dialog-tools">
                 <b>{ &kept.name }</b>
-                { button(page, Action::Confirm, word(SavedWord::ReallyDelete)) }
+                { button(page, Action::Confirm, tr!(page.language, "Delete for good")) }
                 { cancel() }
             </div>
         },
         None => html! {
             <div class="dialog-tools">
                 { kept_run(page, Action::Open(kept.clone()), &kept.name, page.language.kept(kept)) }
-                { begin(Edit::Rename(kept.name.clone()), SavedWord::Rename) }
-                { begin(Edit::Delete, SavedWord::Delete) }
+                { begin(Edit::Rename(kept.name.clone()), text!("Rename")) }
+                { begin(Edit::Delete, text!("Delete")) }
             </div>
         },
     };
@@ -177,7 +187,6 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
 
 /// The run as a file for other programs; while one is written, how far it is.
 fn exports(saved: &Saved, page: &Page<Action>) -> Html {
-    let word = |word| page.language.saved(word);
     if let Some(percent) = saved.writing {
         let percent = percent.to_string();
         return html! {
@@ -185,21 +194,21 @@ fn exports(saved: &Saved, page: &Page<Action>) -> Html {
                 <progress
                     max="100"
                     value={percent}
-                    aria-label={word(SavedWord::Exports)}
+                    aria-label={tr!(page.language, "Export this run up to here")}
                 />
-                { button(page, Action::StopWriting, word(SavedWord::Stop)) }
+                { button(page, Action::StopWriting, tr!(page.language, "Stop")) }
             </div>
         };
     }
-    let write = |format, text| button(page, Action::Write(format), word(text));
+    let write = |format, text| button(page, Action::Write(format), page.language.translate(text));
     html! {
         <div class="dialog-tools">
-            { button(page, Action::Draw, word(SavedWord::Svg)) }
-            { write(Format::Ndjson, SavedWord::Ndjson) }
-            { write(Format::Mermaid, SavedWord::Mermaid) }
-            { write(Format::Trace, SavedWord::Trace) }
-            { write(Format::Golden, SavedWord::Golden) }
-            { button(page, Action::Details, word(SavedWord::Details)) }
+            { button(page, Action::Draw, tr!(page.language, "Timeline (SVG)")) }
+            { write(Format::Ndjson, text!("Events (NDJSON)")) }
+            { write(Format::Mermaid, text!("Diagram (Mermaid)")) }
+            { write(Format::Trace, text!("Trace (JSONL)")) }
+            { write(Format::Golden, text!("Copy as golden script")) }
+            { button(page, Action::Details, tr!(page.language, "Link and embed code")) }
         </div>
     }
 }
@@ -211,28 +220,42 @@ pub(crate) fn link(
     (link, copied): (&str, bool),
     file: Html,
 ) -> Html {
-    let word = |word| page.language.saved(word);
     let characters = link.chars().count();
     let long = characters > LONGEST_LINK;
-    let state = if copied { SavedWord::IsCopied } else { SavedWord::CopyYourself };
+    let state = if copied {
+        text!("The link is in your clipboard.")
+    } else {
+        text!("The browser blocked copying. Select the link and copy it yourself.")
+    };
+    let embedding = tr!(page.language, "For slides and course pages");
     html! {
         <>
             <section>
-                <p>{ word(state) }</p>
-                { copyable(page, page.word(Word::Link), link) }
+                <p>{ page.language.translate(state) }</p>
+                { copyable(page, tr!(page.language, "Link"), link) }
                 <p class={classes!("hint", "length", long.then_some("trouble"))}>
                     { page.language.link_length(characters) }
                 </p>
                 if long {
-                    <p class="trouble">{ word(SavedWord::TooLong) }</p>
+                    <p class="trouble">
+                        { tr!(
+                            page.language,
+                            "Some apps truncate links this long. Send the file instead.",
+                        ) }
+                    </p>
                 }
                 <p class="hint">{ page.language.inside(saved.inside) }</p>
                 <div class="dialog-tools">{ file }</div>
             </section>
             <section>
-                <h3>{ word(SavedWord::Embed) }</h3>
-                { copyable(page, word(SavedWord::Embed), &embed_code(link)) }
-                <p class="hint">{ word(SavedWord::EmbedHint) }</p>
+                <h3>{ embedding }</h3>
+                { copyable(page, embedding, &embed_code(link)) }
+                <p class="hint">
+                    { tr!(
+                        page.language,
+                        "After ?embed you can add &play and &controls=play,step,speed,branch,act.",
+                    ) }
+                </p>
             </section>
         </>
     }
@@ -245,7 +268,7 @@ fn copyable(page: &Page<Action>, label: &'static str, text: &str) -> Html {
             input.select();
         }
     });
-    let copy = page.language.saved(SavedWord::Copy);
+    let copy = tr!(page.language, "Copy", context = "verb: to the clipboard");
     html! {
         <div class="dialog-tools">
             <input

@@ -11,10 +11,9 @@ use yew::prelude::*;
 
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 use crate::tools::search::events::{chosen, option};
 use crate::tools::search::target::breakpoints;
-use crate::tools::search::words::SearchWord;
 use crate::tools::search::{Action, Search};
 
 /// A change to the condition of a form.
@@ -75,7 +74,7 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let Some(draft) = &search.draft else {
         return html! {
             <button class="button" onclick={page.on::<MouseEvent>(Action::Compose(None))}>
-                { page.language.search(SearchWord::OtherCondition) }
+                { tr!(page.language, "Other condition…") }
             </button>
         };
     };
@@ -83,23 +82,23 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let button = |word, action: Action| {
         html! {
             <button class="button" disabled={!whole} onclick={page.on::<MouseEvent>(action)}>
-                { page.language.search(word) }
+                { page.language.translate(word) }
             </button>
         }
     };
     let go = |backwards| Action::GoTo { condition: draft.clone(), backwards };
     let is_set = search.breakpoints.contains(draft);
     html! {
-        <div class="compose" role="group" aria-label={page.language.search(SearchWord::Condition)}>
+        <div class="compose" role="group" aria-label={tr!(page.language, "Condition")}>
             { fields(draft, run, &page.of(Action::from)) }
             <div class="compose-row">
                 if !is_set {
-                    { button(SearchWord::StopThere, Action::Breakpoint(draft.clone())) }
+                    { button(text!("Stop there"), Action::Breakpoint(draft.clone())) }
                 }
-                { button(SearchWord::Previous, go(true)) }
-                { button(SearchWord::Next, go(false)) }
+                { button(text!("Previous", context = "search result"), go(true)) }
+                { button(text!("Next", context = "search result"), go(false)) }
                 <button class="button" onclick={page.on::<MouseEvent>(Action::Draft(None))}>
-                    { page.word(Word::Close) }
+                    { tr!(page.language, "Close") }
                 </button>
             </div>
         </div>
@@ -161,10 +160,13 @@ fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit
         actions.push(action);
     }
     let onchange = chosen(page, move |value| actions.get(value.parse::<usize>().ok()?).cloned());
+    let label = tr!(page.language, "What", context = "subject of a condition");
     html! {
-        <select class="field" aria-label={page.language.search(SearchWord::What)} {onchange}>
-            <optgroup label={page.language.search(SearchWord::IsSo)}>{ facts }</optgroup>
-            <optgroup label={page.language.search(SearchWord::Happens)}>{ events }</optgroup>
+        <select class="field" aria-label={label} {onchange}>
+            <optgroup label={tr!(page.language, "States", context = "kinds of conditions")}>
+                { facts }
+            </optgroup>
+            <optgroup label={tr!(page.language, "Events")}>{ events }</optgroup>
         </select>
     }
 }
@@ -201,7 +203,7 @@ fn details(
             let occasion = Occasion::Fact(Fact { query, ..fact.clone() });
             Some(Condition { occasion, ..begun.clone() })
         };
-        let label = page.language.search(SearchWord::About);
+        let label = tr!(page.language, "About", context = "whom a condition concerns");
         select(label, &known, &name, |name| subject_name(*subject, name, page), choose, page)
     };
     let relations = Relation::ALL.map(|relation| relation.name().to_owned());
@@ -220,7 +222,7 @@ fn details(
         <>
             { for topic.about.iter().enumerate().map(subject) }
             { select(
-                page.language.search(SearchWord::Relation),
+                tr!(page.language, "Relation"),
                 &relations,
                 fact.relation.name(),
                 relation_name,
@@ -251,7 +253,7 @@ fn answer(draft: &Condition, fact: &Fact, answers: &[String], lab: Lab, page: &P
         let occasion = Occasion::Fact(Fact { answer, ..of_fact.clone() });
         Some(Condition { occasion, ..begun.clone() })
     };
-    let label = page.language.search(SearchWord::Answer);
+    let label = tr!(page.language, "Answer", context = "value of a query");
     if answers.is_empty() {
         return typed(label, fact.answer.clone(), say, page);
     }
@@ -288,14 +290,14 @@ fn span(draft: &Condition, page: &Page<Edit>) -> Html {
         <div class="compose-row">
             if let Occasion::Fact(_) = draft.occasion {
                 { typed(
-                    page.language.search(SearchWord::ForLong),
+                    tr!(page.language, "lasting (ms)"),
                     shown(draft.for_us / MILLISECOND_US),
                     for_long,
                     page,
                 ) }
             }
             { typed(
-                page.language.search(SearchWord::Times),
+                tr!(page.language, "occurrence no."),
                 shown(draft.times.into()),
                 often,
                 page,

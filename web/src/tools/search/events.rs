@@ -8,12 +8,11 @@ use yew::prelude::*;
 
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
 use crate::shared::words::number::rest_of_seconds;
+use crate::shared::words::{text, tr};
 use crate::tools::search::expression::{FROM, TO};
 use crate::tools::search::filter::Sieve;
 use crate::tools::search::listing::Listing;
-use crate::tools::search::words::SearchWord;
 use crate::tools::search::{Action, Filter, Kind, SEARCH_FIELD};
 
 /// The list, with what filters it.
@@ -42,9 +41,11 @@ fn rows(run: &Run, page: &Page<Action>, listing: &Listing) -> Html {
         };
     }
     let text = match listing.progress() {
-        Some(_) if listing.is_busy() => page.language.search(SearchWord::Looking),
-        _ if listing.filter == Filter::default() => page.word(Word::NoEvents),
-        _ => page.language.search(SearchWord::NoneListed),
+        Some(_) if listing.is_busy() => tr!(page.language, "Looking…"),
+        _ if listing.filter == Filter::default() => {
+            tr!(page.language, "Nothing has happened yet. Press play, or step forward.")
+        }
+        _ => tr!(page.language, "No matching events so far."),
     };
     html! { <p class="nothing">{ text }</p> }
 }
@@ -77,7 +78,7 @@ fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_firs
                     class="button"
                     onclick={page.on::<MouseEvent>(Action::Why(id))}
                 >
-                    { page.language.search(SearchWord::Why) }
+                    { tr!(page.language, "Why?") }
                 </button>
             }
         </li>
@@ -116,7 +117,11 @@ fn is_selected(selection: Option<Selection>, event: &Event) -> bool {
 
 /// More of the run's events.
 fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
-    let word = if backwards { SearchWord::Earlier } else { SearchWord::Later };
+    let word = if backwards {
+        text!("Earlier", context = "events")
+    } else {
+        text!("Later", context = "events")
+    };
     let browse = Action::Browse { backwards };
     html! {
         <div class="more">
@@ -125,7 +130,7 @@ fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
                     class="button"
                     onclick={page.on::<MouseEvent>(browse)}
                 >
-                    { page.language.search(word) }
+                    { page.language.translate(word) }
                 </button>
             }
         </div>
@@ -135,7 +140,6 @@ fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
 /// What is listed: of which node, of which kind, with which text; and whether the list follows.
 fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Html {
     let filter = &listing.filter;
-    let say = |word| page.language.search(word);
     let node = |(node, name): (NodeId, _)| {
         option(&node.0.to_string(), format!("{name}"), filter.node == Some(node))
     };
@@ -159,28 +163,31 @@ fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Ht
     });
     let wrong = filter.expression().err().map(|why| page.language.wrong_expression(&why));
     let details = Filter { details: !filter.details, ..filter.clone() };
+    let details_label = tr!(page.language, "details", context = "checkbox of the event list");
+    let follow_label = tr!(page.language, "follow", context = "keep the list at the cursor");
     html! {
         <div class="filters">
-            <select class="field" aria-label={say(SearchWord::Node)} onchange={on_node}>
-                { option("", say(SearchWord::AllNodes).to_owned(), filter.node.is_none()) }
+            <select class="field" aria-label={tr!(page.language, "Node")} onchange={on_node}>
+                { option("", tr!(page.language, "all nodes").to_owned(), filter.node.is_none()) }
                 { for names.nodes().map(node) }
             </select>
-            <select class="field" aria-label={say(SearchWord::Kind)} onchange={on_kind}>
-                { option("", say(SearchWord::AllKinds).to_owned(), filter.kind.is_none()) }
+            <select class="field" aria-label={tr!(page.language, "Kind")} onchange={on_kind}>
+                { option("", tr!(page.language, "all kinds").to_owned(), filter.kind.is_none()) }
                 { for Kind::ALL.into_iter().enumerate().filter(is_here).map(kind) }
             </select>
             <input
                 id={SEARCH_FIELD}
                 class="field"
                 type="search"
-                aria-label={say(SearchWord::Find)}
-                placeholder={say(SearchWord::FindLike)}
+                aria-label={tr!(page.language, "Find text")}
+                // Translators: An example of a regular expression. Keep the "|".
+                placeholder={tr!(page.language, "this|that")}
                 aria-invalid={wrong.is_some().then_some("true")}
                 value={filter.text.clone()}
                 oninput={on_text}
             />
-            { toggle(page, say(SearchWord::Details), filter.details, Action::Filter(details)) }
-            { toggle(page, say(SearchWord::Follow), !listing.stays, Action::Follow(listing.stays)) }
+            { toggle(page, details_label, filter.details, Action::Filter(details)) }
+            { toggle(page, follow_label, !listing.stays, Action::Follow(listing.stays)) }
             <p class="wrong" role="status">{ wrong }</p>
         </div>
     }

@@ -7,17 +7,17 @@ use yew::prelude::*;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{text, tr};
 use crate::tools::search::compose;
 use crate::tools::search::events::{chosen, option, toggle};
 use crate::tools::search::target::{breakpoints, failure_of};
-use crate::tools::search::words::SearchWord;
 use crate::tools::search::{Action, Search, Target};
 
 /// Back and on to the nearest of something.
 pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
     let name = page.language.target(target);
     let button = |word, picture, backwards| {
-        let label = page.language.with_label(&page.language.search(word), &name);
+        let label = page.language.with_label(&page.language.translate(word), &name);
         html! {
             <button
                 class="icon-button"
@@ -38,15 +38,15 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
         let target = value.parse::<usize>().ok().and_then(|place| Target::all().nth(place));
         target.map(Action::Target)
     });
-    let label = page.language.search(SearchWord::StepTo);
+    let label = tr!(page.language, "Step to");
     html! {
         <div class="step-to">
             <span>{ label }</span>
-            { button(SearchWord::Previous, paths::BACK_TO, true) }
+            { button(text!("Previous", context = "search result"), paths::BACK_TO, true) }
             <select class="field" aria-label={label} {onchange}>
                 { for Target::all().enumerate().filter(is_here).map(item) }
             </select>
-            { button(SearchWord::Next, paths::FORWARD_TO, false) }
+            { button(text!("Next", context = "search result"), paths::FORWARD_TO, false) }
         </div>
     }
 }
@@ -58,7 +58,7 @@ pub(crate) fn stop_when_fails(search: &Search, page: &Page<Action>, check: Check
     }
     let condition = Condition::from(failure_of(check));
     let pressed = search.breakpoints.contains(&condition);
-    let text = page.language.search(SearchWord::StopWhenFails);
+    let text = tr!(page.language, "Stop when it fails");
     toggle(page, text, pressed, Action::Breakpoint(condition))
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let item = |condition: &Condition| {
         let text = page.language.condition(lab, names, condition);
         let remove = Action::Breakpoint(condition.clone());
-        let label = page.language.with_label(&page.language.search(SearchWord::Remove), &text);
+        let label = page.language.with_label(&tr!(page.language, "Remove"), &text);
         html! {
             <li key={text.clone()}>
                 <span>{ text }</span>
@@ -88,7 +88,7 @@ pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let options = (0..).zip(&offered).map(|(place, landmark): (usize, _)| {
         option(&place.to_string(), page.language.landmark(names, *landmark), false)
     });
-    let add = page.language.search(SearchWord::AddBreakpoint);
+    let add = tr!(page.language, "Stop at…");
     let options: Vec<Html> =
         std::iter::once(option("", add.to_owned(), true)).chain(options).collect();
     let onchange = chosen(page, move |value| {
@@ -98,8 +98,8 @@ pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     });
     html! {
         <div class="breakpoints">
-            <h3 class="section">{ page.language.search(SearchWord::Breakpoints) }</h3>
-            <p class="nothing">{ page.language.search(SearchWord::BreakpointsIntro) }</p>
+            <h3 class="section">{ tr!(page.language, "Breakpoints") }</h3>
+            <p class="nothing">{ tr!(page.language, "Playback stops at each breakpoint.") }</p>
             <ul>{ for set.iter().map(item) }</ul>
             <select key={set.len()} class="field" aria-label={add} {onchange}>
                 { for options }

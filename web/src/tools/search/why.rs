@@ -13,9 +13,8 @@ use crate::player::timeline::lies::{Period, periods};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::grouped;
-use crate::shared::words::say;
+use crate::shared::words::{say, tr};
 use crate::tools::search::events::{key, toggle};
-use crate::tools::search::words::SearchWord;
 use crate::tools::search::{Action, Search};
 
 /// The selected event: what it is, and why it happened. `title` draws a title and a remark.
@@ -29,7 +28,7 @@ pub(crate) fn of_event(
     let language = page.language;
     let names = run.session.names();
     let Some(reason) = &search.reason else {
-        let title = title(language.search(SearchWord::Looking).to_owned(), "");
+        let title = title(tr!(language, "Looking…").to_owned(), "");
         return html! { <div class="inspect">{ title }</div> };
     };
     let Some(Link { event, .. }) = reason.chain.links.last() else {
@@ -44,12 +43,12 @@ pub(crate) fn of_event(
             <p class="what">{ language.sentence(names, event) }</p>
             <div class="asks">
                 <button class="button" onclick={page.on::<MouseEvent>(visit)}>
-                    { language.search(SearchWord::GoThere) }
+                    { tr!(language, "Go there", context = "to an event") }
                 </button>
                 {
                     toggle(
                         page,
-                        language.search(SearchWord::Cone),
+                        tr!(language, "Cause and effect"),
                         search.cone_wanted,
                         Action::Cone(!search.cone_wanted),
                     )
@@ -57,7 +56,7 @@ pub(crate) fn of_event(
                 {
                     toggle(
                         page,
-                        language.search(SearchWord::Clocks),
+                        tr!(language, "Clocks", context = "logical clocks"),
                         search.clocks.is_some(),
                         Action::Clocks,
                     )
@@ -65,12 +64,12 @@ pub(crate) fn of_event(
             </div>
             { cone(search, page) }
             { clocks(search, run, page) }
-            <h3 class="section">{ language.search(SearchWord::Why) }</h3>
+            <h3 class="section">{ tr!(language, "Why?") }</h3>
             <div>{ for lies(run, page, &reason.chain) }</div>
             { chain_of(page, run, &reason.chain) }
             <div class="members">
                 if !reason.members.is_empty() {
-                    <h3 class="section">{ language.search(SearchWord::Majority) }</h3>
+                    <h3 class="section">{ tr!(language, "Servers counted") }</h3>
                     <div>{ for members }</div>
                 }
             </div>
@@ -84,7 +83,7 @@ pub(crate) fn role(page: &Page<Action>, node: NodeId) -> Html {
     html! {
         <div class="asks">
             <button class="button" onclick={page.on::<MouseEvent>(ask)}>
-                { page.language.search(SearchWord::WhyRole) }
+                { tr!(page.language, "Why this role?") }
             </button>
         </div>
     }
@@ -129,10 +128,11 @@ fn chain_of(page: &Page<Action>, run: &Run, chain: &Chain) -> Html {
             </li>
         }
     };
+    let goes_further = tr!(page.language, "The chain of causes goes back further.");
     html! {
         <>
             <p class="nothing">
-                { chain.is_cut.then(|| page.language.search(SearchWord::Longer)) }
+                { chain.is_cut.then(|| goes_further) }
             </p>
             <ol class="chain">{ for chain.links.iter().map(item) }</ol>
         </>
@@ -203,7 +203,7 @@ fn clocks(search: &Search, run: &Run, page: &Page<Action>) -> Html {
         clocks.stamp().map_or_else(
             || {
                 let (step, of) = clocks.progress();
-                let looking = page.language.search(SearchWord::Looking);
+                let looking = tr!(page.language, "Looking…");
                 format!("{looking} {} / {}", grouped(step), grouped(of))
             },
             |stamp| stamped(run.session.names(), stamp),

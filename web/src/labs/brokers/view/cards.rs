@@ -14,7 +14,6 @@ use crate::labs::brokers::view::chips::{Chip, ChipList, chips, width as tile_wid
 use crate::labs::brokers::view::ring::owner_class;
 use crate::labs::brokers::view::short;
 use crate::labs::brokers::view::stored::{StoredTiles, lost};
-use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, width};
 use crate::shared::geometry::{Area, Point};
@@ -22,7 +21,7 @@ use crate::shared::run;
 use crate::shared::run::Selection;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, tenths};
-use crate::shared::words::{Word, say};
+use crate::shared::words::{say, tr};
 
 /// What is left of a card beside its edges, and above its tiles.
 const EDGE: f64 = 8.0;
@@ -76,8 +75,8 @@ impl Stage<'_> {
             shown.interventions.concerns(shown.run, who.node).then_some("armed"),
         );
         let remark = match (who.up, who.paused) {
-            (false, _) => page.word(Word::Down).to_owned(),
-            (_, true) => page.word(Word::Paused).to_owned(),
+            (false, _) => tr!(page.language, "down").to_owned(),
+            (_, true) => tr!(page.language, "paused").to_owned(),
             _ => remark,
         };
         // The whole system's consumers are called workers, which their letter alone does not say.
@@ -245,7 +244,7 @@ impl Stage<'_> {
         let who = Who { node: keeper.node, name, up: keeper.up, paused: keeper.paused };
         // A single broker has no ring to show.
         let ring = if self.view.brokers.len() > 1 {
-            format!("{} v{}", self.page.language.queue(QueueWord::Ring), self.view.ring.epoch)
+            format!("{} v{}", tr!(self.page.language, "ring"), self.view.ring.epoch)
         } else {
             String::new()
         };

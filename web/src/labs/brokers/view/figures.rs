@@ -4,10 +4,9 @@ use lockstep_core::labs::brokers::QueueView;
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::brokers::words::QueueWord;
 use crate::player::stage::drawn::{facts, times};
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, text, tr};
 use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
 fn counts(language: Language, view: &QueueView) -> [(&'static str, String); 10] {
@@ -15,30 +14,30 @@ fn counts(language: Language, view: &QueueView) -> [(&'static str, String); 10] 
     let count = |count: u64| count.to_string();
     let moved = format!("{} / {}", metrics.moved, metrics.moved_of);
     [
-        (QueueWord::Ready, count(metrics.ready)),
-        (QueueWord::IsOut, count(metrics.out)),
-        (QueueWord::Oldest, language.duration(metrics.oldest_us)),
-        (QueueWord::Deliveries, count(metrics.deliveries)),
-        (QueueWord::Redeliveries, count(metrics.redeliveries)),
-        (QueueWord::WorkedOn, count(metrics.works)),
-        (QueueWord::Duplicates, count(metrics.duplicates)),
-        (QueueWord::Done, count(metrics.done)),
-        (QueueWord::Dead, count(metrics.dead)),
-        (QueueWord::Moved, moved),
+        (text!("ready", context = "messages that can be delivered"), count(metrics.ready)),
+        (text!("with a consumer"), count(metrics.out)),
+        (text!("longest wait"), language.duration(metrics.oldest_us)),
+        (text!("deliveries"), count(metrics.deliveries)),
+        (text!("redeliveries"), count(metrics.redeliveries)),
+        (text!("processed"), count(metrics.works)),
+        (text!("duplicates"), count(metrics.duplicates)),
+        (text!("done"), count(metrics.done)),
+        (text!("dead letter"), count(metrics.dead)),
+        (text!("moved by last change"), moved),
     ]
-    .map(|(word, value)| (language.queue(word), value))
+    .map(|(word, value)| (language.translate(word), value))
 }
 
 /// The figures in one list.
 pub(in crate::labs::brokers) fn all_figures(language: Language, view: &QueueView) -> Vec<Figure> {
-    let stored = of_times(language, language.queue(QueueWord::TimeToStore), view.metrics.stored);
+    let stored = of_times(language, tr!(language, "Time to store"), view.metrics.stored);
     of_facts(counts(language, view)).chain(stored).collect()
 }
 
 /// The figures that people ask for.
 pub(in crate::labs::brokers) fn figures(page: &Page<Action>, view: &QueueView) -> Html {
-    let title = page.language.queue(QueueWord::TimeToStore);
-    let puts = (page.language.queue(QueueWord::Puts), view.metrics.stored);
+    let title = tr!(page.language, "Time to store");
+    let puts = (tr!(page.language, "sends"), view.metrics.stored);
     html! {
         <div class="queue-figures">
             { facts(counts(page.language, view)) }

@@ -11,11 +11,11 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown, timers};
 use crate::player::interventions::{Command, view as tools};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::inspect::view as inspect;
 
 /// A node of this lab.
@@ -57,8 +57,8 @@ const fn condition(up: bool, paused: bool, else_: LaneState) -> LaneState {
 }
 
 impl Inside<'_> {
-    fn fact(&self, word: QueueWord, value: String) -> Html {
-        let name = self.page.language.queue(word);
+    fn fact(&self, word: Text, value: String) -> Html {
+        let name = self.page.language.translate(word);
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     }
 
@@ -77,9 +77,9 @@ impl Inside<'_> {
     }
 
     /// A button that asks a node for something.
-    fn ask(&self, node: NodeId, word: QueueWord, order: Order) -> Html {
+    fn ask(&self, node: NodeId, word: Text, order: Order) -> Html {
         let ask = self.page.on::<MouseEvent>(Action::from(Deal::Ask(node, order)));
-        let text = self.page.language.queue(word);
+        let text = self.page.language.translate(word);
         html! { <button key={text} class="button" onclick={ask}>{ text }</button> }
     }
 
@@ -93,23 +93,29 @@ impl Inside<'_> {
         let share = self.view.ring.shares.iter().find(|(name, _)| *name == broker.name);
         let share = share.map_or(0, |(_, share)| share / 1_000);
         let facts = vec![
-            self.fact(QueueWord::Share, format!("{} %", self.page.language.tenths(share))),
-            self.fact(QueueWord::Ring, broker.epoch.to_string()),
-            self.fact(QueueWord::Stored, broker.stored.to_string()),
-            self.fact(QueueWord::Ready, broker.ready.to_string()),
-            self.fact(QueueWord::IsOut, broker.out.to_string()),
+            self.fact(
+                text!("share of the ring"),
+                format!("{} %", self.page.language.tenths(share)),
+            ),
+            self.fact(text!("ring"), broker.epoch.to_string()),
+            self.fact(text!("stored"), broker.stored.to_string()),
+            self.fact(
+                text!("ready", context = "messages that can be delivered"),
+                broker.ready.to_string(),
+            ),
+            self.fact(text!("with a consumer"), broker.out.to_string()),
         ];
         let keeper = self.view.keeper.node;
         let destroy = self.page.on::<MouseEvent>(Action::from(Deal::Destroy(broker.node)));
         let more = html! {
             <div class="dialog-tools queue-tools">
                 if broker.member {
-                    { self.ask(keeper, QueueWord::Remove, Order::Remove(broker.node)) }
+                    { self.ask(keeper, text!("Remove from ring"), Order::Remove(broker.node)) }
                 } else {
-                    { self.ask(keeper, QueueWord::Add, Order::Add(broker.node)) }
+                    { self.ask(keeper, text!("Add to ring"), Order::Add(broker.node)) }
                 }
                 <button class="button" onclick={destroy}>
-                    { self.page.language.queue(QueueWord::DestroyDisk) }
+                    { tr!(self.page.language, "Destroy disk") }
                 </button>
             </div>
         };
@@ -130,12 +136,12 @@ impl Inside<'_> {
             let value = format!("{} · {}", held.from, self.page.language.duration(held.left_us));
             html! { <div key={name.clone()}><dt>{ name }</dt><dd>{ value }</dd></div> }
         };
-        let mut facts = vec![self.fact(QueueWord::WorkedOn, consumer.works.to_string())];
+        let mut facts = vec![self.fact(text!("processed"), consumer.works.to_string())];
         facts.extend(consumer.pocket.iter().map(held));
         let (word, order) = if consumer.there {
-            (QueueWord::Leave, Order::Leave)
+            (text!("Leave", context = "verb: leave the queue"), Order::Leave)
         } else {
-            (QueueWord::Join, Order::Join)
+            (text!("Rejoin"), Order::Join)
         };
         let more = html! {
             <div class="dialog-tools queue-tools">{ self.ask(consumer.node, word, order) }</div>
@@ -147,12 +153,16 @@ impl Inside<'_> {
     fn producer(&self, producer: &ProducerView) -> Html {
         let is_putting = producer.putting.is_some();
         let state = if is_putting { LaneState::Working } else { LaneState::Idle };
-        let putting = producer.putting.as_ref().map(|(message, attempts)| {
-            self.fact(QueueWord::Puts, format!("{message} ×{attempts}"))
-        });
+        let putting = producer
+            .putting
+            .as_ref()
+            .map(|(message, attempts)| self.fact(text!("sends"), format!("{message} ×{attempts}")));
         let mut facts: Vec<Html> = putting.into_iter().collect();
-        facts.push(self.fact(QueueWord::Put, producer.puts.to_string()));
-        facts.push(self.fact(QueueWord::Queued, producer.waiting.to_string()));
+        facts.push(self.fact(
+            text!("sent", context = "state of a queue's message"),
+            producer.puts.to_string(),
+        ));
+        facts.push(self.fact(text!("not yet sent"), producer.waiting.to_string()));
         let more = html! {
             <div class="dialog-tools queue-tools">
                 { tools::button(&self.page.of(Action::Interventions), Command::Operate) }
@@ -171,9 +181,12 @@ impl Inside<'_> {
                 (name.to_string(), format!("{} %", self.page.language.tenths(share)));
             html! { <div key={name.clone()}><dt>{ name }</dt><dd>{ text }</dd></div> }
         };
-        let mut facts = vec![self.fact(QueueWord::Ring, ring.epoch.to_string())];
+        let mut facts = vec![self.fact(text!("ring"), ring.epoch.to_string())];
         if !missing.is_empty() {
-            facts.push(self.fact(QueueWord::Misses, missing.join(" ")));
+            facts.push(self.fact(
+                text!("missing", context = "brokers that do not respond"),
+                missing.join(" "),
+            ));
         }
         facts.extend(ring.shares.iter().map(share));
         let state = condition(keeper.up, keeper.paused, LaneState::Idle);
@@ -186,8 +199,8 @@ impl Inside<'_> {
 
     fn ledger(&self, ledger: &LedgerView) -> Html {
         let facts = vec![
-            self.fact(QueueWord::Effects, ledger.effects.to_string()),
-            self.fact(QueueWord::OfMessages, ledger.messages.to_string()),
+            self.fact(text!("effects"), ledger.effects.to_string()),
+            self.fact(text!("unique messages"), ledger.messages.to_string()),
         ];
         let state = condition(ledger.up, ledger.paused, LaneState::Idle);
         self.whole(

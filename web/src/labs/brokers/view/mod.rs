@@ -33,9 +33,8 @@ pub(super) use crate::labs::brokers::view::table::{followed, messages};
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::chips::tile;
-use crate::labs::brokers::words::QueueWord;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 
 /// Shortens a message's name to its number if there is only one producer. The whole system keeps
 /// full names, which its other layers use too.
@@ -46,8 +45,8 @@ pub(super) fn short(names: Names, name: &str) -> String {
 
 /// What the tiles mean.
 pub(super) fn legend(page: &Page<Action>) -> Html {
-    let item = |(class, word): (&'static str, QueueWord)| {
-        let text = page.language.queue(word);
+    let item = |(class, word): (&'static str, Text)| {
+        let text = page.language.translate(word);
         html! {
             <li key={class}>
                 <svg class="mark" viewBox="0 0 22 16" aria-hidden="true">
@@ -58,14 +57,14 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
         }
     };
     let items = [
-        ("own", QueueWord::Waits),
-        ("out", QueueWord::IsOut),
-        ("copy", QueueWord::Copy),
-        ("dead", QueueWord::Dead),
-        ("done", QueueWord::Done),
+        ("own", text!("waiting here")),
+        ("out", text!("with a consumer")),
+        ("copy", text!("copy", context = "noun")),
+        ("dead", text!("dead letter")),
+        ("done", text!("done")),
     ];
     html! {
-        <ul class="legend queue-legend" aria-label={page.word(Word::Legend)}>
+        <ul class="legend queue-legend" aria-label={tr!(page.language, "Legend")}>
             { for items.map(item) }
         </ul>
     }

@@ -7,9 +7,9 @@ use yew::prelude::*;
 use crate::labs::Action;
 use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::words::QueueWord;
 use crate::player::interventions::asking;
 use crate::shared::ui::Page;
+use crate::shared::words::text;
 
 /// The most digits of a number.
 const DIGITS: usize = 6;
@@ -17,7 +17,7 @@ const DIGITS: usize = 6;
 /// The row for what is put together.
 pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &PutForm) -> Html {
     let language = page.language;
-    let word = |word| language.queue(word);
+    let word = |word| language.translate(word);
     let longest = usize::try_from(LONGEST_TEXT).unwrap_or(usize::MAX);
     let producers = names.nodes().filter(|(_, name)| match name {
         NodeName::Client(_) => names.is_shared(),
@@ -44,30 +44,34 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
         })
     };
     let small = (3, DIGITS);
+    let times = text!("Times", context = "number of repetitions");
     let fields = html! {
         <>
-            { asking::choice(word(QueueWord::Producer), form.producer.0, producers, chosen(
+            { asking::choice(word(text!("Producer")), form.producer.0, producers, chosen(
                 |form, node| form.producer.0 = node,
             )) }
-            { asking::text(word(QueueWord::Body), &form.body, (8, longest), changed(
+            { asking::text(word(text!("Text")), &form.body, (8, longest), changed(
                 |form, text| form.body = text,
             )) }
-            { asking::text(word(QueueWord::Group), &form.group, (6, longest), changed(
+            { asking::text(word(text!("Group")), &form.group, (6, longest), changed(
                 |form, text| form.group = text,
             )) }
-            { asking::text(word(QueueWord::Times), &form.times, small, changed(
+            { asking::text(word(times), &form.times, small, changed(
                 |form, text| form.times = text,
             )) }
-            { asking::text(word(QueueWord::WorkTime), &form.work, small, changed(
+            { asking::text(word(text!("Work, ms")), &form.work, small, changed(
                 |form, text| form.work = text,
             )) }
-            { asking::choice(word(QueueWord::Consumer), form.work_outcome as u8, outcomes, chosen(
+            { asking::choice(word(text!("Consumer")), form.work_outcome as u8, outcomes, chosen(
                 |form, nth| {
                     form.work_outcome = WorkOutcome::ALL[usize::from(nth) % WorkOutcome::ALL.len()];
                 },
             )) }
         </>
     };
-    let fault = form.order().is_none().then_some(word(QueueWord::NotAPut));
+    let fault = form
+        .order()
+        .is_none()
+        .then_some(word(text!("Times: 1 to 1000. Work: 1 to 600000 ms, or empty for the default")));
     asking::bar(&page.of(Action::Interventions), fields, fault)
 }

@@ -6,10 +6,9 @@ use lockstep_core::labs::brokers::view::{MessageItem, RingView};
 use yew::prelude::*;
 
 use crate::labs::Shown;
-use crate::labs::brokers::words::QueueWord;
 use crate::shared::geometry::Point;
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, say, tr};
 
 /// The whole circle: places on it are told in millionths.
 const WHOLE: u64 = 1_000_000;
@@ -44,11 +43,8 @@ pub(in crate::labs::brokers) fn ring(
     let arcs = members().map(|owner| ("arc", owner, radius, parts(&view.ring, owner)));
     let marks = members().map(|owner| ("at", owner, radius + OUTSIDE, marks(view, owner)));
     let epoch = view.ring.epoch;
-    let title = if view.ring.points.is_empty() {
-        view.ring.placement
-    } else {
-        language.queue(QueueWord::Ring)
-    };
+    let title =
+        if view.ring.points.is_empty() { view.ring.placement } else { tr!(language, "ring") };
     let version =
         if radius < ROOMY_RADIUS { format!("v{epoch}") } else { say!(language, "version {epoch}") };
     html! {

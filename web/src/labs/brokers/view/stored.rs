@@ -12,11 +12,10 @@ use crate::labs::Action;
 use crate::labs::brokers::named;
 use crate::labs::brokers::view::chips::{Chip, ChipList, GAP, PITCH, chips};
 use crate::labs::brokers::view::short;
-use crate::labs::brokers::words::QueueWord;
 use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, tr};
 
 /// The maximum number of done messages in a run that still get tiles. More would crowd the cards.
 const MAX_DONE: u64 = 4;
@@ -67,8 +66,8 @@ impl StoredTiles {
         }
         let on_disk = broker.stored.saturating_sub(contents.memory_only);
         Self {
-            memory: Some(list(language.queue(QueueWord::Memory), true, contents.memory_only)),
-            rest: list(language.queue(QueueWord::Disk), false, on_disk),
+            memory: Some(list(tr!(language, "memory"), true, contents.memory_only)),
+            rest: list(tr!(language, "disk"), false, on_disk),
         }
     }
 

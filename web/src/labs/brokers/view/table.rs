@@ -8,11 +8,10 @@ use yew::prelude::*;
 use crate::labs::brokers::named;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::point;
-use crate::labs::brokers::words::QueueWord;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::search::followed::{hops, messages as trail};
 
 /// All messages that are not done, and the last that are.
@@ -21,9 +20,9 @@ pub(in crate::labs::brokers) fn messages(
     page: &Page<Action>,
     view: &QueueView,
 ) -> Html {
-    let heads = [QueueWord::Message, QueueWord::Body, QueueWord::State, QueueWord::Where];
-    let head = |word: QueueWord| {
-        let text = page.language.queue(word);
+    let heads = [text!("Message"), text!("Text"), text!("State"), text!("Where")];
+    let head = |word: Text| {
+        let text = page.language.translate(word);
         html! { <th key={text} scope="col">{ text }</th> }
     };
     let lit = shown.lit_transaction();
@@ -61,7 +60,9 @@ pub(in crate::labs::brokers) fn messages(
     html! {
         <div class="queue-messages">
             if view.messages.is_empty() {
-                <p class="nothing">{ page.language.queue(QueueWord::NoMessages) }</p>
+                <p class="nothing">
+                    { tr!(page.language, "No messages yet. Select a producer and choose Send.") }
+                </p>
             } else {
                 <table class="peers figures left">
                     <thead><tr>{ for heads.map(head) }</tr></thead>
@@ -97,20 +98,20 @@ pub(in crate::labs::brokers) fn followed(
     let message = view.message(&name);
     let language = page.language;
     let state = message.map_or("", |message| language.queue_state(message.state));
-    let fact = |(word, value): (QueueWord, String)| {
-        let name = language.queue(word);
+    let fact = |(word, value): (Text, String)| {
+        let name = language.translate(word);
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     let facts = message.map(|message| {
         let since_us = view_time(shown).saturating_sub(message.since_us);
         let all = [
-            (QueueWord::Body, message.body.clone()),
-            (QueueWord::Group, message.group.clone().unwrap_or_else(|| "–".to_owned())),
-            (QueueWord::Owner, message.owner.to_string()),
-            (QueueWord::OnDisk, listed(&message.copies)),
-            (QueueWord::Deliveries, message.deliveries.to_string()),
-            (QueueWord::WorkedOn, message.works.to_string()),
-            (QueueWord::Age, language.duration(since_us)),
+            (text!("Text"), message.body.clone()),
+            (text!("Group"), message.group.clone().unwrap_or_else(|| "–".to_owned())),
+            (text!("owner"), message.owner.to_string()),
+            (text!("on disk at"), listed(&message.copies)),
+            (text!("deliveries"), message.deliveries.to_string()),
+            (text!("processed"), message.works.to_string()),
+            (text!("stored for"), language.duration(since_us)),
         ];
         html! { <dl class="facts words">{ for all.map(fact) }</dl> }
     });
@@ -122,7 +123,7 @@ pub(in crate::labs::brokers) fn followed(
                 <span class="remark">{ state }</span>
                 <button
                     class="icon-button"
-                    aria-label={page.word(Word::ClearSelection)}
+                    aria-label={tr!(page.language, "Clear selection")}
                     onclick={page.on::<MouseEvent>(Action::from(Deal::Follow(id)))}
                 >
                     { icon(paths::CLOSE) }

@@ -2,7 +2,6 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
-pub(crate) mod fixed;
 pub(crate) mod form;
 pub(crate) mod notes;
 pub(crate) mod promises;
@@ -10,5 +9,3 @@ pub(crate) mod queries;
 pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stories;
-
-pub(super) use crate::labs::brokers::words::fixed::QueueWord;

@@ -10,7 +10,7 @@ use crate::labs::cache::form::{AccessForm, AccessKind, LONGEST_VALUE};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::asking;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 
 /// The row for what is put together.
 pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &AccessForm) -> Html {
@@ -26,6 +26,7 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &A
     let kind_now = kind_now.and_then(|place| u8::try_from(place).ok()).unwrap_or(0);
     let [which_cache, which_line, which_word] =
         [language.which_cache(), language.which_line(), language.which_word()];
+    let expected = text!("Expected value");
     let fields = html! {
         <>
             {
@@ -34,7 +35,7 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &A
                 })
             }
             {
-                choice(page, form, page.word(Word::Operation), kind_now, kinds, |form, kind| {
+                choice(page, form, tr!(page.language, "Operation"), kind_now, kinds, |form, kind| {
                     let kind = AccessKind::ALL.get(usize::from(kind));
                     form.kind = kind.copied().unwrap_or_default();
                 })
@@ -44,10 +45,10 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &A
                 { choice(page, form, which_word, form.word, words, |form, word| form.word = word) }
             }
             if form.kind == AccessKind::CompareAndSwap {
-                { value(page, form, Word::OldValue, &form.old, |form, text| form.old = text) }
+                { value(page, form, expected, &form.old, |form, text| form.old = text) }
             }
             if form.kind.has_value() {
-                { value(page, form, Word::Value, &form.value, |form, text| form.value = text) }
+                { value(page, form, text!("Value"), &form.value, |form, text| form.value = text) }
             }
         </>
     };
@@ -70,11 +71,11 @@ fn choice(
 fn value(
     page: &Page<Action>,
     form: &AccessForm,
-    label: Word,
+    label: Text,
     text: &str,
     set: fn(&mut AccessForm, String),
 ) -> Html {
-    asking::text(page.word(label), text, (6, LONGEST_VALUE), changed(page, form, set))
+    asking::text(page.language.translate(label), text, (6, LONGEST_VALUE), changed(page, form, set))
 }
 
 /// What is put together is otherwise from now on.

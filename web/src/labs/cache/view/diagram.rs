@@ -19,14 +19,13 @@ use yew::prelude::*;
 use crate::labs::cache::coherence::{LineState, Look, state_named, states, variant};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::view::{state_class, tile};
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::arrow;
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{columns, say};
+use crate::shared::words::{Text, columns, say, text};
 
 /// The diagram of the chosen line.
 pub(crate) fn diagram(
@@ -105,11 +104,11 @@ fn at_home(shown: &Shown<'_>, cache: &CacheView) -> Situation {
 
 /// Two buttons beside the head: whose states are shown.
 fn switch(page: &Page<Action>, of_directory: bool, area: Area, form: Form) -> Html {
-    let words = [(StageWord::OfDirectories, true), (StageWord::OfCaches, false)];
+    let words = [(text!("Directory"), true), (text!("Cache"), false)];
     let (height, gap) = if form == Form::Wide { (22.0, 4.0) } else { (44.0, 8.0) };
     let mut right = area.left + area.width;
-    let one = |(word, directory): (StageWord, bool)| {
-        let text = page.language.stage(word);
+    let one = |(word, directory): (Text, bool)| {
+        let text = page.language.translate(word);
         let width = (real(columns(text) as u64) * 7.0 + 14.0).max(height);
         right -= width + gap;
         let look = Action::from(Look::Table { of_directory: directory });

@@ -5,23 +5,21 @@ use lockstep_core::labs::cache::CacheView;
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::cache::words::StageWord;
 use crate::player::stage::drawn::{facts, times};
 use crate::shared::ui::Page;
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, Text, say, text, tr};
 use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
 /// The page of the side panel.
 pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
-    let word = |word| page.language.stage(word);
     let metrics = &cache.metrics;
     let all = metrics.accesses.saturating_sub(metrics.hits);
-    let cause = |(cause, count): (StageWord, u64)| {
+    let cause = |(cause, count): (Text, u64)| {
         let percent = share(count, all);
         html! {
-            <tr key={word(cause)}>
-                <th scope="row">{ word(cause) }</th>
+            <tr key={page.language.translate(cause)}>
+                <th scope="row">{ page.language.translate(cause) }</th>
                 <td class="bar-cell">
                     <svg class="share" aria-hidden="true">
                         <rect class="all" width="100%" height="6" rx="3" />
@@ -35,14 +33,14 @@ pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
     };
     html! {
         <div class="lock-figures cache-figures">
-            <h3 class="section">{ word(StageWord::Accesses) }</h3>
+            <h3 class="section">{ tr!(page.language, "Accesses") }</h3>
             { facts(accesses(page.language, cache)) }
-            <h3 class="section">{ word(StageWord::Misses) }</h3>
+            <h3 class="section">{ tr!(page.language, "Misses by cause") }</h3>
             <table class="peers figures">
                 <tbody>{ for causes(cache).into_iter().map(cause) }</tbody>
             </table>
-            <h3 class="section">{ word(StageWord::Latency) }</h3>
-            { times(page.language, word(StageWord::Latency), &latency(page.language, cache)) }
+            <h3 class="section">{ tr!(page.language, "Latency") }</h3>
+            { times(page.language, tr!(page.language, "Latency"), &latency(page.language, cache)) }
         </div>
     }
 }
@@ -51,7 +49,7 @@ pub(crate) fn panel(page: &Page<Action>, cache: &CacheView) -> Html {
 pub(crate) fn all(language: Language, cache: &CacheView) -> Vec<Figure> {
     let mut all: Vec<_> = of_facts(accesses(language, cache)).collect();
     let miss = |(cause, count)| {
-        let cause = language.stage(cause);
+        let cause = language.translate(cause);
         (say!(language, "miss: {cause}"), grouped(count))
     };
     all.extend(causes(cache).map(miss));
@@ -62,31 +60,31 @@ pub(crate) fn all(language: Language, cache: &CacheView) -> Vec<Figure> {
 fn accesses(language: Language, cache: &CacheView) -> [(&'static str, String); 6] {
     let metrics = &cache.metrics;
     [
-        (StageWord::AllAccesses, grouped(metrics.accesses)),
-        (StageWord::HitRate, share(metrics.hits, metrics.accesses)),
-        (StageWord::SilentUpgrades, grouped(metrics.silent_upgrades)),
-        (StageWord::Invalidations, grouped(metrics.invalidations)),
-        (StageWord::Messages, grouped(metrics.messages)),
-        (StageWord::WriteBacks, grouped(metrics.write_backs)),
+        (text!("all accesses"), grouped(metrics.accesses)),
+        (text!("hit rate"), share(metrics.hits, metrics.accesses)),
+        (text!("silent upgrades"), grouped(metrics.silent_upgrades)),
+        (text!("invalidations"), grouped(metrics.invalidations)),
+        (text!("messages, incl. leases"), grouped(metrics.messages)),
+        (text!("write-backs"), grouped(metrics.write_backs)),
     ]
-    .map(|(name, value)| (language.stage(name), value))
+    .map(|(name, value)| (language.translate(name), value))
 }
 
 /// How many misses each cause has.
-fn causes(cache: &CacheView) -> [(StageWord, u64); 5] {
+fn causes(cache: &CacheView) -> [(Text, u64); 5] {
     let misses = cache.metrics.misses;
     [
-        (StageWord::Cold, misses.cold),
-        (StageWord::Capacity, misses.capacity),
-        (StageWord::Dropped, misses.dropped),
-        (StageWord::Coherence, misses.coherence),
-        (StageWord::FalseSharing, misses.false_sharing),
+        (text!("cold", context = "cause of a cache miss"), misses.cold),
+        (text!("capacity", context = "cause of a cache miss"), misses.capacity),
+        (text!("dropped", context = "cause of a cache miss"), misses.dropped),
+        (text!("coherence", context = "cause of a cache miss"), misses.coherence),
+        (text!("false sharing"), misses.false_sharing),
     ]
 }
 
 fn latency(language: Language, cache: &CacheView) -> [(&'static str, Times); 2] {
-    [(StageWord::AllAccesses, cache.metrics.access), (StageWord::Missed, cache.metrics.miss)]
-        .map(|(name, times)| (language.stage(name), times))
+    [(text!("all accesses"), cache.metrics.access), (text!("misses"), cache.metrics.miss)]
+        .map(|(name, times)| (language.translate(name), times))
 }
 
 /// So many of all, in whole per cent.

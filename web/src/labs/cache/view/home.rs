@@ -12,14 +12,13 @@ use yew::prelude::*;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::{COLUMNS_FROM, HOME_HEAD};
 use crate::labs::cache::view::{more, shortened, tile, words};
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, width};
 use crate::shared::geometry::{Form, Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths, whole};
-use crate::shared::words::{Language, Word, columns, say};
+use crate::shared::words::{Language, columns, say, text, tr};
 
 /// The cards of all homes, or the bus.
 pub(crate) fn cards(
@@ -34,7 +33,7 @@ pub(crate) fn cards(
     let items = shown.run.scene.view.system().map_or(&[][..], |system| &system.shop.stock);
     let label = |line: &LineView| match items.get(usize::from(line.line)) {
         Some(item) => language.price_of(&item.name),
-        None => language.stage(StageWord::Memory).to_owned(),
+        None => tr!(language, "memory").to_owned(),
     };
     let labels: Rc<[String]> = cache.lines.iter().map(label).collect();
     let card = |node: NodeId, name: NodeName, condition, head: [String; 2], lines| {
@@ -59,7 +58,7 @@ pub(crate) fn cards(
     let home = |home: &HomeView| {
         let lines = cache.lines.iter().filter(|line| line.home == Some(home.name));
         let role = match layout.colocated {
-            0 => language.stage(StageWord::Directory).to_owned(),
+            0 => tr!(language, "directory").to_owned(),
             _ => language.directory_on(shown.run.session.names().name(home.node)),
         };
         let head = [role, lost(language, home)];
@@ -93,7 +92,7 @@ fn serving(language: Language, bus: &BusView) -> String {
             // Translators: {what} is a request, such as GetM.
             say!(language, "serving {who}: {what} {line}")
         }
-        None => language.stage(StageWord::Idle).to_owned(),
+        None => tr!(language, "idle", context = "a processor or bus").to_owned(),
     }
 }
 
@@ -102,13 +101,13 @@ fn queue(language: Language, bus: &BusView, form: Form) -> String {
     let names =
         |names: &[NodeName]| names.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     let (word, listed) = match (bus.waiting.is_empty(), form) {
-        (true, Form::Wide) => (StageWord::Unanswered, &bus.unanswered),
-        _ => (StageWord::Waits, &bus.waiting),
+        (true, Form::Wide) => (text!("not yet answered"), &bus.unanswered),
+        _ => (text!("waiting"), &bus.waiting),
     };
     if listed.is_empty() {
         return String::new();
     }
-    language.with_label(&language.stage(word), &names(listed))
+    language.with_label(&language.translate(word), &names(listed))
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -161,8 +160,8 @@ fn HomeCard(props: &Props) -> Html {
     let area = layout.home_card(*node);
     let is_wide = area.width >= COLUMNS_FROM;
     let state = match condition {
-        (false, _) => Some(("down", Word::Down)),
-        (_, true) => Some(("paused", Word::Paused)),
+        (false, _) => Some(("down", text!("down"))),
+        (_, true) => Some(("paused", text!("paused"))),
         _ => None,
     };
     let is_bus = matches!(name, NodeName::Bus);
@@ -174,7 +173,8 @@ fn HomeCard(props: &Props) -> Html {
         armed.then_some("armed"),
     );
     let [beside, aside] = head;
-    let aside = state.map_or_else(|| aside.clone(), |(_, word)| page.word(word).to_owned());
+    let aside =
+        state.map_or_else(|| aside.clone(), |(_, word)| page.language.translate(word).to_owned());
     let room = usize::try_from(whole(area.width / 6.8)).unwrap_or(20);
     let left = area.width - 54.0 - width(beside);
     let row = |(nth, line): (usize, &LineView)| line_row(page, props, nth, line, is_wide);
@@ -278,12 +278,12 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
     let holders = holders(page.language, line);
     let stalled = line.stalled.iter().map(|(who, what)| format!("{who} {what}"));
     let stalled = page.language.enumerated(stalled);
-    let waits = page.language.stage(StageWord::Waits);
+    let waits = tr!(page.language, "waiting");
     let stalled =
         if stalled.is_empty() { stalled } else { page.language.with_label(&waits, &stalled) };
     let awaits_data = line.awaits_data && !line.is_supplied;
     let stalled = match stalled.is_empty() && awaits_data {
-        true => page.language.stage(StageWord::AwaitsData).to_owned(),
+        true => tr!(page.language, "awaits data").to_owned(),
         false => stalled,
     };
     let label = format!("{} ", props.labels[usize::from(line.line)]);

@@ -12,11 +12,10 @@ use yew::prelude::*;
 use crate::labs::cache::coherence::{Look, state_named};
 use crate::labs::cache::verbs::fresh_value;
 use crate::labs::cache::view::{node, state_text, words_said};
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown, timers};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
-use crate::shared::words::{Word, say};
+use crate::shared::words::{say, tr};
 use crate::tools::inspect::view as inspect;
 
 /// A cache, a home or the bus.
@@ -61,27 +60,27 @@ fn of_cache(
     let state = copy.map_or("I", |copy| copy.state);
     let lane = condition(one.up, one.paused, state_named(state).into());
     let remark = match (one.up, one.paused) {
-        (false, _) => page.word(Word::Down).to_owned(),
-        (_, true) => page.word(Word::Paused).to_owned(),
+        (false, _) => tr!(page.language, "down").to_owned(),
+        (_, true) => tr!(page.language, "paused").to_owned(),
         _ => node::said(page, one, &Line(line).to_string(), copy),
     };
     let mut facts = Vec::new();
     if let Some(now) = &one.operation {
         let since = language.duration(shown.run.scene.view.time_us.saturating_sub(now.invoked_us));
-        facts.push(fact(page.word(Word::Operation), format!("{} · {since}", now.operation)));
+        facts.push(fact(tr!(page.language, "Operation"), format!("{} · {since}", now.operation)));
     }
     if one.waiting > 0 {
-        facts.push(fact(language.stage(StageWord::Queued), one.waiting.to_string()));
+        facts.push(fact(tr!(language, "queued"), one.waiting.to_string()));
     }
     if let Some(last) = &one.last {
         let took = last.completed_us.map_or(0, |end_us| end_us - last.invoked_us);
         let (answer, took) = (node::answer(language, last), language.duration(took));
         let text = language.with_label(&last.operation, &format!("{answer} · {took}"));
-        facts.push(fact(language.stage(StageWord::Last), text));
+        facts.push(fact(tr!(language, "last", context = "the last operation"), text));
     }
     let lease = |lease: &lockstep_core::labs::cache::view::LeaseView| {
         let left = match lease.left_us {
-            0 => language.stage(StageWord::LeaseOver).to_owned(),
+            0 => tr!(language, "lease expired").to_owned(),
             left_us => {
                 format!("{} / {}", language.duration(left_us), language.duration(lease.lease_us))
             }
@@ -140,7 +139,7 @@ fn asks(
             </button>
         }
     };
-    let head = page.language.stage(StageWord::AskIt);
+    let head = tr!(page.language, "Run an operation");
     html! {
         <div class="cache-asks">
             <h3 class="section">{ head }</h3>
@@ -171,7 +170,7 @@ fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView) -> Html {
             </tr>
         }
     };
-    let title = page.language.stage(StageWord::Copies);
+    let title = tr!(page.language, "Copies");
     let count = format!("{title} {}/{}", one.copies.len(), one.capacity);
     html! {
         <div class="cache-copies" data-words={cache.words.to_string()}>
@@ -205,7 +204,7 @@ fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>) -> Ht
     };
     html! {
         <div class="cache-copies">
-            <h3 class="section">{ page.language.stage(StageWord::Memory) }</h3>
+            <h3 class="section">{ tr!(page.language, "memory") }</h3>
             <table class="peers figures left"><tbody>{ for all.map(row) }</tbody></table>
         </div>
     }
@@ -226,7 +225,7 @@ fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &Hom
                 page,
                 state_icon(state),
                 home.name.to_string(),
-                language.stage(StageWord::Directory),
+                tr!(language, "directory"),
             ) }
             <ul class="waits-for">{ for home.losses.iter().map(loss) }</ul>
             { lines(page, own) }
@@ -243,11 +242,11 @@ fn of_bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, bus: &BusVi
     };
     let serving = bus.serving.as_ref();
     let serving = serving.map(|(who, what, line)| format!("{who}: {what} {line}"));
-    let nothing = || language.stage(StageWord::Nothing).to_owned();
+    let nothing = || tr!(language, "nothing").to_owned();
     let facts = [
-        fact(language.stage(StageWord::Serves), serving.unwrap_or_else(nothing)),
-        fact(language.stage(StageWord::Waits), names(&bus.waiting)),
-        fact(language.stage(StageWord::Unanswered), names(&bus.unanswered)),
+        fact(tr!(language, "serving"), serving.unwrap_or_else(nothing)),
+        fact(tr!(language, "waiting"), names(&bus.waiting)),
+        fact(tr!(language, "not yet answered"), names(&bus.unanswered)),
     ];
     html! {
         <div class="inspect">

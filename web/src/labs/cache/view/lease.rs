@@ -3,11 +3,10 @@
 use lockstep_core::labs::cache::view::CacheNodeView;
 use yew::prelude::*;
 
-use crate::labs::cache::words::StageWord;
 use crate::player::stage::drawn::{fitted, word};
 use crate::shared::geometry::{Area, Point};
-use crate::shared::words::Language;
 use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::{Language, tr};
 
 /// Returns the share that is left of the lease that expires first. A crashed node has forgotten
 /// its leases, but its homes still wait for them to expire, so their count is used.
@@ -23,7 +22,7 @@ pub(crate) fn share_left(cache: &CacheNodeView) -> Option<f64> {
 pub(super) fn bar(language: Language, share: f64, card: Area) -> Html {
     let at = Point::new(8.0, card.height + 12.0);
     if share <= 0.0 {
-        let text = language.stage(StageWord::LeaseOver);
+        let text = tr!(language, "lease expired");
         return fitted("lease-name over", at, text, card.width - 10.0);
     }
     let path = |share| {
@@ -31,7 +30,7 @@ pub(super) fn bar(language: Language, share: f64, card: Area) -> Html {
     };
     html! {
         <g>
-            { word("lease-name", at, language.stage(StageWord::Lease)) }
+            { word("lease-name", at, tr!(language, "lease")) }
             <path class="lease track" d={path(1.0)} />
             <path class="lease" d={path(share)} />
         </g>

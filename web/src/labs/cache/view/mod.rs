@@ -46,7 +46,6 @@ pub(crate) use crate::labs::cache::view::trail::followed;
 
 use crate::labs::cache::coherence::{LineState, Move};
 use crate::labs::cache::moves_of;
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::shortened;
 use crate::player::stage::links::line;
@@ -54,7 +53,7 @@ use crate::shared::geometry::{Area, Layout};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, columns};
+use crate::shared::words::{Language, columns, tr};
 
 /// Caches, homes or the bus, the state diagram and what is under way.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Html {
@@ -127,7 +126,7 @@ pub(crate) fn says(
         // With several homes, renewals are too many to label.
         let is_named = is_roomy && shown.run.session.names().homes == 1;
         let is_named = is_named && message.kind == MessageKind::Lease;
-        return is_named.then(|| shown.language.stage(StageWord::Renewal).into());
+        return is_named.then(|| tr!(shown.language, "renewal").into());
     };
     let is_tight = layout.told && card_width < TIGHT_CARD;
     let is_short = !is_tight && view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
@@ -220,7 +219,7 @@ fn worded(
     room: usize,
 ) -> Vec<(String, &'static str)> {
     let is_stale = |nth: usize| stale.get(nth).copied().unwrap_or(false);
-    let sign = language.with_aside("", language.stage(StageWord::Stale));
+    let sign = language.with_aside("", tr!(language, "stale"));
     let first = words.first().map_or(0, |word| word.to_string().len());
     let says = stale.contains(&true) && first + columns(&sign) <= room;
     let mut left = if says { room - columns(&sign) } else { room };
@@ -259,7 +258,7 @@ fn words_said(page: &Page<Action>, words: &[Word], stale: &[bool]) -> String {
     let word = |(nth, word): (usize, &Word)| {
         let is_stale = stale.get(nth).copied().unwrap_or(false);
         let sign = if is_stale {
-            page.language.with_aside("", &page.language.stage(StageWord::Stale))
+            page.language.with_aside("", &tr!(page.language, "stale"))
         } else {
             String::new()
         };

@@ -12,7 +12,6 @@ use yew::prelude::*;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::SLIM;
 use crate::labs::cache::view::{lease, more, tile, words, words_said};
-use crate::labs::cache::words::StageWord;
 use crate::labs::cache::words::transient::ends;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, fitted_bold, letters, width};
@@ -20,7 +19,7 @@ use crate::shared::geometry::{Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, Word, say};
+use crate::shared::words::{Language, say, text, tr};
 
 /// The number of accesses from which a card counts hits and misses.
 const MIN_ACCESSES_COUNTED: u64 = 10;
@@ -161,8 +160,8 @@ fn CacheCard(props: &Props) -> Html {
 /// Says that a cache is down or paused.
 fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static str> {
     match (cache.up, cache.paused) {
-        (false, _) => Some(language.word(Word::Down)),
-        (_, true) => Some(language.word(Word::Paused)),
+        (false, _) => Some(tr!(language, "down")),
+        (_, true) => Some(tr!(language, "paused")),
         _ => None,
     }
 }
@@ -201,22 +200,28 @@ fn operation(language: Language, cache: &CacheNodeView) -> [String; 2] {
     match (&cache.operation, &cache.last) {
         (Some(now), _) => [now.operation.clone(), language.under_way(cache.waiting)],
         (None, Some(last)) => [last.operation.clone(), answer(language, last)],
-        (None, None) => [language.stage(StageWord::Idle).to_owned(), String::new()],
+        (None, None) => {
+            [tr!(language, "idle", context = "a processor or bus").to_owned(), String::new()]
+        }
     }
 }
 
 /// What an operation came to: what was read, and whether the copy served that.
 pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     let outcome = match one.outcome {
-        "differed" => Some(language.stage(StageWord::Differed)),
-        "swapped" => Some(language.stage(StageWord::Swapped)),
-        "unknown" => Some(language.word(Word::Unknown)),
+        "differed" => Some(tr!(language, "not swapped")),
+        "swapped" => Some(tr!(language, "swapped")),
+        "unknown" => Some(tr!(language, "unknown")),
         _ => None,
     };
     // A bug can serve an access at once, from a copy that does not allow it.
     let is_hit = one.hit || one.completed_us == Some(one.invoked_us);
-    let hit = language.stage(if is_hit { StageWord::Hit } else { StageWord::Miss });
-    let said = outcome.unwrap_or(if one.is_access { hit } else { language.word(Word::Done) });
+    let hit = language.translate(if is_hit {
+        text!("hit", context = "cache access")
+    } else {
+        text!("miss", context = "cache access")
+    });
+    let said = outcome.unwrap_or(if one.is_access { hit } else { tr!(language, "done") });
     let value = match one.value {
         Some(value) => value.to_string(),
         // A bare "miss" would read as if the write had failed.
@@ -244,7 +249,7 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
     let middle = pitch / 2.0;
     // Who goes next is said where there is room for that beside the words.
     let next_out = (is_next_out && area.width >= 240.0).then(|| {
-        let text = page.language.stage(StageWord::NextOut);
+        let text = tr!(page.language, "next to evict");
         fitted("aside", Point::new(area.width - 8.0, middle + 4.0), text, area.width - 120.0)
     });
     let room = if next_out.is_some() { 60.0 } else { area.width - text_x - 4.0 };
@@ -351,7 +356,7 @@ pub(crate) fn said(
         parts.push(say!(language, "{stalled} stalled", context = "a list of requests"));
     }
     if copy.age == 0 && taken(cache) >= usize::from(cache.capacity) {
-        parts.push(language.stage(StageWord::NextOut).to_owned());
+        parts.push(tr!(language, "next to evict").to_owned());
     }
     parts.join(" · ")
 }

@@ -18,9 +18,10 @@ use crate::labs::cache::chosen_cell;
 use crate::labs::cache::coherence::{Look, states, variant};
 use crate::labs::cache::seen::Seen;
 use crate::labs::cache::view::state_text;
-use crate::labs::cache::words::{StageWord, cell_name};
+use crate::labs::cache::words::cell_name;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::search;
 
 /// What is in a cell.
@@ -208,7 +209,7 @@ fn head(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, large: Option
                 aria-haspopup="dialog"
                 onclick={page.on::<MouseEvent>(large)}
             >
-                { page.language.stage(StageWord::Large) }
+                { tr!(page.language, "Enlarge") }
             </button>
         }
     });
@@ -216,7 +217,7 @@ fn head(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, large: Option
     html! {
         <>
             <p class="variant">{ page.language.variant_name(cache) }</p>
-            <div class="pair" role="group" aria-label={page.language.stage(StageWord::TableTab)}>
+            <div class="pair" role="group" aria-label={tr!(page.language, "Table")}>
                 { for whose(page, cache, of_directory) }
                 { for large }
             </div>
@@ -239,8 +240,8 @@ fn head(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, large: Option
 
 /// Two buttons: of caches, or of directories. A bus has no directory.
 pub(crate) fn whose(page: &Page<Action>, cache: &CacheView, of_directory: bool) -> Vec<Html> {
-    let choices = [(StageWord::OfCaches, false), (StageWord::OfDirectories, true)];
-    let choice = |(word, directory): (StageWord, bool)| {
+    let choices = [(text!("Cache"), false), (text!("Directory"), true)];
+    let choice = |(word, directory): (Text, bool)| {
         let look = Action::from(Look::Table { of_directory: directory });
         html! {
             <button
@@ -249,7 +250,7 @@ pub(crate) fn whose(page: &Page<Action>, cache: &CacheView, of_directory: bool) 
                 aria-pressed={(directory == of_directory).to_string()}
                 onclick={page.on::<MouseEvent>(look)}
             >
-                { page.language.stage(word) }
+                { page.language.translate(word) }
             </button>
         }
     };
@@ -285,13 +286,13 @@ fn matrix(page: &Page<Action>, table: &Table, chosen: Option<CellLandmark>, larg
             class={classes!("matrix", large.then_some("large"))}
             tabindex="0"
             role="region"
-            aria-label={page.language.stage(StageWord::TableTab)}
+            aria-label={tr!(page.language, "Table")}
         >
             <table>
                 <thead>
                     <tr>
                         <th key="state" scope="col">
-                            <span class="unseen">{ page.language.stage(StageWord::State) }</span>
+                            <span class="unseen">{ tr!(page.language, "state") }</span>
                         </th>
                         { for table.columns.iter().map(column) }
                     </tr>
@@ -305,7 +306,7 @@ fn matrix(page: &Page<Action>, table: &Table, chosen: Option<CellLandmark>, larg
 /// A cell in which something is.
 fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellLandmark>, large: bool) -> Html {
     let (mark, entry, sight) = square;
-    let stall = page.language.stage(StageWord::Stall);
+    let stall = tr!(page.language, "stall");
     let (sign, class, what) = match entry {
         Entry::Do { actions, next } => {
             let what = [actions.join("; "), format!("→ {next}")];
@@ -343,11 +344,11 @@ fn cell(page: &Page<Action>, square: &Square, chosen: Option<CellLandmark>, larg
 /// Whether a cell was seen, in words.
 fn sight_name(page: &Page<Action>, mark: CellLandmark, sight: Sight) -> &'static str {
     match sight {
-        Sight::Here => page.language.stage(StageWord::Seen),
+        Sight::Here => tr!(page.language, "seen", context = "a transition that has occurred"),
         Sight::Astray => page.language.seen_astray(),
         Sight::Elsewhere => page.language.seen_elsewhere(),
-        Sight::Nowhere if can_come(mark) => page.language.stage(StageWord::Unseen),
-        Sight::Nowhere => page.language.stage(StageWord::Never),
+        Sight::Nowhere if can_come(mark) => tr!(page.language, "not yet seen"),
+        Sight::Nowhere => tr!(page.language, "never happens"),
     }
 }
 
@@ -370,13 +371,14 @@ fn short(state: &'static str) -> &'static str {
 
 /// What is done in the cell that is chosen, and the ways to where it was, or will be.
 fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Table) -> Html {
-    let word = |word| page.language.stage(word);
     let variant = variant(&cache.variant);
     let chosen = chosen_cell(shown.run).and_then(|mark| Some((mark, table.entry(mark)?)));
     let (mark, actions, next, seen) = match chosen {
-        Some((mark, (Entry::Stall, seen))) => (mark, word(StageWord::Stalled).into(), None, seen),
+        Some((mark, (Entry::Stall, seen))) => {
+            (mark, tr!(page.language, "stalled").into(), None, seen)
+        }
         Some((mark, (Entry::Do { actions, next }, seen))) if actions.is_empty() => {
-            (mark, word(StageWord::NoAction).into(), Some(*next), seen)
+            (mark, tr!(page.language, "nothing is sent").into(), Some(*next), seen)
         }
         Some((mark, (Entry::Do { actions, next }, seen))) => {
             (mark, actions.join("; "), Some(*next), seen)
@@ -391,23 +393,27 @@ fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Tab
     let way = |name, action| {
         html! {
             <button
-                key={word(name)}
+                key={page.language.translate(name)}
                 class="button"
                 onclick={page.on::<MouseEvent>(Action::Search(action))}
             >
-                { word(name) }
+                { page.language.translate(name) }
             </button>
         }
     };
     let is_here = matches!(seen, Sight::Here | Sight::Astray);
     let earlier =
-        is_here.then(|| way(StageWord::EarlierExample, search::Action::Previous(landmark)));
-    let later = || way(StageWord::LaterExample, search::Action::Next(landmark));
+        is_here.then(|| way(text!("Earlier example"), search::Action::Previous(landmark)));
+    let later = || way(text!("Later example"), search::Action::Next(landmark));
     let later = can_come(mark).then(later);
     let elsewhere = !is_here && can_come(mark);
     let elsewhere = elsewhere.then(|| example(page, variant, mark));
     let state = sight_name(page, mark, seen);
-    let source = word(if own { StageWord::Own } else { StageWord::Primer });
+    let source = page.language.translate(if own {
+        text!("our addition")
+    } else {
+        text!("from the textbook")
+    });
     html! {
         <div class={classes!((seen == Sight::Nowhere).then_some("not-seen"))}>
             <h3>{ cell_name(mark) }</h3>

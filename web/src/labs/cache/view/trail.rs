@@ -5,12 +5,11 @@ use lockstep_core::labs::cache::protocol::message::Transaction;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::Look;
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
-use crate::player::timeline::words::TimelineWord;
+use crate::player::timeline::words::TOO_DENSE;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Word;
+use crate::shared::words::tr;
 use crate::tools::search::followed::{hops, messages};
 
 /// A transaction's name: who asked, and that one's number for it.
@@ -32,11 +31,9 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     let hops = hops(shown.timeline_data, shown.run, transaction);
     let line = hops.first().and_then(|hop| hop.about).map(|about| about.line);
     let condition = match (is_open(shown, transaction), line) {
-        (true, _) => page.language.stage(StageWord::Underway),
-        (false, Some(_)) => page.language.stage(StageWord::Finished),
-        (false, None) if shown.timeline_data.is_none() => {
-            page.language.timeline(TimelineWord::Dense)
-        }
+        (true, _) => tr!(page.language, "in progress"),
+        (false, Some(_)) => tr!(page.language, "finished"),
+        (false, None) if shown.timeline_data.is_none() => page.language.translate(TOO_DENSE),
         (false, None) => "",
     };
     let about = line.map_or_else(String::new, |line| format!(" {}", Line(line)));
@@ -48,7 +45,7 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Html {
                 <span class="remark">{ condition }</span>
                 <button
                     class="icon-button"
-                    aria-label={page.word(Word::ClearSelection)}
+                    aria-label={tr!(page.language, "Clear selection")}
                     onclick={page.on::<MouseEvent>(Action::from(follow))}
                 >
                     { icon(paths::CLOSE) }

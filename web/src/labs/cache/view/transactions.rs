@@ -14,12 +14,11 @@ use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::FINGER;
 use crate::labs::cache::view::shortened;
 use crate::labs::cache::view::trail::{is_open, name};
-use crate::labs::cache::words::StageWord;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Form, Layout};
 use crate::shared::ui::Page;
-use crate::shared::words::columns;
 use crate::shared::words::number::{real, tenths, whole};
+use crate::shared::words::{columns, tr};
 use crate::tools::search::followed::hops;
 
 /// How many of those that have come to their end are listed.
@@ -37,7 +36,7 @@ pub(crate) fn list(
     let Some(places) = layout.cache() else { return Html::default() };
     let area = places.transactions;
     let pitch = if layout.form == Form::Wide { 21.0 } else { FINGER };
-    let head = page.language.stage(StageWord::Underway);
+    let head = tr!(page.language, "in progress");
     let rows = usize::try_from(whole((area.height - 20.0) / pitch - 0.49)).unwrap_or(1).max(1);
     let over = lately(shown);
     // What is finished has the rows that are left, one at least.
@@ -55,7 +54,7 @@ pub(crate) fn list(
         Some(button(shown, page, (transaction, one.line), place, text))
     };
     let more = if left_out > 0 { format!(" · +{left_out}") } else { String::new() };
-    let none = all.is_empty().then(|| page.language.stage(StageWord::Nothing));
+    let none = all.is_empty().then(|| tr!(page.language, "nothing"));
     let count = none.map_or_else(|| format!("{}{more}", all.len()), str::to_owned);
     let left = Area { top: top(drawn), height: pitch * real((rows - drawn) as u64), ..area };
     html! {
@@ -97,11 +96,7 @@ fn finished(
     if over.is_empty() || area.height < pitch {
         return Html::default();
     }
-    let head = page
-        .language
-        .with_label(page.language.stage(StageWord::Finished), "")
-        .trim_end()
-        .to_owned();
+    let head = page.language.with_label(tr!(page.language, "finished"), "").trim_end().to_owned();
     let mut at = (area.left + LETTER * real(columns(&head) as u64) + 4.0, area.top);
     let place = |one: &(Transaction, u8)| {
         let text = format!("{} {}", name(shown, one.0), Line(one.1));

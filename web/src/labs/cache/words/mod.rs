@@ -13,4 +13,4 @@ pub(crate) mod stage;
 pub(crate) mod stories;
 pub(crate) mod transient;
 
-pub use crate::labs::cache::words::stage::{StageWord, cell_name};
+pub use crate::labs::cache::words::stage::cell_name;

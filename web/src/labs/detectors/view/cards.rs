@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::labs::detectors::geometry::{FEW, HEAD, IN_A_LINE, LINE};
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::Trust;
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, fitted_bold};
 use crate::player::stage::message::translate;
@@ -19,7 +18,7 @@ use crate::shared::run;
 use crate::shared::run::Selection;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, Word};
+use crate::shared::words::{Language, tr};
 
 /// What is left of a card beside its edges.
 const EDGE: f64 = 7.0;
@@ -60,11 +59,11 @@ pub(in crate::labs::detectors) fn cast(
 /// Describes a node that is not running normally. With `has_room`, adds what waits for it.
 fn remark(language: Language, node: &NodeView, has_room: bool) -> Option<String> {
     Some(match node {
-        NodeView { up: false, .. } => language.word(Word::Down).to_owned(),
+        NodeView { up: false, .. } => tr!(language, "down").to_owned(),
         NodeView { unread: 1.., .. } if has_room => language.unread(node.paused, node.unread),
-        NodeView { paused: true, .. } => language.word(Word::Paused).to_owned(),
+        NodeView { paused: true, .. } => tr!(language, "paused").to_owned(),
         NodeView { works: false, waiting: 1.., .. } if has_room => language.stuck(node.waiting),
-        NodeView { works: false, .. } => language.detectors(DetectorWord::StandsStill).to_owned(),
+        NodeView { works: false, .. } => tr!(language, "worker stuck").to_owned(),
         _ => return None,
     })
 }

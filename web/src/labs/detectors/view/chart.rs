@@ -12,11 +12,10 @@ use yew::prelude::*;
 
 use crate::labs::Action;
 use crate::labs::detectors::view::class;
-use crate::labs::detectors::words::DetectorWord;
 use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, real, tenths, write_tenths};
-use crate::shared::words::say;
+use crate::shared::words::{say, tr};
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 74.0;
@@ -150,7 +149,12 @@ pub(super) fn key(page: &Page<Action>) -> Html {
                 <svg class="mark" viewBox="0 0 22 10" aria-hidden="true">
                     <path class="limit" d="M1 5h20" />
                 </svg>
-                { format!(" {}", page.language.detectors(DetectorWord::ChartLegend)) }
+                // Translators: follows a sample of the line that marks the threshold.
+                { format!(" {}", tr!(
+                    page.language,
+                    "failure threshold. The ticks mark heartbeats received in the last 30 \
+                     heartbeat intervals.",
+                )) }
             </p>
         </>
     }

@@ -5,15 +5,13 @@ use lockstep_core::labs::detectors::view::DetectorMetrics;
 use yew::prelude::*;
 
 use crate::labs::detectors::view::tradeoff::tradeoff;
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text};
 use crate::tools::branches::figures::Figure;
 
 /// What is counted of each detector.
-const COLUMNS: [DetectorWord; 3] =
-    [DetectorWord::Mistakes, DetectorWord::FoundIn, DetectorWord::Slowest];
+const COLUMNS: [Text; 3] = [text!("false positives"), text!("median detection"), text!("slowest")];
 
 /// What stands in these columns.
 fn values(language: Language, metrics: &DetectorMetrics) -> [String; 3] {
@@ -30,7 +28,7 @@ pub(in crate::labs::detectors) fn all_figures(
 ) -> Vec<Figure> {
     let of_one = |metrics: &DetectorMetrics| {
         let by = language.detector_name(metrics.by);
-        let names = COLUMNS.map(|word| language.with_label(&by, &language.detectors(word)));
+        let names = COLUMNS.map(|word| language.with_label(&by, &language.translate(word)));
         names.into_iter().zip(values(language, metrics))
     };
     view.metrics.iter().flat_map(of_one).collect()
@@ -43,11 +41,11 @@ pub(in crate::labs::detectors) fn figures(
     view: &DetectorsView,
 ) -> Html {
     let language = page.language;
-    let head = |word: DetectorWord| {
-        let text = language.detectors(word);
+    let head = |word: Text| {
+        let text = language.translate(word);
         html! { <th key={text} scope="col">{ text }</th> }
     };
-    let heads = [DetectorWord::Detector].into_iter().chain(COLUMNS);
+    let heads = [text!("Detector")].into_iter().chain(COLUMNS);
     let row = |metrics: &DetectorMetrics| {
         html! {
             <tr key={metrics.by.name()}>

@@ -11,10 +11,10 @@ use yew::prelude::*;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::view::chart::{chart, features_of, key};
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown, timers};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
+use crate::shared::words::{Text, text, tr};
 use crate::tools::inspect::view as inspect;
 
 /// How a node is, as its lane says it.
@@ -38,29 +38,29 @@ pub(in crate::labs::detectors) fn of_node(
 ) -> Option<Html> {
     let own = view.nodes.iter().find(|one| one.node == node)?;
     let language = page.language;
-    let fact = |(word, value): (DetectorWord, String)| {
-        let name = language.detectors(word);
+    let fact = |(word, value): (Text, String)| {
+        let name = language.translate(word);
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
-    let work = if own.works { DetectorWord::GoesOn } else { DetectorWord::StandsStill };
-    let work = if own.up { language.detectors(work) } else { "–" };
+    let work = if own.works { text!("running") } else { text!("worker stuck") };
+    let work = if own.up { language.translate(work) } else { "–" };
     let mut facts = vec![
-        (DetectorWord::Work, work.to_owned()),
-        (DetectorWord::JobsDone, own.done.to_string()),
-        (DetectorWord::JobsWaiting, own.waiting.to_string()),
+        (text!("worker"), work.to_owned()),
+        (text!("jobs done"), own.done.to_string()),
+        (text!("jobs waiting"), own.waiting.to_string()),
     ];
     if view.features.swim || view.features.lifeguard {
         let by = if view.features.swim { Detector::Swim } else { Detector::Lifeguard };
         let incarnation = own.incarnation(by).unwrap_or(0);
-        facts.push((DetectorWord::Incarnation, incarnation.to_string()));
+        facts.push((text!("incarnation"), incarnation.to_string()));
     }
     if view.features.lifeguard {
-        facts.push((DetectorWord::Score, own.score.to_string()));
+        facts.push((text!("health penalty (0–7)"), own.score.to_string()));
     }
     let (word, order) = if own.works {
-        (DetectorWord::Stop, Order::Work(false))
+        (text!("Stall worker"), Order::Work(false))
     } else {
-        (DetectorWord::GoOn, Order::Work(true))
+        (text!("Resume worker"), Order::Work(true))
     };
     let tell = page.on::<MouseEvent>(Action::from(Regard::Tell(node, order)));
     let state = state(own);
@@ -72,14 +72,14 @@ pub(in crate::labs::detectors) fn of_node(
         <div class="inspect">
             { title }
             if view.features.heartbeats && own.up {
-                <h4 class="silence-head">{ language.detectors(DetectorWord::Suspicion) }</h4>
+                <h4 class="silence-head">{ tr!(language, "Suspicion level") }</h4>
                 <div class="silences">{ for charts }</div>
                 { key(page) }
             }
             <dl class="facts words">{ for facts.into_iter().map(fact) }</dl>
             if own.up {
                 <div class="dialog-tools">
-                    <button class="button" onclick={tell}>{ language.detectors(word) }</button>
+                    <button class="button" onclick={tell}>{ language.translate(word) }</button>
                 </div>
             }
             { timers(shown.run, page, node) }

@@ -30,9 +30,8 @@ pub(super) use crate::labs::detectors::view::opinions::opinions;
 pub(super) use crate::labs::detectors::view::watch::watch;
 
 use crate::labs::Action;
-use crate::labs::detectors::words::DetectorWord;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{Text, text, tr};
 
 /// How much a node trusts another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,8 +79,8 @@ const fn class(by: Detector) -> &'static str {
 
 /// What the tiles mean.
 pub(super) fn legend(page: &Page<Action>) -> Html {
-    let item = |(trust, word): (Trust, DetectorWord)| {
-        let text = page.language.detectors(word);
+    let item = |(trust, word): (Trust, Text)| {
+        let text = page.language.translate(word);
         html! {
             <li key={text}>
                 <svg class="mark" viewBox="0 0 26 18" aria-hidden="true">
@@ -92,11 +91,11 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
         }
     };
     let items = [
-        (Trust::Whole, DetectorWord::Trusted),
-        (Trust::Some, DetectorWord::Doubted),
-        (Trust::None, DetectorWord::GivenUp),
+        (Trust::Whole, text!("alive")),
+        (Trust::Some, text!("suspect, or detectors disagree")),
+        (Trust::None, text!("failed")),
     ];
     html! {
-        <ul class="legend" aria-label={page.word(Word::Legend)}>{ for items.map(item) }</ul>
+        <ul class="legend" aria-label={tr!(page.language, "Legend")}>{ for items.map(item) }</ul>
     }
 }

@@ -9,9 +9,9 @@ use yew::prelude::*;
 use crate::labs::detectors::subject::chosen;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::Trust;
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 /// The detectors that run, with some node.
 pub(super) fn running(view: &DetectorsView) -> Vec<Detector> {
@@ -39,7 +39,7 @@ pub(in crate::labs::detectors) fn opinions(
                 let text = match opinion {
                     Some(opinion) => page.language.detector_opinion(opinion).to_owned(),
                     None if bad > 0 => format!("{bad}/{all}"),
-                    None => page.language.detectors(DetectorWord::Trusted).to_owned(),
+                    None => tr!(page.language, "alive").to_owned(),
                 };
                 (trust.class(), text)
             });
@@ -59,14 +59,19 @@ pub(in crate::labs::detectors) fn opinions(
             <table class="peers opinions">
                 <thead>
                     <tr>
-                        <td>{ language.detectors(DetectorWord::Who) }</td>
+                        <td>{ tr!(language, "thinks of") }</td>
                         { for names.iter().map(head) }
                     </tr>
                 </thead>
                 <tbody>{ for view.nodes.iter().map(row) }</tbody>
             </table>
             if by.is_none() {
-                <p class="remark">{ language.detectors(DetectorWord::HowMany) }</p>
+                <p class="remark">
+                    { tr!(
+                        language,
+                        "A fraction shows how many of the active detectors distrust the node.",
+                    ) }
+                </p>
             }
         </div>
     }
@@ -77,8 +82,7 @@ pub(super) fn choice(shown: &Shown<'_>, page: &Page<Action>, view: &DetectorsVie
     let language = page.language;
     let chosen = chosen(shown);
     let button = |by: Option<Detector>| {
-        let text = by
-            .map_or_else(|| language.detectors(DetectorWord::All), |by| language.detector_name(by));
+        let text = by.map_or_else(|| tr!(language, "all"), |by| language.detector_name(by));
         let look = page.on::<MouseEvent>(Action::from(Regard::By(by)));
         let pressed = (by == chosen).to_string();
         html! {
@@ -90,7 +94,7 @@ pub(super) fn choice(shown: &Shown<'_>, page: &Page<Action>, view: &DetectorsVie
         <div
             class="detector-choice"
             role="group"
-            aria-label={language.detectors(DetectorWord::LookedAt)}
+            aria-label={tr!(language, "Detector")}
         >
             { for all.map(button) }
         </div>

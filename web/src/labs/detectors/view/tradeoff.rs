@@ -7,12 +7,11 @@ use yew::prelude::*;
 
 use crate::labs::detectors::own;
 use crate::labs::detectors::view::class;
-use crate::labs::detectors::words::DetectorWord;
 use crate::labs::sweep::{Sweep, SweepAction};
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, plural};
+use crate::shared::words::{Language, plural, text, tr};
 
 const WIDTH: f64 = 300.0;
 const HEIGHT: f64 = 190.0;
@@ -43,23 +42,32 @@ pub(super) fn tradeoff(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     let sweep = &shown.labs.sweep;
     let dots = dots(sweep);
     let (word, action) = if sweep.percent.is_some() {
-        (DetectorWord::StopTrying, SweepAction::Stop)
+        (text!("Stop", context = "stop trying settings"), SweepAction::Stop)
     } else {
-        (DetectorWord::TryAll, SweepAction::Begin)
+        (text!("Try them"), SweepAction::Begin)
     };
     let press = page.on::<MouseEvent>(Action::Sweep(action));
     html! {
         <section class="tradeoff">
-            <h3 class="section">{ language.detectors(DetectorWord::TradeOff) }</h3>
-            <p class="remark">{ language.detectors(DetectorWord::TradeOffAbout) }</p>
+            <h3 class="section">{ tr!(language, "How do other settings compare?") }</h3>
+            <p class="remark">
+                { tr!(
+                    language,
+                    "Each dot is one setting, tested on this network with this run's faults \
+                     repeated many times. It shows how fast the setting detects a crash and how \
+                     many false positives it produces.",
+                ) }
+            </p>
             <div class="dialog-tools">
-                <button class="button" onclick={press}>{ language.detectors(word) }</button>
+                <button class="button" onclick={press}>{ language.translate(word) }</button>
                 if let Some(percent) = sweep.percent {
                     <progress max="100" value={percent.to_string()} />
                 }
             </div>
             if sweep.has_failed {
-                <p class="remark" role="status">{ language.detectors(DetectorWord::NotTried) }</p>
+                <p class="remark" role="status">
+                    { tr!(language, "That did not work. Try again.") }
+                </p>
             }
             if !dots.is_empty() {
                 { picture(shown, page, &dots) }
@@ -142,13 +150,13 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, dots: &[Dot]) -> Html {
     };
     html! {
         <figure>
-            <p class="axis">{ language.detectors(DetectorWord::HoursMistakes) }</p>
+            <p class="axis">{ tr!(language, "false positives per hour") }</p>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
                 { axes(language) }
                 <g>{ for Detector::BY_HEARTBEATS.map(line) }</g>
                 <g>{ for dots.iter().map(mark) }</g>
             </svg>
-            <p class="axis across">{ language.detectors(DetectorWord::UntilFound) }</p>
+            <p class="axis across">{ tr!(language, "time to detect a crash") }</p>
             { crate::labs::detectors::view::chart::names(page) }
             <ul class="unseen">{ for dots.iter().map(item) }</ul>
         </figure>

@@ -15,12 +15,11 @@ use crate::labs::Shown;
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::chart::{Plot, TOP, features_of, habit};
 use crate::labs::detectors::view::{Trust, class};
-use crate::labs::detectors::words::DetectorWord;
 use crate::player::stage::drawn::{self, fitted, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, tr};
 
 /// The greatest width of the list of detectors beside the curves.
 const LIST: f64 = 170.0;
@@ -82,7 +81,7 @@ pub(in crate::labs::detectors) fn watch(shown: &Shown<'_>, view: &DetectorsView)
             { word(
                 "quiet now",
                 Point::new(area.left + width, floor + 30.0),
-                language.detectors(DetectorWord::Now),
+                tr!(language, "now", context = "the end of a chart's axis"),
             ) }
             <g>{ for (0..).zip(&opinions).map(entry) }</g>
             { fitted("quiet last-beat", last_beat_at, &last_beat.unwrap_or_default(), list) }

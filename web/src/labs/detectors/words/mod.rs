@@ -2,7 +2,6 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
-pub(crate) mod fixed;
 pub(crate) mod notes;
 pub(crate) mod promises;
 pub(crate) mod queries;
@@ -10,5 +9,3 @@ pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stage;
 pub(crate) mod stories;
-
-pub(super) use crate::labs::detectors::words::fixed::DetectorWord;

@@ -10,13 +10,12 @@ use yew::prelude::*;
 
 use crate::labs::Action;
 use crate::labs::locks::view::badge::{self, Badge};
-use crate::labs::locks::words::LockWord;
 use crate::player::stage::drawn::{fitted, letters, shortened};
 use crate::shared::geometry::{Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, Word, columns, say};
+use crate::shared::words::{Language, columns, say, tr};
 
 /// Draws the card of the `nth` client.
 pub(crate) fn card(
@@ -161,7 +160,7 @@ fn beliefs(
         html! { <tspan key={nth} {class}>{ format!("{text} ") }</tspan> }
     };
     let none = (parts.is_empty() && !is_listed).then(|| {
-        let text = page.language.lock(LockWord::NoLocks);
+        let text = tr!(page.language, "no locks");
         html! { <tspan key="none" class="none">{ format!("{text} ") }</tspan> }
     });
     html! {
@@ -185,8 +184,8 @@ const fn class(client: &LockerView) -> &'static str {
 /// Returns a word for the client's current activity.
 pub(crate) fn doing(language: Language, client: &LockerView) -> &'static str {
     match (client.up, client.paused) {
-        (false, _) => language.word(Word::Down),
-        (_, true) => language.word(Word::Paused),
+        (false, _) => tr!(language, "down"),
+        (_, true) => tr!(language, "paused"),
         _ => language.doing(client.doing),
     }
 }

@@ -13,11 +13,11 @@ use yew::prelude::*;
 use crate::labs::locks::geometry::LockPlaces;
 use crate::labs::locks::route::route;
 use crate::labs::locks::view::card::next_lock;
-use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::arrow;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
+use crate::shared::words::tr;
 
 /// How far a line keeps from the centre line between two cards.
 const ASIDE: f64 = 7.0;
@@ -53,7 +53,7 @@ pub(crate) fn edges(
     let requests = requests(locks);
     let ghosts = ghosts(locks).into_iter().map(|edge| (edge, "ghost"));
     let all = ghosts.chain(requests.iter().map(|edge| (edge, "requested"))).chain(real);
-    let text = page.language.lock(LockWord::Graph);
+    let text = tr!(page.language, "Wait-for graph");
     html! {
         <g class="graph">
             <text

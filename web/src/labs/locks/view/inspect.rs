@@ -12,13 +12,12 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::locks::view::{card, held_lock, mode_name};
-use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown, timers};
 use crate::shared::run;
 use crate::shared::run::Play;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
-use crate::shared::words::{Word, say};
+use crate::shared::words::{Text, say, text, tr};
 use crate::tools::inspect::view as inspect;
 
 /// A client, the vault or the collector.
@@ -48,8 +47,8 @@ const fn condition(up: bool, paused: bool, else_: LaneState) -> LaneState {
 }
 
 /// A line of facts: a name in words, and a value.
-fn fact(page: &Page<Action>, word: LockWord, value: String) -> Html {
-    let name = page.language.lock(word);
+fn fact(page: &Page<Action>, word: Text, value: String) -> Html {
+    let name = page.language.translate(word);
     html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
 }
 
@@ -80,9 +79,9 @@ fn of_client(
     if client.transaction > 0 {
         let LockerView { transaction, attempt, .. } = client;
         let text = say!(page.language, "{transaction} · attempt {attempt}");
-        facts.push(fact(page, LockWord::Transaction, text));
+        facts.push(fact(page, text!("transaction"), text));
     }
-    facts.push(fact(page, LockWord::Session, sessions.join(" · ")));
+    facts.push(fact(page, text!("session"), sessions.join(" · ")));
     if let Some(waits) = &client.waits {
         let ahead = waits
             .ahead
@@ -90,7 +89,7 @@ fn of_client(
         let since = page.language.duration(now_us.saturating_sub(waits.since_us));
         let lock = format!("{} {}", waits.resource, mode_name(page.language, waits.mode));
         let text = [lock].into_iter().chain(ahead).chain([since]).collect::<Vec<_>>().join(" · ");
-        facts.push(fact(page, LockWord::Awaits, text));
+        facts.push(fact(page, text!("waits for"), text));
     }
     if let Some(mishap) = &client.mishap {
         let text = format!(
@@ -98,12 +97,12 @@ fn of_client(
             page.language.mishap(mishap.why),
             page.language.seconds(mishap.at_us)
         );
-        facts.push(fact(page, LockWord::Mishap, text));
+        facts.push(fact(page, text!("last failure"), text));
     }
     if client.queued > 0 {
-        facts.push(fact(page, LockWord::Queued, client.queued.to_string()));
+        facts.push(fact(page, text!("queued scripts"), client.queued.to_string()));
     }
-    let target = page.word(Word::Target);
+    let target = tr!(page.language, "sends to");
     facts.push(
         html! { <div key="target"><dt>{ target }</dt><dd>{ targets.join(" · ") }</dd></div> },
     );
@@ -153,9 +152,9 @@ fn script(page: &Page<Action>, client: &LockerView) -> Html {
     let none = client.script.is_empty();
     html! {
         <div class="lock-script">
-            <h3 class="section">{ page.language.lock(LockWord::Script) }</h3>
+            <h3 class="section">{ tr!(page.language, "Script") }</h3>
             if none {
-                <p class="nothing">{ page.language.lock(LockWord::Nothing) }</p>
+                <p class="nothing">{ tr!(page.language, "nothing") }</p>
             }
             <ol>{ for client.script.iter().enumerate().map(step) }</ol>
         </div>
@@ -171,16 +170,16 @@ fn held(page: &Page<Action>, client: &LockerView) -> Html {
             <li key={held.resource.clone()} {class}>
                 <span class="pill-text">{ text }</span>
                 if !held.valid {
-                    <span class="bad">{ format!("✕ {}", page.language.lock(LockWord::Void)) }</span>
+                    <span class="bad">{ format!("✕ {}", tr!(page.language, "stale")) }</span>
                 }
             </li>
         }
     };
     html! {
         <div class="lock-held">
-            <h3 class="section">{ page.language.lock(LockWord::Believes) }</h3>
+            <h3 class="section">{ tr!(page.language, "Thinks it holds") }</h3>
             if client.holds.is_empty() {
-                <p class="nothing">{ page.language.lock(LockWord::Nothing) }</p>
+                <p class="nothing">{ tr!(page.language, "nothing") }</p>
             }
             <ul>{ for client.holds.iter().map(item) }</ul>
         </div>
@@ -216,12 +215,12 @@ fn operation_outcome(shown: &Shown<'_>, page: &Page<Action>, client: NodeName) -
 fn waits_for(page: &Page<Action>, locks: &LocksView, client: NodeName) -> Html {
     let own = locks.edges.iter().filter(|edge| edge.from == client);
     let text = |edge: &EdgeView| {
-        let word = if edge.soft { LockWord::SoftEdge } else { LockWord::HardEdge };
+        let word = if edge.soft { text!("queued behind") } else { text!("waits for a holder") };
         let lit = edge.on_cycle.then_some("bad");
         let arrow = if edge.soft { "⇢" } else { "→" };
         html! {
             <li key={format!("{}{}", edge.to, edge.soft)} class={classes!(lit)}>
-                { format!("{arrow} {} · {}", edge.to, page.language.lock(word)) }
+                { format!("{arrow} {} · {}", edge.to, page.language.translate(word)) }
             </li>
         }
     };
@@ -230,7 +229,7 @@ fn waits_for(page: &Page<Action>, locks: &LocksView, client: NodeName) -> Html {
 
 fn of_vault(page: &Page<Action>, vault: &VaultView) -> Html {
     let state = condition(vault.up, vault.paused, LaneState::Serving);
-    let fencing = if vault.fencing { LockWord::FencingOn } else { LockWord::FencingOff };
+    let fencing = if vault.fencing { text!("fencing on") } else { text!("fencing off") };
     let row = |shelf: &ShelfView| {
         let lost = (shelf.lost > 0).then_some("bad");
         html! {
@@ -245,20 +244,22 @@ fn of_vault(page: &Page<Action>, vault: &VaultView) -> Html {
         }
     };
     let heads = [
-        LockWord::Resource,
-        LockWord::Value,
-        LockWord::Writes,
-        LockWord::Lost,
-        LockWord::Seen,
-        LockWord::Told,
+        text!("Resource"),
+        text!("value"),
+        text!("writes", context = "number of writes"),
+        text!("lost", context = "number of lost updates"),
+        text!("seen", context = "highest token"),
+        text!("announced", context = "highest token"),
     ];
+    let accepted = text!("accepted", context = "operations at the fenced store");
+    let refused = text!("refused", context = "operations at the fenced store");
     html! {
         <div class="inspect">
             { inspect::title(
                 page,
                 state_icon(state),
-                page.language.lock(LockWord::Vault).to_owned(),
-                page.language.lock(fencing),
+                tr!(page.language, "Fenced store").to_owned(),
+                page.language.translate(fencing),
             ) }
             <table class="peers figures">
                 <thead>
@@ -267,16 +268,16 @@ fn of_vault(page: &Page<Action>, vault: &VaultView) -> Html {
                 <tbody>{ for vault.shelves.iter().map(row) }</tbody>
             </table>
             <dl class="facts words">
-                { fact(page, LockWord::Accepted, vault.accepted.to_string()) }
-                { fact(page, LockWord::Refused, vault.refused.to_string()) }
+                { fact(page, accepted, vault.accepted.to_string()) }
+                { fact(page, refused, vault.refused.to_string()) }
             </dl>
         </div>
     }
 }
 
 /// The head of a column.
-pub(crate) fn th(page: &Page<Action>, word: LockWord) -> Html {
-    let text = page.language.lock(word);
+pub(crate) fn th(page: &Page<Action>, word: Text) -> Html {
+    let text = page.language.translate(word);
     html! { <th key={text} scope="col">{ text }</th> }
 }
 
@@ -290,7 +291,7 @@ fn of_collector(
     let state = condition(collector.up, collector.paused, LaneState::Serving);
     let item = |(nth, (at_us, edges)): (usize, &(Option<u64>, Vec<EdgeView>))| {
         let age = at_us.map_or_else(
-            || page.word(Word::Never).to_owned(),
+            || tr!(page.language, "never").to_owned(),
             |at_us| page.language.duration(now_us.saturating_sub(at_us)),
         );
         let server =
@@ -313,12 +314,12 @@ fn of_collector(
             { inspect::title(
                 page,
                 state_icon(state),
-                page.language.lock(LockWord::Collector).to_owned(),
+                tr!(page.language, "collector").to_owned(),
                 "",
             ) }
             <dl class="facts three words">
                 { for collector.gathered.iter().enumerate().map(item) }
-                { fact(page, LockWord::Aborts, collector.found.to_string()) }
+                { fact(page, text!("Aborts by cause"), collector.found.to_string()) }
             </dl>
         </div>
     }
@@ -339,7 +340,7 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
                 waiter.client,
                 mode_name(page.language, waiter.mode),
                 if waiter.upgrade {
-                    page.language.with_aside("", &page.language.lock(LockWord::Upgrade))
+                    page.language.with_aside("", &tr!(page.language, "upgrade"))
                 } else {
                     String::new()
                 }
@@ -354,7 +355,7 @@ pub(crate) fn of_table(page: &Page<Action>, locks: &LocksView, server: NodeName)
             </tr>
         }
     };
-    let heads = [LockWord::Resource, LockWord::HeldBy, LockWord::WaitingInOrder];
+    let heads = [text!("Resource"), text!("Held by"), text!("Waiting, in order")];
     html! {
         <table class="peers figures left">
             <thead><tr>{ for heads.into_iter().map(|head| th(page, head)) }</tr></thead>

@@ -3,9 +3,8 @@
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::locks::words::LockWord;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
+use crate::shared::words::{text, tr};
 
 /// The legend.
 pub(crate) fn legend(page: &Page<Action>) -> Html {
@@ -21,18 +20,18 @@ pub(crate) fn legend(page: &Page<Action>) -> Html {
         }
     };
     let items = [
-        (LockWord::Holds, pill("holds")),
-        (LockWord::Waits, pill("waits")),
-        (LockWord::HardEdge, line("hard")),
-        (LockWord::SoftEdge, line("soft")),
-        (LockWord::Cycle, line("hard lit")),
+        (text!("holds", context = "legend of locks"), pill("holds")),
+        (text!("waits", context = "legend of locks"), pill("waits")),
+        (text!("waits for a holder"), line("hard")),
+        (text!("queued behind"), line("soft")),
+        (text!("deadlock"), line("hard lit")),
     ];
     html! {
-        <ul class="legend lock-legend" aria-label={page.word(Word::Legend)}>
+        <ul class="legend lock-legend" aria-label={tr!(page.language, "Legend")}>
             { for items.into_iter().map(|(word, mark)| html! {
-                <li key={page.language.lock(word)}>
+                <li key={page.language.translate(word)}>
                     <svg class="swatch" viewBox="0 0 23 16" aria-hidden="true">{ mark }</svg>
-                    { page.language.lock(word) }
+                    { page.language.translate(word) }
                 </li>
             }) }
         </ul>

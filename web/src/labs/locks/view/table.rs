@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::labs::locks::geometry::{LockPlaces, TABLE_HEAD};
 use crate::labs::locks::view::{held_lock, mode_name};
-use crate::labs::locks::words::LockWord;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, letters, shortened, word};
 use crate::player::stage::message::translate;
@@ -16,7 +15,7 @@ use crate::shared::geometry::Point;
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, Word, columns, say, tr};
+use crate::shared::words::{Language, Text, columns, say, text, tr};
 
 /// The height of a pill, and of a line of pills.
 const PILL: f64 = 21.0;
@@ -40,17 +39,14 @@ pub(crate) fn table(
     let alone = locks.tables.len() == 1;
     let captions = locks.tables.iter().map(|table| caption(page, table, alone));
     let captions: Vec<String> = captions.collect();
-    let heads = [LockWord::Resource, LockWord::HeldBy, LockWord::WaitingInOrder];
-    let head = |(word, x): (LockWord, f64)| {
-        let text = page.language.lock(word);
-        let said = match word {
-            // Translators: "#token" explains the number in "c1 #4".
-            LockWord::HeldBy => say!(page.language, "Held by, #token"),
-            _ => text.to_owned(),
-        };
+    // Translators: "#token" explains the number in "c1 #4".
+    let held_by = text!("Held by, #token");
+    let heads = [text!("Resource"), held_by, text!("Waiting, in order")];
+    let head = |(word, x): (Text, f64)| {
+        let text = page.language.translate(word);
         let y = tenths(area.top + 29.0);
         html! {
-            <text key={text} class="column-head" x={tenths(x)} {y}>{ said + " " }</text>
+            <text key={text} class="column-head" x={tenths(x)} {y}>{ format!("{text} ") }</text>
         }
     };
     let names = shown.run.session.names();
@@ -64,7 +60,7 @@ pub(crate) fn table(
     html! {
         <g class="lock-table">
             { fitted(whose, Point::new(area.left, 11.0), &captions.join(" · "), area.width) }
-            { word("column-head", servers, page.language.lock(LockWord::Servers)) }
+            { word("column-head", servers, tr!(page.language, "Servers")) }
             <g>{ for heads.into_iter().zip(places.columns).map(head) }</g>
             <g>{ for (0..).zip(&locks.resources).map(row) }</g>
         </g>
@@ -92,7 +88,7 @@ pub(crate) fn doubt(
 ) -> &'static str {
     let Some(client) = locks.clients.iter().find(|client| client.name == holder) else { return "" };
     match (&client.waits, client.doing) {
-        _ if !client.up => language.word(Word::Down),
+        _ if !client.up => tr!(language, "down"),
         (Some(wait), _) if wait.resource == resource => tr!(language, "not told"),
         (None, Doing::LettingGo | Doing::Asking) => tr!(language, "releasing"),
         _ => tr!(language, "unaware"),
@@ -148,7 +144,7 @@ impl Row<'_> {
         let waiters = laid_out(waiters, Point::new(waiting, *top), right - waiting, lines);
         let base = tenths(top + BASE);
         let free = resource.holders.is_empty().then(|| {
-            let text = self.page.language.lock(LockWord::Free);
+            let text = tr!(self.page.language, "free", context = "a lock that nobody holds");
             let y = base.clone();
             html! { <text key="free" class="free" x={tenths(held)} {y}>{ text }</text> }
         });
@@ -212,7 +208,7 @@ impl Row<'_> {
     fn waiter(&self, one: &WaiterView) -> Pill {
         let WaiterView { client, mode, upgrade } = one;
         let name = mode_name(self.page.language, mode);
-        let title = if *upgrade { self.page.language.lock(LockWord::Upgrade) } else { "" };
+        let title = if *upgrade { tr!(self.page.language, "upgrade") } else { "" };
         let on_cycle = self.locks.cycle.contains(client).then_some("lit");
         Pill {
             client: *client,

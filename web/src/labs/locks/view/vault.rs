@@ -9,14 +9,13 @@ use lockstep_core::labs::locks::view::{CollectorView, RefusalView, ShelfView, Va
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::locks::words::LockWord;
 use crate::player::stage::drawn::{fitted, letters, shortened};
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, Word, columns, say, tr};
+use crate::shared::words::{Language, columns, say, text, tr};
 
 /// The vault, selected or not, part of an intervention or not.
 pub(crate) fn card(
@@ -48,11 +47,14 @@ fn VaultCard(props: &Props) -> Html {
     let Props { page, vault, layout, counts_sales, selected, armed } = props;
     let Some(places) = layout.locks() else { return Html::default() };
     let area = places.vault;
-    let word = |word| page.language.lock(word);
-    let fencing = word(if vault.fencing { LockWord::FencingOn } else { LockWord::FencingOff });
+    let fencing = page.language.translate(if vault.fencing {
+        text!("fencing on")
+    } else {
+        text!("fencing off")
+    });
     let state = match (vault.up, vault.paused) {
-        (false, _) => Some(("down", page.word(Word::Down))),
-        (_, true) => Some(("paused", page.word(Word::Paused))),
+        (false, _) => Some(("down", tr!(page.language, "down"))),
+        (_, true) => Some(("paused", tr!(page.language, "paused"))),
         _ => None,
     };
     let refusal = vault.refusal.filter(|_| vault.fencing && state.is_none());
@@ -192,7 +194,7 @@ fn CollectorCard(props: &CollectorProps) -> Html {
         _ => None,
     };
     let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
-    let word = page.language.lock(LockWord::Collector);
+    let word = tr!(page.language, "collector");
     let status = say!(page.language, "edges: {edges}", context = "of a graph");
     html! {
         <g

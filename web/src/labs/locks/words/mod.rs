@@ -2,7 +2,6 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
-pub(crate) mod fixed;
 pub(crate) mod notes;
 pub(crate) mod operation_outcome;
 pub(crate) mod queries;
@@ -11,5 +10,3 @@ pub(crate) mod scripts;
 pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stories;
-
-pub use crate::labs::locks::words::fixed::LockWord;

@@ -11,15 +11,15 @@ use yew::prelude::*;
 use crate::labs::Action;
 use crate::labs::system::layers::ROWS;
 use crate::labs::system::update::Sight;
-use crate::labs::system::words::SystemWord;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 /// Draws the buttons that switch between the table and each layer's own picture.
 pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
     let (language, shown) = (page.language, run.scene.layout.lab);
     let name = |lab| match lab {
-        Lab::System => language.system(SystemWord::All),
+        Lab::System => tr!(language, "all", context = "all layers"),
         _ => language.lab(lab),
     };
     let button = |lab: Lab| {
@@ -32,7 +32,7 @@ pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
             </button>
         }
     };
-    let label = language.system(SystemWord::Layers);
+    let label = tr!(language, "Layer");
     html! {
         <div class="layers" role="group" aria-label={label}>
             <h3 class="section">{ label }</h3>

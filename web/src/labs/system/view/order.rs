@@ -6,11 +6,10 @@ use yew::prelude::*;
 
 use crate::labs::system::orders;
 use crate::labs::system::update::Sight;
-use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::{Word, say};
+use crate::shared::words::{Text, say, text, tr};
 
 /// Its name, as a button that follows it.
 pub(super) fn button(shown: &Shown<'_>, page: &Page<Action>, order: &OrderView) -> Html {
@@ -19,7 +18,7 @@ pub(super) fn button(shown: &Shown<'_>, page: &Page<Action>, order: &OrderView) 
         <button
             class="plain"
             aria-pressed={(id == shown.run.focus.traced).to_string()}
-            title={page.language.system(SystemWord::Follow)}
+            title={tr!(page.language, "Follow this order")}
             onclick={id.map(|id| page.on::<MouseEvent>(Action::System(Sight::Order(id))))}
         >
             { order.name.clone() }
@@ -33,12 +32,12 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
     let language = page.language;
     let time = |time_us| format!("{} s", language.seconds(time_us));
     let facts = [
-        (SystemWord::Item, order.item.clone()),
-        (SystemWord::Began, Some(time(order.began_us))),
-        (SystemWord::Price, order.price.map(|price| price.to_string())),
-        (SystemWord::Sold, Some(format!("{}×", order.sales))),
-        (SystemWord::Stored, order.sent_us.map(time)),
-        (SystemWord::Parcels, Some(order.parcels.to_string())),
+        (text!("Item"), order.item.clone()),
+        (text!("Started"), Some(time(order.began_us))),
+        (text!("Price"), order.price.map(|price| price.to_string())),
+        (text!("Sold"), Some(format!("{}×", order.sales))),
+        (text!("Message stored"), order.sent_us.map(time)),
+        (text!("Parcels"), Some(order.parcels.to_string())),
     ];
     let spent_us = order.timing.spent_us(shown.run.scene.view.time_us);
     let stage = |stage: Stage| {
@@ -51,8 +50,8 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
         Some(cause) => say!(language, "{state}: {cause}"),
         None => state,
     };
-    let fact = |(word, value): (SystemWord, Option<String>)| {
-        let (name, value) = (language.system(word), value.unwrap_or_else(|| "–".to_owned()));
+    let fact = |(word, value): (Text, Option<String>)| {
+        let (name, value) = (language.translate(word), value.unwrap_or_else(|| "–".to_owned()));
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     Some(html! {
@@ -62,7 +61,7 @@ pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
                 <span class="remark">{ state }</span>
                 <button
                     class="icon-button"
-                    aria-label={page.word(Word::ClearSelection)}
+                    aria-label={tr!(page.language, "Clear selection")}
                     onclick={page.on::<MouseEvent>(Action::System(Sight::Order(id)))}
                 >
                     { icon(paths::CLOSE) }

@@ -9,10 +9,9 @@ use yew::prelude::*;
 use crate::labs;
 use crate::labs::system::own;
 use crate::labs::system::view::order::button;
-use crate::labs::system::words::SystemWord;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::branches::figures::Figure;
 
 /// What each layer knows of a node: the first as in its lab, the others folded. `first`: what
@@ -40,7 +39,7 @@ pub(crate) fn inside(
 /// How much of each item is sold, and the figures of all layers.
 pub(crate) fn all_figures(language: Language, view: &LabView) -> Vec<Figure> {
     let sold = |item: &ItemView| {
-        (language.with_label(&item.name, &language.system(SystemWord::Sold)), item.sold.to_string())
+        (language.with_label(&item.name, &tr!(language, "Sold")), item.sold.to_string())
     };
     let of_layer = |lab: &Lab| {
         let figures = labs::page(*lab).figures(language, view).into_iter();
@@ -53,7 +52,6 @@ pub(crate) fn all_figures(language: Language, view: &LabView) -> Vec<Figure> {
 
 /// What is in stock, and what became of the last orders.
 pub(crate) fn shop(shown: &Shown<'_>, page: &Page<Action>) -> Html {
-    use SystemWord::{Item, Line, Order, Price, Sold, State};
     let (language, shop) = (page.language, &own(&shown.run.scene.view).shop);
     let item = |item: &ItemView| {
         [
@@ -73,17 +71,30 @@ pub(crate) fn shop(shown: &Shown<'_>, page: &Page<Action>) -> Html {
         ]
     };
     let orders = shop.orders.iter().map(order).collect();
+    let item_heads = [text!("Item"), text!("Cache line"), text!("Price"), text!("Sold")];
+    let order_heads = [
+        text!("Order", context = "noun: a purchase"),
+        text!("Item"),
+        text!("Price"),
+        text!("State"),
+    ];
     html! {
         <div class="books">
-            { table(language, [Item, Line, Price, Sold], shop.stock.iter().map(item).collect()) }
-            { table(language, [Order, Item, Price, State], orders) }
-            <p class="hint">{ language.system(SystemWord::HowToOrder) }</p>
+            { table(language, item_heads, shop.stock.iter().map(item).collect()) }
+            { table(language, order_heads, orders) }
+            <p class="hint">
+                { tr!(
+                    language,
+                    "Use Script to place an order, and select the order's name to follow it. To \
+                     change a price, write to its line in Cache.",
+                ) }
+            </p>
         </div>
     }
 }
 
-fn table(language: Language, heads: [SystemWord; 4], rows: Vec<[Html; 4]>) -> Html {
-    let head = |word| html! { <th scope="col">{ language.system(word) }</th> };
+fn table(language: Language, heads: [Text; 4], rows: Vec<[Html; 4]>) -> Html {
+    let head = |word| html! { <th scope="col">{ language.translate(word) }</th> };
     let cell = |content: Html| html! { <td>{ content }</td> };
     let row = |cells: [Html; 4]| html! { <tr>{ for cells.map(cell) }</tr> };
     html! {

@@ -1,7 +1,6 @@
 //! What is said of the whole system, in every language.
 
 pub(crate) mod cell;
-pub(crate) mod fixed;
 pub(crate) mod machine;
 pub(crate) mod notes;
 pub(crate) mod queries;
@@ -11,5 +10,3 @@ mod stories;
 mod timing;
 mod tour;
 pub(crate) mod trade;
-
-pub(crate) use crate::labs::system::words::fixed::SystemWord;

@@ -14,7 +14,7 @@ use crate::shared::geometry::{Area, Point};
 use crate::shared::run::Run;
 use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{real, tenths, whole};
-use crate::shared::words::{Language, Word, tr};
+use crate::shared::words::{Language, tr};
 
 /// The width of the column of names.
 const NAME_WIDTH: f64 = 42.0;
@@ -106,12 +106,12 @@ fn key(language: Language, area: Area) -> Html {
         html! {
             <g class={classes!("cell", class)}>
                 { rectangle(cell) }
-                { word("", Point::new(cell.middle(), cell.top + 13.0), language.word(Word::Term)) }
+                { word("", Point::new(cell.middle(), cell.top + 13.0), tr!(language, "term")) }
                 { word("title", Point::new(left + 42.0, cell.top + 13.0), meaning) }
             </g>
         }
     };
-    let committed = language.word(Word::Committed);
+    let committed = tr!(language, "committed");
     html! {
         <g class="samples" aria-hidden="true">
             { sample("committed", area.left, committed) }
@@ -134,7 +134,7 @@ fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -
     });
     let snapshot = (server.first_index > first).then(|| {
         let bar = cells(first, server.first_index - first);
-        let name = language.word(Word::Snapshot);
+        let name = tr!(language, "snapshot");
         let short = tr!(language, "snap.");
         let name = if bar.width < width(name) * 0.9 { short } else { name };
         let name = fitted("", Point::new(bar.middle(), baseline), name, bar.width - 4.0);

@@ -9,25 +9,25 @@ use crate::screens::catalogue::register::{BOOKS, WEEKS};
 use crate::screens::catalogue::shelves::Week;
 use crate::screens::catalogue::view::entry::{link, printed, ticked, title};
 use crate::screens::catalogue::view::{Context, button, item};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::exercise::list;
+use crate::shared::words::{text, tr};
 
 pub(super) fn head(Context { page, picker, .. }: &Context<'_>) -> Html {
     html! {
         <header class="finder-head course-head">
-            <h2>{ page.language.find(FindWord::Course) }</h2>
+            <h2>{ tr!(page.language, "A course in distributed systems") }</h2>
             { picker.start("", Vec::new()) }
-            { button(page, "button", FindWord::CopyLinks, Action::CopyCourse) }
-            { button(page, "button", FindWord::Print, Action::Print) }
+            { button(page, "button", text!("Copy all links"), Action::CopyCourse) }
+            { button(page, "button", text!("Print"), Action::Print) }
         </header>
     }
 }
 
 pub(super) fn table(context: &Context<'_>) -> Html {
     let page = context.page;
-    let own = [FindWord::Week, FindWord::Topic, FindWord::Questions];
+    let own = [text!("Week", context = "of a course"), text!("Topic"), text!("Stories")];
     let columns = own
-        .map(|word| page.language.find(word))
+        .map(|word| page.language.translate(word))
         .into_iter()
         .chain([list::heading(page.language)])
         .chain(BOOKS.map(|book| book.0));
@@ -35,12 +35,23 @@ pub(super) fn table(context: &Context<'_>) -> Html {
     let rows = (1..).zip(&WEEKS).map(|(number, week)| row(context, number, week));
     html! {
         <div class="syllabus">
-            <p class="course-advice">{ page.language.find(FindWord::WeekIsList) }</p>
+            <p class="course-advice">
+                { tr!(
+                    page.language,
+                    "Each week is a list to start from. Change it as you like, and hand out one \
+                     link.",
+                ) }
+            </p>
             <table>
                 <thead><tr>{ for columns.map(column) }</tr></thead>
                 <tbody>{ for rows }</tbody>
             </table>
-            <p>{ page.language.find(FindWord::Books) }</p>
+            <p>
+                { tr!(
+                    page.language,
+                    "The numbers are each week's chapters and sections in these books:",
+                ) }
+            </p>
             <ul>{ for BOOKS.map(|(name, whole)| item(name, whole.into())) }</ul>
         </div>
     }

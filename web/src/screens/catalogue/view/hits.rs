@@ -12,11 +12,11 @@ use crate::screens::catalogue::shelves::Group;
 use crate::screens::catalogue::view::entry::{link, ticked, title};
 use crate::screens::catalogue::view::progress::mark;
 use crate::screens::catalogue::view::{Context, button, follow, logs, no_hits, own_code};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::exercise;
 use crate::shared::run::stories;
 use crate::shared::ui::Page;
 use crate::shared::words::stories::shows_bug;
+use crate::shared::words::{text, tr};
 
 pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> Html {
     let Context { find, page, .. } = context;
@@ -54,7 +54,7 @@ fn others(context: &Context<'_>) -> Html {
     let language = page.language;
     let heading = |entry: &Entry| match entry {
         Entry::Comparison(_) => language.translate(comparisons::NAME),
-        Entry::Challenge(_) => language.find(FindWord::Challenges),
+        Entry::Challenge(_) => tr!(language, "Challenges"),
         Entry::Exercise(_) | Entry::Story(_) => exercise::list::heading(language),
     };
     let line = |entry: &Entry| {
@@ -136,15 +136,16 @@ fn preview(story: Story, page: &Page<Action>, picture: Option<Html>) -> Html {
     steps.retain(|step| step.branch == 0);
     let guesses = steps.iter().filter(|step| step.ask.is_some()).count();
     let title = if shows_bug(story) { String::new() } else { language.story(story) };
+    let play = text!("Play", context = "start a story");
     html! {
-        <section class="preview" aria-label={language.find(FindWord::Preview)}>
+        <section class="preview" aria-label={tr!(language, "Preview")}>
             <p class="preview-title">{ title }</p>
             <h3>{ language.story_question(story) }</h3>
             <div class="preview-picture" inert=true>{ picture.unwrap_or_default() }</div>
             <div class="preview-ways">
-                { button(page, "primary", FindWord::Play, Action::Play(story)) }
-                { button(page, "button", FindWord::PrintHandout, Action::PrintHandout(story)) }
-                { button(page, "button", FindWord::CopyLink, Action::CopyLink(story)) }
+                { button(page, "primary", play, Action::Play(story)) }
+                { button(page, "button", text!("Print a handout"), Action::PrintHandout(story)) }
+                { button(page, "button", text!("Copy link"), Action::CopyLink(story)) }
                 <p>{ language.extent(steps.len(), guesses) }</p>
             </div>
         </section>

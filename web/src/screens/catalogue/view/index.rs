@@ -7,12 +7,12 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::view::section::Section;
 use crate::screens::catalogue::view::{follow, item};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::catalogue::{Action, BODY, Shown};
 use crate::screens::tour;
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::{text, tr};
 
 /// A section is the current one from this distance below the top of the scrolling column.
 const READING_LINE_PX: f64 = 80.0;
@@ -58,7 +58,7 @@ pub(super) fn Index(Props { page, tour }: &Props) -> Html {
             { other_ways(page, tour) }
         </>
     };
-    let name = language.find(FindWord::Contents);
+    let name = tr!(language, "Contents", context = "table of contents");
     let label = current.map(|it| html! { <span>{ it.name(language) }</span> }).unwrap_or_default();
     html! {
         <nav class="finder-index" aria-label={name}>
@@ -76,14 +76,16 @@ fn other_ways(page: &Page<Action>, tour: &tour::view::Entry) -> Html {
     };
     let link = |picture, word, shown: Shown| {
         let (href, onclick) = (format!("#{}", shown.fragment()), follow(page, Action::Show(shown)));
-        html! { <li><a {href} {onclick}>{ icon(picture) }{ page.language.find(word) }</a></li> }
+        html! {
+            <li><a {href} {onclick}>{ icon(picture) }{ page.language.translate(word) }</a></li>
+        }
     };
     html! {
         <ul>
             { button(paths::TOUR, &tour.title, Action::Play(tour.story)) }
-            { link(paths::LIST, FindWord::ForCourse, Shown::Course) }
-            { link(SHEET, FindWord::Logs, Shown::Logs) }
-            { button(paths::PLUS, page.language.find(FindWord::Write), Action::Write) }
+            { link(paths::LIST, text!("For a course"), Shown::Course) }
+            { link(SHEET, text!("Open your own logs"), Shown::Logs) }
+            { button(paths::PLUS, tr!(page.language, "New story"), Action::Write) }
         </ul>
     }
 }

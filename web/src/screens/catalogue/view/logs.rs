@@ -5,13 +5,13 @@ use yew::prelude::*;
 use crate::screens::catalogue::links::finds_logs;
 use crate::screens::catalogue::query::Query;
 use crate::screens::catalogue::view::to_view;
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::catalogue::{Action, Shown};
 use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 /// Draws the link as a hit, if a search finds it.
 pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
-    let text = page.language.find(FindWord::Logs);
+    let text = tr!(page.language, "Open your own logs");
     html! {
         if finds_logs(query) {
             <p class="found-logs">{ to_view(page, "button strong", Shown::Logs, text.into()) }</p>

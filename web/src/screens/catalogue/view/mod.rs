@@ -21,12 +21,12 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::catalogue::view::index::Index;
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::catalogue::{Action, BODY, FIELD, Find, LONGEST_SEARCH, Shown};
 use crate::screens::list::view::Picker;
 use crate::screens::tour;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
+use crate::shared::words::{Text, tr};
 
 const MAGNIFIER: &str = "M8.5 2.5a6 6 0 1 0 3.5 10.9l4.2 4.2 1.4-1.4-4.2-4.2A6 6 0 0 0 8.5 2.5z\
                          m0 1.9a4.1 4.1 0 1 1 0 8.2 4.1 4.1 0 0 1 0-8.2z";
@@ -102,12 +102,12 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
         event.prevent_default();
         Action::PlayChosen
     });
-    let clear = language.find(FindWord::Clear);
+    let clear = tr!(language, "Clear the search");
     let is_typed = !text.is_empty();
     let found = if is_typed { language.found(find.hits.count_with_links()) } else { String::new() };
     html! {
         <div class="finder-head search-head">
-            <h2><label for={FIELD}>{ language.find(FindWord::Ask) }</label></h2>
+            <h2><label for={FIELD}>{ tr!(language, "What do you want to see?") }</label></h2>
             <div class="finder-field">
                 <form role="search" {onsubmit}>
                     { icon(MAGNIFIER) }
@@ -120,7 +120,8 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
                         autocapitalize="none"
                         spellcheck="false"
                         maxlength={LONGEST_SEARCH.to_string()}
-                        placeholder={language.find(FindWord::Examples)}
+                        // Translators: Each example must find a story in your language.
+                        placeholder={tr!(language, "Search: deadlock, twice, split brain …")}
                         value={text.to_owned()}
                         {oninput}
                     />
@@ -156,9 +157,9 @@ fn to_search(page: &Page<Action>, class: &'static str, text: &str) -> Html {
     to_view(page, class, Shown::search(text), text.into())
 }
 
-fn button(page: &Page<Action>, class: &'static str, word: FindWord, action: Action) -> Html {
+fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {
     let onclick = page.on::<MouseEvent>(action);
-    html! { <button {class} {onclick}>{ page.language.find(word) }</button> }
+    html! { <button {class} {onclick}>{ page.language.translate(word) }</button> }
 }
 
 /// An item of a list.

@@ -9,9 +9,9 @@ use crate::screens::catalogue::hits::nearest;
 use crate::screens::catalogue::shelves::Group;
 use crate::screens::catalogue::view::hits::hit;
 use crate::screens::catalogue::view::{Context, item, to_search, to_view};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::catalogue::{Action, Shown};
 use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
     let Context { find, page, .. } = context;
@@ -20,12 +20,12 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
         None => (no_match(text, page), nearest(page.language, text)),
     };
     let near = |(group, story)| hit(context, group, story);
-    let browse = page.language.find(FindWord::Browse);
+    let browse = tr!(page.language, "Browse all stories");
     html! {
         <div class="no-hits">
             { answer }
             if !stories.is_empty() {
-                <h4>{ page.language.find(FindWord::Nearest) }</h4>
+                <h4>{ tr!(page.language, "Nearest in Lockstep") }</h4>
                 <ul class="nearest">{ for stories.into_iter().map(near) }</ul>
             }
             { to_view(page, "button", Shown::Overview, browse.into()) }
@@ -57,7 +57,7 @@ fn no_match(text: &str, page: &Page<Action>) -> Html {
             <h3>{ page.language.nothing_on(text.trim()) }</h3>
             if !hints.is_empty() {
                 <div class="other-searches">
-                    <p>{ page.language.find(FindWord::TryInstead) }</p>
+                    <p>{ tr!(page.language, "Try instead:") }</p>
                     <ul>{ for hints.iter().map(hint) }</ul>
                 </div>
             }

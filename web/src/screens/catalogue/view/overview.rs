@@ -11,11 +11,10 @@ use crate::screens::catalogue::view::entry::{self, lines};
 use crate::screens::catalogue::view::progress::summary;
 use crate::screens::catalogue::view::section::Section;
 use crate::screens::catalogue::view::{Context, to_search, to_view};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::code_editor;
 use crate::screens::exercise;
 use crate::shared::ui::licenses;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 
 /// Draws the catalogue, and its version for paper.
 pub(super) fn overview(context: &Context<'_>) -> Html {
@@ -108,7 +107,7 @@ fn printed(language: Language) -> Html {
     );
     html! {
         <div class="printed">
-            <h2>{ language.with_label("Lockstep", &language.find(FindWord::All)) }</h2>
+            <h2>{ language.with_label("Lockstep", &tr!(language, "All stories")) }</h2>
             <div>{ for topics.map(topic).chain([compared]) }</div>
         </div>
     }

@@ -5,12 +5,11 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::progress::{Progress, Score};
 use crate::screens::catalogue::view::button;
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::catalogue::{Action, Find};
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, text, tr};
 
 fn in_tour(progress: &Progress) -> Score {
     progress.score(TourPart::ALL.map(Story::of_tour))
@@ -33,10 +32,10 @@ pub(super) fn summary(progress: &Progress, page: &Page<Action>) -> Html {
         if score != Score::default() {
             <p class="seen-summary">
                 if in_tour(progress).seen == TourPart::ALL.len() {
-                    <b>{ language.find(FindWord::TourFinished) }</b>
+                    <b>{ tr!(language, "✓ You have finished the tour.") }</b>
                 }
                 <span>{ language.seen_stories(score, Story::ALL.len()) }</span>
-                { button(page, "forget", FindWord::Forget, Action::Forget) }
+                { button(page, "forget", text!("Clear my progress"), Action::Forget) }
             </p>
         }
     }

@@ -7,10 +7,9 @@ use crate::labs::register::doors;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::register::{INCIDENTS, comparisons};
 use crate::screens::catalogue::shelves::{Group, labs};
-use crate::screens::catalogue::words::FindWord;
 use crate::screens::code_editor;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 
 /// Three bars of different heights.
 const BARS: &str = "M3 9h3.5v8H3zM8.25 3h3.5v14h-3.5zM13.5 6.5H17V17h-3.5z";
@@ -66,9 +65,11 @@ impl Section {
     pub(super) fn subtitle(self, language: Language) -> &'static str {
         match self {
             Self::Lab(lab) => doors::subject(lab, language)[1],
-            Self::Comparisons => language.find(FindWord::Compared),
+            Self::Comparisons => tr!(language, "The same faults under Raft, Multi-Paxos and PBFT"),
             Self::Challenges => code_editor::list::door(language)[1],
-            Self::Incidents => language.find(FindWord::Reports),
+            Self::Incidents => {
+                tr!(language, "Simulated from public reports, with what would have helped")
+            }
         }
     }
 

@@ -18,7 +18,7 @@ use crate::screens::code_editor::marks::{Handler, Marks};
 use crate::screens::code_editor::{Action, Problem, Writing, list, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::{Word, say, tr};
+use crate::shared::words::{say, tr};
 
 /// The parts that other features add to the page.
 #[derive(Debug)]
@@ -147,7 +147,7 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
         html! { <div class="code-note trouble"><p>{ text }</p>{ for remedy }</div> }
     };
     let problem = writing.problem.map(|problem| {
-        let again = || button(page, "button", page.word(Word::TryAgain), Action::LoadEditor);
+        let again = || button(page, "button", tr!(page.language, "Try again"), Action::LoadEditor);
         trouble(&words::problem(language, problem), (problem == Problem::NoEditor).then(again))
     });
     let bytes = writing.text().len();

@@ -10,7 +10,7 @@ use crate::screens::comparison::{Action, Edit, Kind, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::file::read;
 use crate::shared::ui::icons::{icon, icon_button, paths};
-use crate::shared::words::{Language, Word, say, sentences, tr};
+use crate::shared::words::{Language, say, sentences, tr};
 
 /// The id of the error message.
 const ERROR: &str = "fault-error";
@@ -28,11 +28,12 @@ pub(super) fn editor(draft: &Draft, comparison: &Comparison, page: &Page<Action>
         "Each protocol has its own leader; in PBFT it is the primary. A liar splits into twins, \
          which each talk to half of the servers and to one client.",
     );
+    let close = tr!(page.language, "Close");
     html! {
         <section class="fault-editor" aria-labelledby={EDITOR}>
             <header>
                 <h2 id={EDITOR} tabindex="-1">{ tr!(language, "Faults") }</h2>
-                { icon_button(page, page.word(Word::Close), paths::CLOSE, Action::ToggleEditor) }
+                { icon_button(page, close, paths::CLOSE, Action::ToggleEditor) }
             </header>
             <div class="fault-fields">
                 <label>{ machines }{ select(edit, "machines", machines, counts.collect()) }</label>
@@ -224,10 +225,10 @@ fn files(draft: &Draft, page: &Page<Action>) -> Html {
                 disabled={draft.mistake.is_some()}
                 onclick={page.click(|| Action::Save)}
             >
-                { page.word(Word::SaveFile) }
+                { tr!(page.language, "Save as a file") }
             </button>
             <label class="button file-button">
-                { page.word(Word::OpenFile) }
+                { tr!(page.language, "Open a file") }
                 <input type="file" accept=".json,.json5,.jsonc,.txt,application/json" {onchange} />
             </label>
         </footer>

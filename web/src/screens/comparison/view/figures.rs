@@ -7,7 +7,7 @@ use crate::screens::comparison::view::cell::look;
 use crate::screens::comparison::{Action, Board, Counting, heading, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::slots::{SLOT, filled};
-use crate::shared::words::{Language, Word, say, sentences, tr};
+use crate::shared::words::{Language, say, sentences, tr};
 
 pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
     let (language, seeds) = (page.language, board.figures.seeds());
@@ -42,7 +42,7 @@ pub(super) fn figures(board: &Board, page: &Page<Action>) -> Html {
                 <p class="protocols-error" role="alert">
                     { sentences([incomplete, reason.as_str()]) }{ " " }
                     <button class="button" onclick={page.click(|| Action::Recount)}>
-                        { page.word(Word::TryAgain) }
+                        { tr!(page.language, "Try again") }
                     </button>
                 </p>
             }

@@ -7,9 +7,8 @@ use yew::prelude::*;
 use crate::screens::comparison::view::{EDIT, TOP};
 use crate::screens::comparison::{Action, Board, words};
 use crate::screens::story::strip::LONG;
-use crate::screens::story::words::TellWord;
 use crate::shared::ui::Page;
-use crate::shared::words::{columns, tr};
+use crate::shared::words::{columns, text, tr};
 
 pub(super) fn strip(board: &Board, page: &Page<Action>) -> Html {
     let language = page.language;
@@ -63,7 +62,7 @@ fn dots(board: &Board, page: &Page<Action>) -> Html {
     let steps = board.script().captions.len();
     html! {
         if steps > 1 {
-            <ol class="dots" aria-label={page.language.telling(TellWord::Steps)}>
+            <ol class="dots" aria-label={tr!(page.language, "Steps")}>
                 { for (0..steps).map(dot) }
             </ol>
         }
@@ -74,8 +73,8 @@ fn dots(board: &Board, page: &Page<Action>) -> Html {
 fn buttons(board: &Board, page: &Page<Action>) -> Html {
     let language = page.language;
     let (next, next_class, edit_class) = match board.has_next_step() {
-        true => (TellWord::Next, "primary next", "button"),
-        false => (TellWord::NextStory, "button next", "primary"),
+        true => (text!("Next", context = "button in a story"), "primary next", "button"),
+        false => (text!("Next story"), "button next", "primary"),
     };
     html! {
         <div class="on">
@@ -86,7 +85,7 @@ fn buttons(board: &Board, page: &Page<Action>) -> Html {
                     aria-keyshortcuts="ArrowLeft PageUp"
                     onclick={page.on::<MouseEvent>(Action::Step(board.step.saturating_sub(1)))}
                 >
-                    { language.telling(TellWord::Back) }
+                    { tr!(language, "Back", context = "button in a story") }
                 </button>
             }
             <button id={EDIT} class={edit_class} onclick={page.click(|| Action::ToggleEditor)}>
@@ -98,7 +97,7 @@ fn buttons(board: &Board, page: &Page<Action>) -> Html {
                     aria-keyshortcuts="ArrowRight PageDown"
                     onclick={page.click(|| Action::Next)}
                 >
-                    { language.telling(next) }
+                    { language.translate(next) }
                 </button>
             }
         </div>

@@ -23,7 +23,7 @@ use crate::screens::story::course::{self, Extent};
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, microseconds, real, tenths};
-use crate::shared::words::{Language, Word, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// A step in time that is finer than a finger, and coarser than one event.
 const NUDGE_MS: i64 = 10;
@@ -197,7 +197,7 @@ fn timeline(solving: &Solving, run: &Run, page: &Page<Action>, last_step: Html) 
     };
     let closed = percent(solving.assignment.exercise().allow.from_us);
     html! {
-        <section class="exercise-time" aria-label={page.word(Word::Timeline)}>
+        <section class="exercise-time" aria-label={tr!(page.language, "Timeline")}>
             <div class="exercise-playback">
                 { playback::row(run, page) }
                 { last_step }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::{HAND_IN, NUMBER, Picker, button, copied_link, submit, typed};
 use crate::screens::list::work::{Gathered, Work};
 use crate::screens::list::{Action, Following, words};
-use crate::shared::words::{Language, Word, plural, say, sentences, tr};
+use crate::shared::words::{Language, plural, say, sentences, tr};
 
 pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
     let (page, student) = (&picker.page, &picker.lists.student);
@@ -28,7 +28,7 @@ pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
                     { contents(following, gathered, language) }
                     { link(picker, following, gathered) }
                 } else {
-                    <p>{ page.word(Word::Loading) }</p>
+                    <p>{ tr!(page.language, "Loading …") }</p>
                 }
             }
         </section>

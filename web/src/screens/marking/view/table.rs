@@ -44,7 +44,6 @@ pub(super) fn tiles(table: &Table, task: &Task, language: Language) -> Html {
 
 /// Draws the table.
 pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_printed: bool) -> Html {
-    let word = |word| page.language.translate(word);
     let body = |group: Group| {
         let (rows, folded_len) = (marking.table.group(group), folded_len(group));
         // Folding a single row away would save nothing.
@@ -71,26 +70,35 @@ pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_prin
                 <thead>
                     <tr>
                         <th rowspan="2" scope="col">
-                            { word(words::NAME) }{ " " }<small>{ word(words::AS_GIVEN) }</small>
+                            { page.language.translate(words::NAME) }{ " " }
+                            <small>{ page.language.translate(words::AS_GIVEN) }</small>
                         </th>
                         <th class="checked" colspan={checked_span} scope="colgroup">
-                            { word(checked) }
+                            { page.language.translate(checked) }
                         </th>
                         <th class="claimed" colspan={claimed_span} scope="colgroup">
-                            { word(words::CLAIMED) }
+                            { page.language.translate(words::CLAIMED) }
                         </th>
                         <th class="to-run" rowspan="2" scope="col">
-                            <span class="unseen">{ word(words::WATCH) }</span>
+                            <span class="unseen">{ page.language.translate(words::WATCH) }</span>
                         </th>
                     </tr>
                     <tr>
-                        <th class="mark-result" scope="col">{ word(words::RESULT) }</th>
-                        <th class="mark-deeds" scope="col">{ word(deeds) }</th>
+                        <th class="mark-result" scope="col">
+                            { page.language.translate(words::RESULT) }
+                        </th>
+                        <th class="mark-deeds" scope="col">{ page.language.translate(deeds) }</th>
                         if !task.is_code() {
-                            <th class="mark-moves" scope="col">{ word(words::MOVES) }</th>
-                            <th class="mark-tries" scope="col">{ word(words::TRIES) }</th>
+                            <th class="mark-moves" scope="col">
+                                { page.language.translate(words::MOVES) }
+                            </th>
+                            <th class="mark-tries" scope="col">
+                                { page.language.translate(words::TRIES) }
+                            </th>
                         }
-                        <th class="mark-reason" scope="col">{ word(words::REASON) }</th>
+                        <th class="mark-reason" scope="col">
+                            { page.language.translate(words::REASON) }
+                        </th>
                     </tr>
                 </thead>
                 { attention }{ not_reached }{ reached }{ not_marked }

@@ -8,11 +8,10 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::BODY;
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::practice::words::PracticeWord;
 use crate::screens::practice::{Action, Practice, Round, is_right};
 use crate::screens::story::Verdict;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, Text, text, tr};
 
 /// Draws everything below the bar. `picture` is the drawing of the current question's run.
 pub(crate) fn view(
@@ -44,7 +43,7 @@ pub(crate) fn view(
 /// Draws the button that leads from a watched story back to the round.
 pub(crate) fn way_back(language: Language, onclick: Callback<MouseEvent>) -> Html {
     html! {
-        <button class="button tour" {onclick}>{ language.practice(PracticeWord::Return) }</button>
+        <button class="button tour" {onclick}>{ tr!(language, "Back to practice") }</button>
     }
 }
 
@@ -66,7 +65,7 @@ fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
                 }
             </p>
             <div class="practice-marks" aria-hidden="true">{ for (0..count).map(mark) }</div>
-            { button(page, "button", PracticeWord::Topics, Action::Quit) }
+            { button(page, "button", text!("Topics"), Action::Quit) }
         </header>
     }
 }
@@ -75,8 +74,10 @@ fn class_of(verdict: &Verdict) -> &'static str {
     if is_right(verdict) { "is-right" } else { "is-wrong" }
 }
 
-fn button(page: &Page<Action>, class: &'static str, word: PracticeWord, action: Action) -> Html {
-    html! { <button {class} onclick={once(page, action)}>{ page.language.practice(word) }</button> }
+fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {
+    html! {
+        <button {class} onclick={once(page, action)}>{ page.language.translate(word) }</button>
+    }
 }
 
 /// Ignores the second click of a double click, which would hit the next view's button.

@@ -3,12 +3,11 @@
 use yew::prelude::*;
 
 use crate::screens::practice::view::{button, class_of, once};
-use crate::screens::practice::words::PracticeWord;
 use crate::screens::practice::{Action, HEADING, NEXT, Round, Stage};
 use crate::screens::story::answers::options;
 use crate::shared::ui::Page;
-use crate::shared::words::Word;
 use crate::shared::words::stories::shows_bug;
+use crate::shared::words::{text, tr};
 
 pub(super) fn question(
     round: &Round,
@@ -17,14 +16,20 @@ pub(super) fn question(
     picture: Option<Html>,
 ) -> Html {
     let is_answered = round.position < round.verdicts.len();
-    let loading = || html! { <p class="practice-note">{ page.word(Word::Loading) }</p> };
+    let loading = || html! { <p class="practice-note">{ tr!(page.language, "Loading …") }</p> };
     html! {
         <div class="practice-question">
             <div class="practice-picture">
                 if is_answered || round.questions[round.position].practised.shows_picture {
                     <div class="room" inert=true>{ picture.unwrap_or_else(loading) }</div>
                 } else {
-                    <p class="practice-note">{ page.language.practice(PracticeWord::HeldBack) }</p>
+                    <p class="practice-note">
+                        { tr!(
+                            page.language,
+                            "The picture would give the answer away. It appears once you have \
+                             answered.",
+                        ) }
+                    </p>
                 }
             </div>
             <div key={round.position} class="practice-card">
@@ -47,11 +52,11 @@ fn texts(round: &Round, page: &Page<Action>) -> Html {
         <section
             class="practice-texts"
             tabindex="0"
-            aria-label={language.practice(PracticeWord::Context)}
+            aria-label={tr!(language, "Situation and question")}
         >
             <div>
                 if shows_bug(question.link.story) {
-                    <p class="practice-bug">{ language.practice(PracticeWord::PlantedBug) }</p>
+                    <p class="practice-bug">{ tr!(language, "This run has a planted bug.") }</p>
                 }
                 <p class="practice-setting">{ question.setting(language) }</p>
                 <h3 id={HEADING} tabindex="-1">{ question.words(language) }</h3>
@@ -76,7 +81,7 @@ fn answers(stage: Option<&Stage>, page: &Page<Action>) -> Html {
         let onclick = once(page, Action::Answer(choice));
         html! { <button key={text.clone()} class="button strong" {onclick}>{ text }</button> }
     };
-    let label = page.language.practice(PracticeWord::YourAnswer);
+    let label = tr!(page.language, "Your answer");
     html! {
         <div class="practice-ways practice-answers" role="group" aria-label={label}>
             { for options.into_iter().flatten().map(option) }
@@ -86,12 +91,12 @@ fn answers(stage: Option<&Stage>, page: &Page<Action>) -> Html {
 
 fn ways(round: &Round, page: &Page<Action>) -> Html {
     let is_last = round.position + 1 == round.questions.len();
-    let next = if is_last { PracticeWord::ShowScore } else { PracticeWord::Next };
+    let next = if is_last { text!("Show my score") } else { text!("Next question") };
     html! {
         <div class="practice-ways">
-            { button(page, "button", PracticeWord::Watch, Action::Watch(round.position)) }
+            { button(page, "button", text!("Watch the run"), Action::Watch(round.position)) }
             <button id={NEXT} class="primary" onclick={once(page, Action::Next)}>
-                { page.language.practice(next) }
+                { page.language.translate(next) }
             </button>
         </div>
     }

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::screens::practice::view::{button, class_of};
-use crate::screens::practice::words::PracticeWord;
 use crate::screens::practice::{Action, HEADING, Round, Selection};
 use crate::shared::ui::Page;
+use crate::shared::words::text;
 
 pub(super) fn score(round: &Round, page: &Page<Action>) -> Html {
     let (all, wrong) = (round.questions.len(), round.mistakes().len());
@@ -17,9 +17,9 @@ pub(super) fn score(round: &Round, page: &Page<Action>) -> Html {
                 <h3 id={HEADING} tabindex="-1">{ page.language.round_score(all - wrong, all) }</h3>
                 <div class="practice-ways">
                     if wrong > 0 {
-                        { start("primary", PracticeWord::RepeatMistakes, Selection::RoundMistakes) }
+                        { start("primary", text!("Repeat my mistakes"), Selection::RoundMistakes) }
                     }
-                    { start(another, PracticeWord::AnotherRound, Selection::Topic(round.topic)) }
+                    { start(another, text!("Another round"), Selection::Topic(round.topic)) }
                 </div>
             </div>
             <ol>{ for (0..all).map(|index| row(round, index, page)) }</ol>
@@ -37,7 +37,7 @@ fn row(round: &Round, index: usize, page: &Page<Action>) -> Html {
                 <small>{ format!("{}. {}", index + 1, language.story(question.link.story)) }</small>
                 <p>{ question.words(language) }<b>{ language.verdict(lab, verdict) }</b></p>
             </div>
-            { button(page, "button", PracticeWord::Watch, Action::Watch(index)) }
+            { button(page, "button", text!("Watch the run"), Action::Watch(index)) }
         </li>
     }
 }

@@ -5,15 +5,23 @@ use yew::prelude::*;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::practice::pool::Topic;
 use crate::screens::practice::view::button;
-use crate::screens::practice::words::PracticeWord;
 use crate::screens::practice::{Action, HEADING, Selection};
 use crate::shared::ui::Page;
+use crate::shared::words::{text, tr};
 
 pub(super) fn head(page: &Page<Action>) -> Html {
     html! {
         <header class="finder-head practice-title">
-            <h2 id={HEADING} tabindex="-1">{ page.language.practice(PracticeWord::Title) }</h2>
-            <p>{ page.language.practice(PracticeWord::Introduction) }</p>
+            <h2 id={HEADING} tabindex="-1">
+                { tr!(page.language, "Practice", context = "noun: practice questions") }
+            </h2>
+            <p>
+                { tr!(
+                    page.language,
+                    "Choose a topic and answer ten questions. Each can be reasoned out, and a run \
+                     shows the answer.",
+                ) }
+            </p>
         </header>
     }
 }
@@ -23,7 +31,13 @@ pub(super) fn list(topics: &[Topic], progress: &Progress, page: &Page<Action>) -
     html! {
         <div class="practice-topics">
             <ul>{ for topics.iter().enumerate().map(card) }</ul>
-            <p>{ page.language.practice(PracticeWord::Privacy) }</p>
+            <p>
+                { tr!(
+                    page.language,
+                    "Your latest answer to each question counts, here or in its story. Results \
+                     are stored only in this browser.",
+                ) }
+            </p>
         </div>
     }
 }
@@ -33,6 +47,7 @@ fn card(index: usize, topic: &Topic, progress: &Progress, page: &Page<Action>) -
     let [right, wrong] = [true, false].map(|is_right| topic.answered(progress, is_right).len());
     let share = |count: usize| format!("{}%", 100 * count / all);
     let start = |class, word, selection| button(page, class, word, Action::Start(selection));
+    let label = text!("Start", context = "verb");
     html! {
         <li key={index}>
             <h3>{ &name }</h3>
@@ -42,9 +57,9 @@ fn card(index: usize, topic: &Topic, progress: &Progress, page: &Page<Action>) -
                 <rect class="is-right" width={share(right)} height="100%" />
             </svg>
             <div class="practice-ways" role="group" aria-label={name}>
-                { start("button strong", PracticeWord::Start, Selection::Topic(index)) }
+                { start("button strong", label, Selection::Topic(index)) }
                 if wrong > 0 {
-                    { start("button", PracticeWord::RepeatMistakes, Selection::Mistakes(index)) }
+                    { start("button", text!("Repeat my mistakes"), Selection::Mistakes(index)) }
                 }
             </div>
         </li>

@@ -8,14 +8,14 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::shared::ui::Page;
-use crate::shared::words::{Text, Word};
+use crate::shared::words::{Text, tr};
 use crate::tools::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning, words};
 
 /// Draws the button that opens the search for the run that is shown.
 pub(crate) fn way_in(page: &Page<Action>, class: &'static str) -> Html {
     html! {
         <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(Action::Show)}>
-            { page.word(Word::TuningTitle) }
+            { tr!(page.language, "Find better settings") }
         </button>
     }
 }
