@@ -1,5 +1,4 @@
-//! Where a person puts together what a node is asked: a row of choices and texts, and a button that
-//! sends it.
+//! The form for a request to a node: a row of fields and a button that sends it.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -9,7 +8,7 @@ use crate::player::interventions::view::cancel;
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::tr;
 
-/// The row. `fault`: what is wrong with what stands in it.
+/// Draws the row. `fault` explains why its input is invalid.
 pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>) -> Html {
     let send = page.dispatch.clone();
     let onsubmit = Callback::from(move |event: SubmitEvent| {
@@ -31,7 +30,7 @@ pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>
     }
 }
 
-/// One of several, by its number.
+/// Draws a drop-down list of numbered options.
 pub(crate) fn choice(
     label: &'static str,
     now: u8,
@@ -54,7 +53,7 @@ pub(crate) fn choice(
     }
 }
 
-/// A text of at most so many letters.
+/// Draws a text field that is `size` characters wide and accepts `most` characters.
 pub(crate) fn text(
     label: &'static str,
     text: &str,

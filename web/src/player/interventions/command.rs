@@ -1,54 +1,44 @@
 //! The interventions, and their keys.
 
-/// An intervention.
+/// An intervention that has a button and a keyboard shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// The selected node loses its memory.
     Crash,
-    /// The selected node comes back.
     Restart,
-    /// The selected node freezes, or goes on.
+    /// Pauses or resumes the selected node.
     Pause,
-    /// The selected server's timer runs out.
+    /// Makes the selected server's timer expire.
     TimeOut,
-    /// A link of the selected node is cut.
     CutLink,
-    /// The network is partitioned.
     Partition,
-    /// All links are healed.
     Heal,
-    /// The selected message is lost.
     Lose,
-    /// The selected message gets a copy.
     Duplicate,
-    /// A client is asked for something.
+    /// Gives a client a request.
     Operate,
-    /// The selected message takes longer.
     Delay,
-    /// The selected message is held, or let go.
+    /// Holds or releases the selected message.
     Hold,
-    /// The selected message arrives now.
     Deliver,
-    /// All links behave otherwise.
+    /// Changes the behaviour of all links.
     Network,
-    /// Chance draws otherwise from here on.
+    /// Reseeds the run from the cursor on.
     Luck,
-    /// The selected node's clock runs otherwise.
+    /// Changes the selected node's clock.
     Clock,
-    /// A leader hands leadership over.
+    /// Transfers leadership.
     Transfer,
-    /// A leader changes the membership.
+    /// Changes the cluster's membership.
     Members,
-    /// A setting is changed, or the run compared with one in which it is changed.
+    /// Changes a setting, or compares the run with one that has another value.
     Settings,
-    /// The selected server starts to lie, or stops.
+    /// Makes the selected server lie, or stop lying.
     Lie,
-    /// The selected node's disk slows down, hangs or recovers.
+    /// Slows, hangs or restores the selected node's disk.
     Disk,
 }
 
 impl Command {
-    /// Every intervention.
     pub const ALL: [Self; 21] = [
         Self::Crash,
         Self::Restart,
@@ -73,7 +63,7 @@ impl Command {
         Self::Members,
     ];
 
-    /// The key that asks for it, as it is printed on a keyboard.
+    /// Returns the shortcut, as it is printed on a keyboard.
     #[must_use]
     pub const fn key(self) -> &'static str {
         match self {
@@ -101,7 +91,7 @@ impl Command {
         }
     }
 
-    /// What can be done to a message on its way.
+    /// The interventions for a message in flight.
     pub const OF_MESSAGES: [Self; 5] =
         [Self::Lose, Self::Duplicate, Self::Delay, Self::Hold, Self::Deliver];
 
@@ -117,7 +107,7 @@ impl Command {
         Self::Lie,
     ];
 
-    /// The interventions that a leader's menu has besides.
+    /// The additional interventions in a leader's menu.
     pub(crate) const OF_LEADERS: [Self; 2] = [Self::Members, Self::Transfer];
 
     /// The interventions in the network's menu.

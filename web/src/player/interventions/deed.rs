@@ -1,8 +1,8 @@
-//! What a person can do to the run now, and why not.
+//! The effect of each intervention at the cursor, or the reason why it does not apply.
 //!
-//! Buttons, keys and the page's API ask the same function, so they agree about what makes sense. It
-//! decides nothing about the protocol: it reads what is drawn and what is selected, and gives the
-//! core's own choice. The core would note and ignore a senseless one; the page says so beforehand.
+//! Buttons, keys and the page's API share this code, so they agree. It reads only the view and the
+//! selection, and holds no protocol logic. The core would ignore a meaningless choice; the page
+//! explains the problem beforehand.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::LabView;
@@ -15,22 +15,20 @@ use crate::player::interventions::{Command, OperationForm, OperationKind, Tool, 
 use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::ui::form::NumberForm;
 
-/// What an intervention comes to.
+/// The effect of an intervention.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Deed {
-    /// It is made at once.
     Make(Choice),
-    /// More must be known.
+    /// Opens a tool that asks for more input.
     Ask(Tool),
-    /// All settings are shown.
     ShowSettings,
 }
 
-/// What an intervention comes to now, where the lab has no rules of its own. `one_way`: links are
-/// cut in one direction.
+/// Returns the default effect of a command, which a lab may override. With `one_way`, links are cut
+/// in one direction.
 ///
 /// # Errors
-/// Why it makes no sense now.
+/// Returns the reason why the command does not apply now.
 pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> {
     if run.session.is_travelling() {
         return Err(Reason::Travelling);
@@ -86,18 +84,18 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
     }
 }
 
-/// A seed that has not been tried at this moment: with each try there is another branch, or another
-/// such choice on this one.
+/// Returns a seed that has not been tried at this moment. Each try adds a branch or a reseed, so
+/// their count is always new.
 fn other_luck(run: &Run) -> u64 {
     let choices = run.session.choices().iter();
     let tried = choices.filter(|(_, choice)| matches!(choice, Choice::Luck(_))).count();
     (run.scene.branches.len() + tried) as u64
 }
 
-/// The selected node.
+/// Returns the selected node.
 ///
 /// # Errors
-/// If none is selected.
+/// Fails if no node is selected.
 pub fn selected_node(run: &Run) -> Result<NodeId, Reason> {
     match run.selection {
         Some(Selection::Node(node)) => Ok(node),
@@ -105,7 +103,7 @@ pub fn selected_node(run: &Run) -> Result<NodeId, Reason> {
     }
 }
 
-/// The selected server, if it leads, or else the leader that counts.
+/// Returns the selected server if it leads, and otherwise the cluster's current leader.
 fn leader(run: &Run) -> Result<NodeId, Reason> {
     let view = &run.scene.view;
     let leads = |node: &NodeId| server(view, *node).is_some_and(leads);
@@ -114,7 +112,7 @@ fn leader(run: &Run) -> Result<NodeId, Reason> {
     selected.or_else(of_scene).ok_or(Reason::NobodyLeads)
 }
 
-/// Whether a server leads, as far as it knows, and can be told something.
+/// Returns whether a server is running and considers itself the leader.
 #[must_use]
 pub fn leads(server: &ServerView) -> bool {
     server.up && !server.paused && server.role == RoleView::Leader
@@ -129,7 +127,7 @@ fn server(view: &LabView, node: NodeId) -> Option<&ServerView> {
     view.servers.get(node.index())
 }
 
-/// Whether a node is up, and whether it is paused.
+/// Returns whether a node is up, and whether it is paused.
 #[must_use]
 pub fn condition(view: &LabView, node: NodeId) -> (bool, bool) {
     if let Some(server) = server(view, node) {
@@ -153,10 +151,10 @@ fn on_node(view: &LabView, node: NodeId, command: Command) -> Result<Choice, Rea
     }
 }
 
-/// What making a timer run out comes to.
+/// Returns the choice that makes a timer expire.
 ///
 /// # Errors
-/// Why it makes no sense now.
+/// Fails during a seek, or if the node is down or paused.
 pub fn fire(run: &Run, node: NodeId, timer: Timer) -> Result<Choice, Reason> {
     match condition(&run.scene.view, node) {
         _ if run.session.is_travelling() => Err(Reason::Travelling),
@@ -185,7 +183,7 @@ fn on_message(run: &Run, command: Command) -> Result<Deed, Reason> {
     Ok(Deed::Make(match command {
         Command::Duplicate => Choice::Duplicate(id),
         Command::Delay => return Ok(Deed::Ask(Tool::Numbers(NumberForm::delay(id)))),
-        // A message that was held goes on where it was: it is delayed by nothing more.
+        // A delay of zero releases a held message where it is.
         Command::Hold if message.held => Choice::Delay { message: id, by_us: 0 },
         Command::Hold => Choice::Hold(id),
         Command::Deliver => Choice::Deliver(id),

@@ -1,7 +1,7 @@
-//! What is dragged on the stage: a message, or a line from one node to another or across the ring.
+//! Drags on the stage: a message, a line between two nodes, or a line across the ring.
 //!
-//! Pure: where a pointer is comes in as a place of the drawing, and what it means is decided from
-//! the layout and from what is drawn.
+//! This module is pure. It gets the pointer's position in the drawing, and interprets it from the
+//! layout and the view.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::sim::network::MessageId;
@@ -12,63 +12,51 @@ use crate::shared::geometry::flight::nearest;
 use crate::shared::geometry::{Form, Lane, Layout, Point};
 use crate::shared::words::number::{microseconds, real};
 
-/// What a pointer has hold of.
+/// The object under the pointer at the start of a drag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grip {
-    /// A message on its way.
     Message(MessageId),
-    /// A server or a client.
     Node(NodeId),
-    /// Nothing: a line is drawn.
+    /// The background: the drag draws a partition line.
     Stage,
 }
 
-/// A drag.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Drag {
-    /// What the pointer has hold of.
     pub grip: Grip,
-    /// Where it was pressed.
+    /// The point where the pointer was pressed.
     pub start: Point,
-    /// Where it is.
     pub at: Point,
-    /// Whether it has gone so far that it is no click.
+    /// Whether the pointer has moved too far for a click.
     pub moved: bool,
-    /// Whether a link is cut in one direction.
+    /// Whether a link is cut in one direction only.
     pub one_way: bool,
 }
 
-/// What letting go would come to.
+/// The effect of releasing the pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Aim {
-    /// Nothing.
     Nothing,
-    /// A link is cut.
     Cut {
-        /// The sending end.
         from: NodeId,
-        /// The receiving end.
         to: NodeId,
-        /// Whether the opposite direction is cut too.
         both_ways: bool,
     },
-    /// The servers are parted.
+    /// Partitions the nodes into these two sides.
     Part(Vec<NodeId>, Vec<NodeId>),
-    /// A message arrives now.
     Deliver(MessageId),
-    /// A message takes so much longer, in microseconds.
+    /// Delays a message by this many microseconds.
     Delay(MessageId, u64),
 }
 
-/// A pointer that has not gone so far is a click.
+/// The farthest that a pointer can move during a click.
 const CLICK: f64 = 7.0;
-/// A line that is shorter parts nobody.
+/// The least length of a partition line.
 const SHORTEST_LINE: f64 = 40.0;
-/// From here on a message is as good as delivered.
+/// The share of its lane beyond which a dragged message is delivered.
 const ARRIVES: f64 = 0.95;
 
 impl Aim {
-    /// Whether a node is part of it.
     #[must_use]
     pub fn concerns(&self, node: NodeId) -> bool {
         match self {
@@ -80,7 +68,7 @@ impl Aim {
 }
 
 impl Drag {
-    /// A pointer is pressed.
+    /// Starts a drag. A message takes precedence over a node below it.
     #[must_use]
     pub fn begin(view: &LabView, layout: &Layout, start: Point) -> Self {
         let node = layout.node_at(start).and_then(|node| u8::try_from(node).ok());
@@ -92,14 +80,14 @@ impl Drag {
         Self { grip, start, at: start, moved: false, one_way: false }
     }
 
-    /// It goes on.
+    /// Moves the pointer to `at`.
     pub fn go(&mut self, at: Point, one_way: bool) {
         self.at = at;
         self.one_way = one_way;
         self.moved |= self.start.distance(at) > CLICK;
     }
 
-    /// What letting go here would come to.
+    /// Returns the effect of releasing the pointer here.
     #[must_use]
     pub fn aim(&self, view: &LabView, layout: &Layout) -> Aim {
         match self.grip {
@@ -114,7 +102,8 @@ impl Drag {
             Grip::Stage if self.start.distance(self.at) < SHORTEST_LINE => Aim::Nothing,
             Grip::Stage => {
                 let line = Lane::straight(self.start, self.at);
-                // Clients stay in touch with both sides; where there are no servers, nobody does.
+                // Clients stay connected to both sides. In a lab without servers, every node takes
+                // a side.
                 let mut all: Vec<_> = view.servers.iter().map(|server| server.node).collect();
                 if let (true, Some(own)) = (all.is_empty(), &view.own) {
                     all.extend(own.nodes().into_iter().map(|(node, ..)| node));
@@ -128,8 +117,8 @@ impl Drag {
         }
     }
 
-    /// A message that is dragged to its receiver arrives; one that is dragged back takes so much
-    /// longer that it is there only now.
+    /// Delivers a message that is dragged to its receiver. One that is dragged back is delayed, so
+    /// that it is now at the pointer.
     fn aim_message(&self, view: &LabView, layout: &Layout, id: MessageId) -> Aim {
         let message = view.messages.iter().find(|message| message.id == id);
         let Some(message) = message else { return Aim::Nothing };
@@ -148,8 +137,8 @@ impl Drag {
     }
 }
 
-/// The place of the drawing under a pointer. The drawing is as large as its box lets it be, and in
-/// the middle of it: `area` is the box's left, top, width and height in the window.
+/// Converts a position in the window to a point of the drawing, which is scaled to fit its box and
+/// centred. `area` is the box's left, top, width and height in the window.
 #[must_use]
 pub fn in_drawing(layout: &Layout, area: [f64; 4], x: f64, y: f64) -> Point {
     let [left, top, width, height] = area;
@@ -163,11 +152,11 @@ pub fn in_drawing(layout: &Layout, area: [f64; 4], x: f64, y: f64) -> Point {
 
 /// The width of a message's menu, in units of the drawing.
 pub const MENU_WIDTH: f64 = 152.0;
-/// Its height: five buttons of the size that a finger needs.
+/// The menu's height: five buttons that are large enough to touch.
 pub const MENU_HEIGHT: f64 = 244.0;
 
-/// Where a menu stands: to the right of `at` or, where there is no room, to its left, and within
-/// the drawing.
+/// Returns a menu's top left corner within the drawing: to the right of `at` if it fits, and
+/// otherwise to the left.
 #[must_use]
 pub fn menu_corner(layout: &Layout, at: Point) -> Point {
     let gap = if layout.form == Form::Wide { 16.0 } else { 20.0 };

@@ -1,17 +1,16 @@
-//! Interventions: what a person does to the run.
+//! Interventions: the user's faults and requests.
 //!
-//! Some are made at once, others ask for more first: in a row below the stage, or on the stage
-//! itself, where links are cut and messages moved by hand.
+//! Some apply at once. Others ask for more input, in a row below the stage or by a drag on it.
 //!
 //! - `command`: the interventions that have buttons and keys;
-//! - `deed`: what one of them comes to now, or why it makes no sense;
-//! - `drag`: what a line or a message that is dragged on the stage comes to;
+//! - `deed`: the effect of a command, or the reason why it does not apply;
+//! - `drag`: the effect of dragging a line or a message;
 //! - `lie`: the choices that make a server lie;
 //! - `verb`: the requests that a node's menu offers first;
 //! - `placement`: the place of that menu in the drawing;
-//! - `update`: what an action does, and what the page is asked for;
-//! - `view`, `node_menu`, `asking`, `numbers`, `settings`: what is drawn;
-//! - `words`: what is said, in every language.
+//! - `update`: the handling of actions;
+//! - `view`, `node_menu`, `asking`, `numbers`, `settings`: the controls;
+//! - `words`: the texts.
 
 pub(crate) mod asking;
 pub mod command;
@@ -53,65 +52,55 @@ use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::table::Own;
 use crate::shared::ui::form::{Asked, NumberForm};
 
-/// What a person has in hand.
+/// The state of the intervention in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Interventions {
-    /// The intervention that is being put together.
     pub tool: Tool,
-    /// What is being dragged on the stage.
     pub drag: Option<Drag>,
     /// The message whose menu is open.
     pub menu: Option<MessageId>,
     /// The node whose menu is open, while it is selected.
     pub node_menu: Option<NodeId>,
-    /// Whether links are cut in one direction.
+    /// Whether links are cut in one direction only.
     pub one_way: bool,
 }
 
 /// An intervention that takes more than one click.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Tool {
-    /// None.
     #[default]
     None,
-    /// A link is about to be cut: its other end is asked for.
+    /// Asks for the other end of the link to cut.
     Cut {
-        /// The sending end.
         from: NodeId,
-        /// Whether the opposite direction is cut too.
         both_ways: bool,
-        /// Whether it is not cut, but behaves otherwise.
+        /// Whether the link becomes slow or lossy instead of being cut.
         clogs: bool,
     },
-    /// Leadership is about to be handed over: to whom is asked for.
-    Transfer {
-        /// Who leads.
-        from: NodeId,
-    },
-    /// The membership is about to be changed.
+    /// Asks for the server that takes over leadership.
+    Transfer { from: NodeId },
+    /// Asks for the new membership.
     Members {
-        /// Who leads.
         leader: NodeId,
-        /// Who is to vote.
         voters: NodeSet,
-        /// Who is to receive the log without voting.
+        /// The servers that receive the log without voting.
         learners: NodeSet,
     },
-    /// The network is about to be partitioned: one side is asked for.
+    /// Asks for one side of a partition.
     Partition {
-        /// The nodes of that side, in order.
+        /// The nodes of that side, sorted.
         side: Vec<NodeId>,
     },
-    /// A client is about to be asked for something.
+    /// Asks for a client's next operation.
     Operate(OperationForm),
-    /// Something is being put together that only one lab has.
+    /// A form that belongs to one lab.
     Own {
-        /// The node that it is about.
+        /// The node that the form is about.
         node: NodeId,
-        /// What is put together: its lab understands it.
+        /// The form's state. Only the lab knows its type.
         form: Own,
     },
-    /// Numbers are asked for.
+    /// Asks for numbers, such as a delay or a clock rate.
     Numbers(NumberForm),
 }
 
@@ -126,44 +115,35 @@ pub enum Way {
     Out,
 }
 
-/// An operation as a person puts it together.
+/// The form for an operation on the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OperationForm {
-    /// The client.
     pub client: NodeId,
     /// The server that the client asks first, if it can be chosen.
     pub server: Option<NodeId>,
-    /// What to do.
     pub kind: OperationKind,
-    /// The key.
     pub key: String,
     /// The value that a compare-and-set expects.
     pub old: String,
-    /// The value.
     pub value: String,
 }
 
 /// The operations of the store.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OperationKind {
-    /// Set a key.
     #[default]
     Put,
-    /// Read a key.
     Get,
-    /// Put text at the end of a value.
     Append,
     /// Set a key that holds an expected value.
     CompareAndSet,
-    /// Add to a number.
     Add,
 }
 
 impl OperationKind {
-    /// Every operation.
     pub const ALL: [Self; 5] = [Self::Put, Self::Get, Self::Add, Self::Append, Self::CompareAndSet];
 
-    /// Its name in logs and scenario files.
+    /// Returns the name used in logs and scenario files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -176,38 +156,33 @@ impl OperationKind {
     }
 }
 
-/// Something that a person does. Places are those of the drawing.
+/// An input to the interventions. Points are in units of the drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// An intervention is asked for.
     Do(Command),
     /// Sends the request of a verb.
     Call(Call),
     /// Partitions a node from all others.
     CutOff(NodeId),
-    /// Another is put together, or the same one set otherwise.
+    /// Opens a tool, or changes the options of the open one.
     Take(Tool),
-    /// The operation is put together otherwise.
+    /// Edits the operation's form.
     Form(OperationForm),
-    /// The numbers are others.
+    /// Edits the form of numbers.
     Numbers(NumberForm),
-    /// What is put together is done.
+    /// Applies the open tool.
     Confirm,
-    /// It is put away.
     Cancel,
-    /// A setting is changed from now on.
+    /// Changes a setting from the cursor on.
     Set(AnySetting, u64),
-    /// The run is compared with the same run in which a setting was otherwise from the beginning.
+    /// Compares the run with one that has this value from the start.
     Compare(AnySetting, u64),
-    /// A timer of a node runs out now.
+    /// Makes a node's timer expire now.
     Fire(NodeId, Timer),
-    /// A link that is cut is healed.
+    /// Heals a cut link.
     Heal {
-        /// The sending end.
         from: NodeId,
-        /// The receiving end.
         to: NodeId,
-        /// Whether the opposite direction is healed too.
         both_ways: bool,
     },
     /// Cuts all links between a node and its peers.
@@ -220,57 +195,50 @@ pub enum Action {
     WriteTo(NodeId, usize),
     /// Delivers a message that waits for a tap.
     Deliver(MessageId),
-    /// The menu of a message opens.
     Menu(MessageId),
-    /// A pointer is pressed on the stage.
+    /// The pointer is pressed on the stage.
     Press(Point),
-    /// It is dragged, with the key for one direction held down or not.
+    /// The pointer moves. The flag is true while the key for a one-way cut is held.
     Drag(Point, bool),
-    /// It is let go.
     Drop,
-    /// The browser has taken it for something else.
+    /// The browser has cancelled the drag, for example to scroll.
     Lost,
 }
 
-/// What only the page can do.
+/// Work that the interventions need from the rest of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
-    /// Make this choice where the cursor is.
+    /// Make this choice at the cursor.
     Make(Choice),
     /// Make this choice too, unless the user is solving an exercise or writing a script.
     Add(Choice),
-    /// Say why something cannot be done.
+    /// Explain why an intervention does not apply.
     Say(Reason),
-    /// Select this.
     Select(Selection),
-    /// Select this node, and open its menu.
     OpenNodeMenu(NodeId),
-    /// Select this message, and open its menu.
     OpenMenu(MessageId),
-    /// Show all settings.
     ShowSettings,
-    /// Show them no longer.
     HideSettings,
-    /// Compare the run with the same run in which this setting was otherwise.
+    /// Compare the run with one that has this value from the start.
     Compare(AnySetting, u64),
-    /// Do what was put together that only this lab has.
+    /// Submit the lab's own form.
     ConfirmOwn,
 }
 
 impl Tool {
-    /// Something that only one lab understands, about one of its nodes.
+    /// Wraps a lab's own form about one of its nodes.
     #[must_use]
     pub fn of_lab<T: Any + Debug + PartialEq>(node: NodeId, form: T) -> Self {
         Self::Own { node, form: Own::new(form) }
     }
 
-    /// What is put together in one lab alone, if it is of this kind.
+    /// Returns the lab's own form, if one of this type is open.
     #[must_use]
     pub fn own<T: Any>(&self) -> Option<&T> {
         if let Self::Own { form, .. } = self { form.get() } else { None }
     }
 
-    /// Whether a node is part of it.
+    /// Returns whether the tool involves a node.
     #[must_use]
     pub fn concerns(&self, node: NodeId) -> bool {
         match self {
@@ -284,7 +252,7 @@ impl Tool {
         }
     }
 
-    /// Whether nodes are to be touched for it.
+    /// Returns whether the tool waits for the user to pick nodes.
     #[must_use]
     pub const fn asks_for_nodes(&self) -> bool {
         matches!(
@@ -298,20 +266,20 @@ impl Tool {
 }
 
 impl Interventions {
-    /// What letting go of what is dragged would come to.
+    /// Returns the effect of releasing the current drag.
     #[must_use]
     pub fn aim(&self, run: &Run) -> Aim {
         let aim = |drag: &Drag| drag.aim(&run.scene.view, &run.scene.layout);
         self.drag.as_ref().map_or(Aim::Nothing, aim)
     }
 
-    /// Whether a node is part of what is put together or dragged.
+    /// Returns whether the open tool or the drag involves a node.
     #[must_use]
     pub fn concerns(&self, run: &Run, node: NodeId) -> bool {
         self.tool.concerns(node) || self.aim(run).concerns(node)
     }
 
-    /// Whether something is being dragged, and has gone so far that it is no click.
+    /// Returns whether a drag has moved too far for a click.
     #[must_use]
     pub fn is_dragging(&self) -> bool {
         self.drag.is_some_and(|drag| drag.moved)

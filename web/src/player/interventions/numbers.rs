@@ -1,4 +1,4 @@
-//! Numbers to be filled in: with their units, and what is wrong with them beside them.
+//! Number fields, each with its unit and its error message.
 
 use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
@@ -12,10 +12,10 @@ use crate::shared::ui::form::{Asked, Blank, Fault, NumberForm};
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::Language;
 
-/// Delays that one click chooses, in microseconds.
+/// The preset delays, in microseconds.
 const DELAYS: [i64; 4] = [5_000, 20_000, 100_000, 500_000];
 
-/// The row below the stage that asks for a few numbers.
+/// Draws the row of number fields below the stage.
 pub(crate) fn bar(page: &Page<Action>, run: &Run, form: &NumberForm) -> Html {
     let names = run.session.names();
     let send = page.dispatch.clone();
@@ -86,7 +86,7 @@ fn speeds(page: &Page<Action>, run: &Run, node: NodeId) -> Html {
     html! { <>{ for speeds.filter(|speed| *speed != run.session.disk_speed(node)).map(button) }</> }
 }
 
-/// Delays to choose from.
+/// Draws a button for each preset delay.
 fn presets(page: &Page<Action>, form: &NumberForm) -> Html {
     let choose = |delay: i64| {
         let text = Blank::DelayBy.write(delay);
@@ -108,7 +108,8 @@ fn presets(page: &Page<Action>, form: &NumberForm) -> Html {
     html! { <>{ for DELAYS.into_iter().map(choose) }</> }
 }
 
-/// A number with its unit; in a form of many, it has a name and an element that describes it.
+/// Draws a number field with its unit. In a large form, `named` gives its name and the id of its
+/// description.
 pub(crate) fn number(
     language: Language,
     blank: Blank,

@@ -1,5 +1,5 @@
-//! What is switched on in a run that is under way: each setting can be changed from now on, or the
-//! run compared with the same run in which it was otherwise from the beginning.
+//! The settings dialog of a running simulation. Each setting can be changed from the cursor on, or
+//! compared with a run that has another value from the start.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnySetting;
@@ -14,7 +14,7 @@ use crate::shared::words::{sentences, words};
 /// The most values of a declared setting that are all offered.
 const MAX_OFFERED: u64 = 5;
 
-/// What is in the dialog.
+/// Draws the contents of the dialog.
 pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
     let lab = run.session.config().lab();
     let settings = AnySetting::of_lab(lab)
@@ -46,7 +46,7 @@ fn offered(setting: AnySetting) -> Vec<u64> {
 fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
     let language = page.language;
     let name = language.setting(setting);
-    // Several layers have a lease, or a timeout.
+    // Name the layer, because several layers have a lease or a timeout.
     let name = if lab.layers().is_empty() {
         name.to_owned()
     } else {
@@ -71,7 +71,7 @@ fn row(page: &Page<Action>, lab: Lab, setting: AnySetting, now: u64) -> Html {
     let buttons = |compares: bool| -> Html {
         html! { <>{ for others().map(|value| button(*value, compares)) }</> }
     };
-    // A row for each, where there are many.
+    // With many values, comparing and changing each get their own row.
     let rows = match others().count() {
         0..=2 => vec![html! { <>{ buttons(true) }{ buttons(false) }</> }],
         _ => vec![buttons(true), buttons(false)],

@@ -1,4 +1,4 @@
-//! Intervening: from a button, a key or a pointer to the core's own choice.
+//! Turns buttons, keys and pointer events into the core's choices.
 
 use lockstep_core::lab::{Choice, Names, NodeName};
 use lockstep_core::raft::instruction::Instruction;
@@ -17,8 +17,7 @@ use crate::shared::ui::form::NumberForm;
 /// The longest key or value that can be typed.
 const LONGEST_TEXT: usize = 24;
 
-/// Carries an action out. `own`: what the intervention that is asked for comes to in this lab,
-/// where it has rules of its own.
+/// Applies an action. `own` is the command's effect if the lab overrides the default.
 pub(crate) fn update(
     interventions: &mut Interventions,
     run: &mut Run,
@@ -97,7 +96,7 @@ pub(crate) fn update(
         }
         Action::Deliver(message) => return vec![Request::Make(Choice::Deliver(message))],
         Action::Menu(message) => {
-            // A menu at something that runs away could not be used.
+            // Pause, because the menu of a moving message could not be used.
             run.player.playing = false;
             return vec![Request::OpenMenu(message)];
         }
@@ -113,7 +112,7 @@ pub(crate) fn update(
             if let Some(drag) = &mut interventions.drag {
                 drag.go(at, one_way || interventions.one_way);
                 if drag.moved && matches!(drag.grip, Grip::Message(_)) {
-                    // It would fly on under the hand.
+                    // Pause, or the message would fly on under the pointer.
                     run.player.playing = false;
                 }
             }
@@ -124,11 +123,11 @@ pub(crate) fn update(
     Vec::new()
 }
 
-/// What is dragged is let go.
+/// Ends a drag and applies its effect.
 fn drop_here(interventions: &mut Interventions, run: &Run) -> Vec<Request> {
     let aim = interventions.aim(run);
     let choice = match (interventions.drag.take(), aim) {
-        // One of very many, which has no element to click at, nor a mouse over it.
+        // A message in a crowd has no element to click, and a finger does not hover.
         (Some(Drag { grip: Grip::Message(id), moved: false, .. }), _)
             if is_crowd(&run.scene.view) && run.focus.lit.is_none() =>
         {
@@ -144,7 +143,7 @@ fn drop_here(interventions: &mut Interventions, run: &Run) -> Vec<Request> {
     vec![Request::Make(choice)]
 }
 
-/// A node was touched: it is selected, or is what the tool in hand asked for.
+/// Handles a click on a node: passes it to the open tool, or else selects it.
 pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) -> Vec<Request> {
     let names = run.session.names();
     if node.0 >= names.count() {
@@ -163,7 +162,7 @@ pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) 
             instruct(*from, Instruction::Transfer(node))
         }
         Tool::Members { voters, learners, .. } if node.0 < names.servers => {
-            // From a voter to a learner, to nobody, to a voter.
+            // Cycle through voter, learner and non-member.
             (*voters, *learners) = match (voters.contains(node), learners.contains(node)) {
                 (true, _) => (voters.without(node), learners.with(node)),
                 (_, true) => (*voters, learners.without(node)),
@@ -184,7 +183,7 @@ pub(crate) fn touch(interventions: &mut Interventions, run: &Run, node: NodeId) 
     vec![Request::Make(choice)]
 }
 
-/// What is put together is done, if nothing is missing.
+/// Applies the open tool, if its input is complete.
 fn confirm(tool: &mut Tool, run: &Run) -> Vec<Request> {
     let names = run.session.names();
     let choices = match &*tool {
@@ -219,8 +218,8 @@ fn confirm(tool: &mut Tool, run: &Run) -> Vec<Request> {
     choices.into_iter().map(Request::Make).collect()
 }
 
-/// Who is on one side of a partition or on the other. A client that was not chosen stays in touch
-/// with both sides; a home of lines, the bus, a coordinator or an acceptor is on one of them.
+/// Lists the nodes that always take a side in a partition: servers, coordinators and acceptors, or
+/// all nodes in a lab with homes or a bus. Any other node reaches both sides unless it is chosen.
 pub(crate) fn parted(names: Names) -> impl Iterator<Item = NodeId> {
     let has_homes = names.homes > 0 || names.bus;
     let takes_side =
@@ -238,13 +237,13 @@ pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
     Ok(Choice::Partition(vec![vec![node], others]))
 }
 
-/// A server is told to do something.
+/// Returns the choice that gives a server an administrator's instruction.
 fn instruct(node: NodeId, instruction: Instruction) -> Choice {
     let (instruction, operand) = instruction.numbers();
     Choice::Instruct { node, instruction, operand }
 }
 
-/// `None`: what is to be added is no whole number.
+/// Converts the form to an operation. Returns `None` if the amount to add is not an integer.
 fn operation(form: &OperationForm) -> Option<Operation> {
     let text = |text: &str| text.into();
     let (key, value) = (text(&form.key), text(&form.value));
@@ -257,17 +256,17 @@ fn operation(form: &OperationForm) -> Option<Operation> {
     })
 }
 
-/// Makes a move where the cursor is, and tells whether a branch has grown: it does where the
-/// future has been seen.
+/// Makes a move at the cursor. Returns whether it started a branch, which happens if later moments
+/// have been seen.
 pub(crate) fn make(run: &mut Run, choices: &[Choice]) -> bool {
     let before = run.scene.branches.len();
     let steps = run.session.steps();
     if matches!(run.selection, Some(Selection::Event(event)) if event.step() > steps) {
-        // What is ahead becomes another branch's.
+        // The selected event is in the future, which stays on the old branch.
         run.selection = None;
     }
     run.session.make_move(choices);
-    // What its link says is no longer what is shown.
+    // The run now differs from its link, so the link's digest no longer applies.
     run.replay = Replay::Unclaimed;
     run.refresh();
     run.scene.branches.len() > before

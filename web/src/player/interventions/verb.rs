@@ -23,14 +23,12 @@ pub struct Call {
     pub node: NodeId,
     /// The server that a client of the store is to send it to, if that matters.
     pub server: Option<NodeId>,
-    /// The request.
     pub ask: Ask,
 }
 
 /// A request that a node's menu offers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verb {
-    /// The label of its button.
     pub label: String,
     /// The request, with its default arguments.
     pub call: Call,

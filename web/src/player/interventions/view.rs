@@ -22,17 +22,17 @@ use crate::shared::ui::{ENTER, ESCAPE, Page};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Text, say, text, tr};
 
-/// An intervention as it is offered now.
+/// An intervention's button in the current state of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Offer {
     pub(crate) command: Command,
-    /// What it is called, where it has another name in this lab.
+    /// The lab's own name for the command, if it has one.
     pub(crate) name: Option<&'static str>,
-    /// Why it makes no sense now, if it does not.
+    /// The reason why the command does not apply now, if any.
     pub(crate) reason: Option<Reason>,
 }
 
-/// The row. `offer`: how an intervention is offered now; `own`: the row for what only one lab has.
+/// Draws the row below the stage. `own` draws a lab's own form.
 pub(crate) fn bar(
     interventions: &Interventions,
     run: &Run,
@@ -56,13 +56,13 @@ pub(crate) fn bar(
     }
 }
 
-/// Says what letting go would come to.
+/// Describes the effect of releasing the current drag.
 fn drag_bar(page: &Page<Action>, names: Names, aim: &Aim) -> Html {
     let text = page.language.aim(names, aim);
     html! { <div class="tools asking"><p class="ask" role="status">{ text }</p></div> }
 }
 
-/// Whether a message on its way is selected: then there are buttons for what can be done to it.
+/// Returns whether the selection is a message in flight.
 fn is_message(run: &Run) -> bool {
     let messages = &run.scene.view.messages;
     messages.iter().any(|message| run.selection == Some(Selection::Message(message.id)))
@@ -121,12 +121,12 @@ fn Network(props: &NetworkProps) -> Html {
     }
 }
 
-/// The button of an intervention that can always be asked for.
+/// Draws the button of a command that always applies.
 pub(crate) fn button(page: &Page<Action>, command: Command) -> Html {
     offered(page, Offer { command, name: None, reason: None }, false)
 }
 
-/// The button of an intervention. `resumes`: what is paused or held is let go by it.
+/// Draws a command's button. With `resumes`, it is labelled to resume a node or release a message.
 pub(crate) fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html {
     let Offer { command, name, reason } = offer;
     let label = name.unwrap_or_else(|| match command {
@@ -154,7 +154,7 @@ pub(crate) fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html 
     }
 }
 
-/// The menu at a message: what can be done to it. It stands beside the message, within the drawing.
+/// Draws the open message's menu beside it, within the drawing.
 pub(crate) fn menu(
     interventions: &Interventions,
     run: &Run,
@@ -175,7 +175,7 @@ pub(crate) fn menu(
             width={tenths(MENU_WIDTH)}
             height={tenths(MENU_HEIGHT)}
         >
-            // Yew would take what is within a drawing for a part of it.
+            // Without `xmlns`, Yew would create these as SVG elements.
             <div
                 xmlns="http://www.w3.org/1999/xhtml"
                 class="menu"
@@ -188,7 +188,7 @@ pub(crate) fn menu(
     })
 }
 
-/// Puts away what is put together.
+/// Draws the button that closes the open tool.
 pub(crate) fn cancel(page: &Page<Action>) -> Html {
     html! {
         <button
@@ -256,7 +256,7 @@ fn all_links(page: &Page<Action>, node: NodeId, name: NodeName) -> Html {
     }
 }
 
-/// A button that stands for a node: what touching the node itself does.
+/// Draws a button that acts like a click on the node.
 fn node_button(page: &Page<Action>, node: NodeId, text: String) -> Html {
     html! {
         <button
@@ -269,7 +269,7 @@ fn node_button(page: &Page<Action>, node: NodeId, text: String) -> Html {
     }
 }
 
-/// Asks who is to lead.
+/// Asks for the new leader.
 fn transfer_bar(page: &Page<Action>, names: Names, from: NodeId) -> Html {
     let others = (0..names.servers).map(NodeId).filter(|node| *node != from);
     let text = tr!(page.language, "Transfer to");
@@ -282,7 +282,7 @@ fn transfer_bar(page: &Page<Action>, names: Names, from: NodeId) -> Html {
     }
 }
 
-/// Asks who is to belong to the cluster: each server goes round from member to learner to neither.
+/// Asks for the new membership. Each server's button cycles through member, learner and outside.
 fn members_bar(page: &Page<Action>, names: Names, leader: NodeId, sets: [NodeSet; 2]) -> Html {
     let title = page.language.command(Command::Members);
     let server = |node: NodeId| {
@@ -351,7 +351,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
     }
 }
 
-/// Asks what a client should do.
+/// Asks for a client's operation.
 fn operation_bar(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html {
     let names = config.names();
     let send = page.dispatch.clone();

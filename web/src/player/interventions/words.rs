@@ -1,5 +1,4 @@
-//! Interventions in words: their names, what they do, the numbers that they ask for, and what
-//! letting go on the stage would come to.
+//! The texts of interventions: their names, their effects and their number fields.
 
 use lockstep_core::lab::Names;
 use lockstep_core::lab::config::Field;
@@ -12,7 +11,7 @@ use crate::shared::ui::form::{Blank, Fault, Measure};
 use crate::shared::words::{Language, say, text, tr};
 
 impl Language {
-    /// What a button of an intervention says.
+    /// Returns the label of a command's button.
     #[must_use]
     pub fn command(self, command: Command) -> &'static str {
         self.translate(match command {
@@ -53,7 +52,7 @@ impl Language {
         )
     }
 
-    /// What an intervention does, in a few words.
+    /// Describes a command in a few words.
     #[must_use]
     pub fn command_meaning(self, command: Command) -> &'static str {
         match command {
@@ -99,19 +98,18 @@ impl Language {
         }
     }
 
-    /// Lets a held message go.
     #[must_use]
     pub fn release(self) -> &'static str {
         tr!(self, "Release", context = "a held message")
     }
 
-    /// Makes a timer run out now.
+    /// Returns the label of the button that makes a timer expire.
     #[must_use]
     pub fn fire(self) -> &'static str {
         tr!(self, "Fire now")
     }
 
-    /// What letting go of what is dragged would come to.
+    /// Describes the effect of releasing a drag.
     #[must_use]
     pub fn aim(self, names: Names, aim: &Aim) -> String {
         let side = |nodes: &[NodeId]| {
@@ -141,25 +139,23 @@ impl Language {
         }
     }
 
-    /// Does what was filled in.
     #[must_use]
     pub fn apply(self) -> &'static str {
         tr!(self, "Apply")
     }
 
-    /// How members are chosen.
+    /// Returns the hint on how to choose members.
     #[must_use]
     pub fn members_hint(self) -> &'static str {
         tr!(self, "click to change")
     }
 
-    /// What the network tool is about.
     #[must_use]
     pub fn all_links(self) -> &'static str {
         tr!(self, "All links, from now on")
     }
 
-    /// The name of a timer.
+    /// Names a timer.
     #[must_use]
     pub fn running_timer(self, timer: Timer) -> &'static str {
         match timer {
@@ -183,14 +179,14 @@ impl Language {
         }
     }
 
-    /// What a blank asks for.
+    /// Returns the label of a number field.
     #[must_use]
     pub fn blank(self, blank: Blank) -> &'static str {
         match blank {
             Blank::Field(field) => self.field(field),
             Blank::Setting(setting) => self.setting(setting),
             Blank::Voters => self.voters()[0],
-            // It stands in a row that says what it is.
+            // The surrounding row already labels it.
             Blank::Own(_) => "",
             Blank::DelayBy => tr!(self, "delay by"),
             Blank::DiskSync => tr!(self, "or each sync takes"),
@@ -201,7 +197,7 @@ impl Language {
         }
     }
 
-    /// The name of a number of the configuration.
+    /// Names a field of the configuration.
     #[must_use]
     pub fn field(self, field: Field) -> &'static str {
         match field {
@@ -226,7 +222,7 @@ impl Language {
         }
     }
 
-    /// What is wrong with a number.
+    /// Explains why a number is invalid.
     #[must_use]
     pub fn fault(self, fault: Fault, measure: Measure) -> String {
         match fault {

@@ -97,7 +97,7 @@ fn best_spot(
         successors(Some(from), |at| Some(at + STEP)).take_while(move |at| *at <= to)
     };
     let (mut best, mut best_cost, count) = (None, f64::MAX, group.nodes.len());
-    // Of the grids with as many rows, only the narrowest is tried.
+    // Among grids with the same number of rows, try only the narrowest.
     for columns in (1..=count).filter(|it| count.div_ceil(count.div_ceil(*it)) == *it) {
         let (width, height) = group.size(columns);
         for top in steps(area.top, area.bottom() - height) {

@@ -1,4 +1,4 @@
-//! Playing the run: how the cursor moves through time.
+//! Playback: moving the cursor through time.
 
 pub(crate) mod update;
 pub(crate) mod view;

@@ -1,4 +1,4 @@
-//! Playing: how the cursor moves.
+//! The cursor's movement: playing, stepping, seeking and switching branches.
 
 use lockstep_core::lab::session::MAX_STEPS;
 use lockstep_core::scenario::Problem;
@@ -8,23 +8,23 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 use crate::shared::run::{Play, Reason, Replay, Run, Selection};
 use crate::shared::words::number::{microseconds, real};
 
-/// How many steps a frame takes at most while playing: some milliseconds of work.
+/// The most steps per frame during playback, which is a few milliseconds of work.
 const PLAYED_STEPS: u64 = 6_000;
-/// How many steps a frame takes at most on the way to a far moment.
+/// The most steps per frame during a long seek.
 const SOUGHT_STEPS: u64 = 20_000;
-/// The same while a finger leads the cursor: the page is drawn anew in each of these frames, too.
+/// The most steps per frame while scrubbing. It is lower because each such frame also redraws.
 const LED_STEPS: u64 = 10_000;
-/// How many of them it takes before it looks whether the cursor is near enough to that finger.
+/// The steps taken before testing whether the cursor is close enough to the scrubbing pointer.
 const FIRST_STEPS: u64 = 500;
-/// A frame that comes later than this does not make the run jump.
+/// The most real time that one frame accounts for, so that a late frame causes no jump.
 const LONGEST_FRAME_MS: f64 = 100.0;
-/// Where less motion is asked for, the stage changes so often, and does not glide in between.
+/// The interval between updates of the stage if the user prefers reduced motion.
 const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
 
-/// Something about playing.
+/// Applies a playback action.
 ///
 /// # Errors
-/// Why it cannot be done now.
+/// Returns the reason why the action does not apply now.
 pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
     match play {
         Play::Start => return start(run),
@@ -44,17 +44,17 @@ pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
     Ok(())
 }
 
-/// The browser is about to draw, and the run is on its way to a far moment.
+/// Continues a long seek for one animation frame.
 pub(crate) fn go_on(run: &mut Run, now_ms: f64) {
     run.player.last_frame_ms = Some(now_ms);
-    // A finger that has set out anew since the last frame has gone this one's share of the way.
+    // Scrubbing since the last frame has already used this frame's budget.
     if !std::mem::take(&mut run.player.is_led) {
         travel(run);
     }
 }
 
-/// The browser is about to draw, and the run is played: as much of it passes as the person's time
-/// asks for. `goal` says how far it may go towards a time.
+/// Plays the run for one animation frame, by the real time that has passed. `goal` limits how far
+/// the cursor may move towards a given time.
 pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u64) -> Goal) {
     let player = &mut run.player;
     let passed_ms = player.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
@@ -64,7 +64,7 @@ pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u6
     let whole_us = microseconds(passed_us.floor());
     player.remainder_us = passed_us - real(whole_us);
     let from_us = run.session.moment().time_us;
-    // The end of what is worth watching stops the run once; who plays on goes beyond it.
+    // Playback stops once at `until_us`. Playing again continues past it.
     let end_us = if from_us < run.until_us { run.until_us } else { LONGEST_RUN_US };
     let to_us = (from_us + whole_us).min(end_us);
     if to_us == end_us {
@@ -84,7 +84,7 @@ pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u6
     }
 }
 
-/// Goes on towards a moment that was set out for.
+/// Does one slice of work on the current seek, and checks the link's digest on arrival.
 pub(crate) fn travel(run: &mut Run) {
     let most = if run.player.is_held { LED_STEPS } else { SOUGHT_STEPS };
     if !run.session.work(most) {
@@ -104,7 +104,7 @@ pub(crate) fn travel(run: &mut Run) {
     }
 }
 
-/// Whether the run goes no further; the person is to be told why.
+/// Stops playback if the run has hit a limit, and records it for the user. Returns whether it has.
 fn stop_at_limit(run: &mut Run) -> bool {
     let problem = Problem::of_run(&run.session);
     let stops = problem.is_some();
@@ -148,7 +148,7 @@ fn step(run: &mut Run, events: i64) -> Result<(), Reason> {
     Ok(())
 }
 
-/// The cursor goes to a time.
+/// Moves the cursor to a time.
 pub(crate) fn seek(run: &mut Run, time_us: u64) {
     let moment = match time_us.min(LONGEST_RUN_US) {
         0 => Moment::START,
@@ -157,9 +157,9 @@ pub(crate) fn seek(run: &mut Run, time_us: u64) {
     set_out(run, Goal::Moment(moment));
 }
 
-/// Sets out for a place, and is there at once where it is near.
+/// Starts a seek. A near goal is reached at once.
 pub(crate) fn set_out(run: &mut Run, goal: Goal) {
-    // Somewhere else, the run is no longer on its way to where its digest is known.
+    // Seeking elsewhere abandons the check of the link's digest.
     if matches!(run.replay, Replay::Underway { .. }) {
         run.replay = Replay::Unclaimed;
     }
@@ -170,8 +170,8 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
         _ => None,
     };
     run.session.seek(goal);
-    // In a long run the last few pixels are thousands of steps. While a finger moves, they are
-    // left out; once it rests, the next frame takes them.
+    // In a long run, the last few pixels are thousands of steps. Skip them while the pointer moves;
+    // the next frame takes them once it rests.
     let is_near = run.player.near_us.take().is_some_and(|near_us| {
         !run.session.work(FIRST_STEPS) && run.session.moment().time_us >= near_us
     });
@@ -183,7 +183,7 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
     run.player.is_led = run.player.is_held && run.session.is_travelling();
 }
 
-/// The cursor goes to its moment on another branch.
+/// Moves the cursor to the same moment on another branch.
 pub(crate) fn switch(run: &mut Run, branch: usize) {
     if branch == run.scene.branch || branch >= run.scene.branches.len() {
         return;
@@ -193,8 +193,8 @@ pub(crate) fn switch(run: &mut Run, branch: usize) {
     travel(run);
 }
 
-/// The cursor is about to go to another branch: an event that is not of that one is not selected
-/// there, where its name may be another event's.
+/// Prepares a switch to `branch`. Deselects an event that is not on that branch, where its id may
+/// belong to another event.
 pub(crate) fn leave(run: &mut Run, branch: usize) {
     let Some(Selection::Event(event)) = run.selection else { return };
     let session = &run.session;

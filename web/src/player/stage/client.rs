@@ -1,4 +1,4 @@
-//! A client on the stage: what it has asked for last, and what came of that.
+//! A client's card on the stage, with its latest operation and the outcome.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, text};
 
-/// What a card says below its name: the operation, and its answer or how far it has come.
+/// Returns the two lines below the name: the operation, and its answer or progress.
 pub(crate) fn lines(
     language: Language,
     view: &LabView,
@@ -49,7 +49,7 @@ pub(crate) struct Props {
     pub(crate) page: Page<Action>,
 }
 
-/// A client. Its answer has a line of its own, so that a long operation does not push it out.
+/// Draws a client. The answer has its own line, so that a long operation cannot push it out.
 #[component]
 pub(crate) fn ClientCard(props: &Props) -> Html {
     let Props { client, lines: [operation, answer], layout, selected, armed, page } = props;

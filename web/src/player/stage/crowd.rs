@@ -1,7 +1,7 @@
-//! Very many messages on their way, drawn together.
+//! Draws large numbers of messages as a few shared paths.
 //!
-//! An element for each of hundreds of messages costs the browser more than the run does. Together
-//! they are a few paths, and which of them is under a pointer is computed.
+//! Hundreds of elements would cost the browser more than the simulation does. Without elements, the
+//! message under the pointer is found by geometry.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageKind, MessageView};
@@ -12,25 +12,21 @@ use crate::shared::geometry::{Lane, Layout};
 use crate::shared::ui::kinds::{KINDS, look};
 use crate::shared::words::number::fraction;
 
-/// How long a message's trail is, in units of the drawing.
+/// The length of a message's trail, in units of the drawing.
 pub const TRAIL: f64 = 22.0;
-/// Where a message breaks.
+/// The cross at the point where a message is lost.
 pub const CROSS: &str = "m-4.5-4.5l9 9m0-9l-9 9";
 
-/// All messages of a kind.
+/// The SVG paths of all messages of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flock {
-    /// The kind.
     pub kind: MessageKind,
-    /// The path of their trails.
     pub trails: String,
-    /// The path of their bodies.
     pub bodies: String,
-    /// The path of the signs on them.
     pub signs: String,
 }
 
-/// The messages of each kind, without those that are `apart`: drawn by themselves.
+/// Groups the messages by kind, except those that are drawn `apart`.
 #[must_use]
 pub fn flocks(view: &LabView, layout: &Layout, apart: impl Fn(&MessageView) -> bool) -> Vec<Flock> {
     let empty =
@@ -52,7 +48,7 @@ pub fn flocks(view: &LabView, layout: &Layout, apart: impl Fn(&MessageView) -> b
     flocks
 }
 
-/// Where messages will break on their way, if any will.
+/// Returns a path with a cross at each point where a message will be lost.
 #[must_use]
 pub fn crosses(view: &LabView, way: impl Fn(&MessageView) -> Lane) -> String {
     let mut path = String::new();

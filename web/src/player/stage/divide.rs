@@ -16,11 +16,11 @@ use crate::shared::geometry::{Area, Lane, Layout, Point, RING_GAP};
 use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
 
-/// In how many directions a line is tried, for each quarter of a turn.
+/// The number of directions tried for the line, per quarter turn.
 const DIRECTIONS: u8 = 16;
-/// How far the two sides may reach into each other: a line may graze the corner of a card.
+/// The allowed overlap of the two sides, since a line may graze the corner of a card.
 const GRAZE: f64 = 26.0;
-/// How far a line reaches beyond the nodes that it separates.
+/// The distance that a line extends beyond the nodes that it separates.
 const OVERHANG: f64 = 2.0;
 /// The distance between a fence and the nodes inside it.
 const FENCE_GAP: f64 = 3.0;
@@ -121,7 +121,7 @@ fn sides(
     layout: &Layout,
     is_spared: &dyn Fn(usize) -> bool,
 ) -> Option<Sides> {
-    // Where only some begin to talk, the others may still pass things on among themselves.
+    // In a lab with `speakers`, the other nodes may still forward messages to each other.
     let may_talk = |from, to| layout.speakers.is_some() || layout.talk(from, to);
     let passes = |from, to| may_talk(from, to) && !cuts.contains(&(from, to));
     let count = layout.bodies() - layout.colocated;
@@ -191,7 +191,7 @@ fn between(sides: &Sides, layout: &Layout) -> Option<Lane> {
     (gap > -GRAZE).then(|| within(layout, area, Point::new(x * along, y * along), (-y, x)))
 }
 
-/// The corners of what is drawn at a node's place: of a server, also those of its log.
+/// Returns the corners of a node's shape, and those of a server's log.
 fn corners(layout: &Layout, node: usize) -> Vec<Point> {
     let of = |area: Area| {
         let (right, bottom) = (area.left + area.width, area.bottom());

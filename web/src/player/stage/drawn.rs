@@ -1,4 +1,4 @@
-//! What several labs draw with.
+//! Drawing helpers that several labs share: arrows, fitted texts and small tables.
 
 use lockstep_core::lab::times::Times;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::shared::geometry::Point;
 use crate::shared::words::number::{real, tenths, whole};
 use crate::shared::words::{Language, columns, is_wide};
 
-/// A bent line and the head at its end, as paths. The head is so long, and half of it so wide.
+/// Returns the paths of a curved line and its arrowhead. `half` is half the head's width.
 pub(crate) fn arrow(
     [from, middle, to]: [Point; 3],
     (length, half): (f64, f64),
@@ -42,20 +42,20 @@ pub(crate) fn shortened(text: &str, room: usize) -> String {
     format!("{}…", kept.trim_end())
 }
 
-/// A text at a place. The space at its end keeps words apart for who listens.
+/// Draws a text. A trailing space keeps words apart for screen readers.
 pub(crate) fn word(class: &'static str, at: Point, text: &str) -> Html {
     fitted(class, at, text, f64::INFINITY)
 }
 
-/// About how wide a letter of 12 units is.
+/// The approximate width of a letter at font size 12.
 const LETTER: f64 = 6.9;
 /// The factor by which bold text can be wider than that.
 pub(crate) const BOLD: f64 = 1.12;
-/// How many times wider than its room a text may be, and still be pressed into it.
+/// The largest factor by which a text is squeezed to fit.
 const MAX_PRESSED: f64 = 1.15;
 
-/// A text that is to be read in full: one that is wider than its room is pressed into it, and only
-/// what would then be too narrow to read is cut off.
+/// Draws a text within `room`. A wider text is squeezed, and is cut only if it would become
+/// illegible.
 pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> Html {
     pressed(class, at, text, room, width)
 }
@@ -97,12 +97,12 @@ fn letter_width(letter: char) -> f64 {
     }
 }
 
-/// As much of a text as has room, where thin letters take less. No number is cut in two.
+/// Cuts a text to `room`, allowing for thin letters. Never cuts within a number.
 fn cut(text: &str, room: f64) -> String {
     let mut left = room;
     let mut kept = 0;
     for (place, letter) in text.char_indices() {
-        // The three dots need room, too.
+        // Leave room for the ellipsis.
         if left >= LETTER {
             kept = place;
         }
@@ -117,17 +117,17 @@ fn cut(text: &str, room: f64) -> String {
     format!("{}…", kept.trim_end())
 }
 
-/// About how wide a text of 12 units is.
+/// Estimates the width of a text at font size 12.
 pub(crate) fn width(text: &str) -> f64 {
     real(columns(text) as u64) * LETTER
 }
 
-/// How many letters of 12 units there is room for.
+/// Returns the number of letters that fit into `room` at font size 12.
 pub(crate) fn letters(room: f64) -> usize {
     usize::try_from(whole((room / LETTER).clamp(0.0, 1_000.0) - 0.49)).unwrap_or(0)
 }
 
-/// Names with their values.
+/// Draws a list of names and values.
 pub(crate) fn facts(all: impl IntoIterator<Item = (&'static str, String)>) -> Html {
     let fact = |(name, value): (&'static str, String)| {
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
@@ -135,7 +135,7 @@ pub(crate) fn facts(all: impl IntoIterator<Item = (&'static str, String)>) -> Ht
     html! { <dl class="facts words">{ for all.into_iter().map(fact) }</dl> }
 }
 
-/// How long things take: of each sort, half of them, most of them, and nearly all.
+/// Draws a table of latency percentiles, with a row for each kind of operation.
 pub(crate) fn times(
     language: Language,
     title: &'static str,

@@ -59,7 +59,7 @@ pub(crate) fn Faults(props: &Props) -> Html {
     let marks = cuts.iter().map(|cut| cut_icon(page, layout, *names, *cut));
     let clogs = clogged.iter().map(|link| clog_icon(page, layout, *names, *link));
     let joint = |link: &CutLink, opens: bool| joint_icon(page, layout, *names, *link, opens);
-    // In a story it goes without saying that a cut link carries no connection.
+    // A story omits the broken connection of a link that is already shown as cut.
     let is_news = |link: &&CutLink| !layout.told || !cuts.contains(link);
     let joints = broken.iter().filter(is_news).map(|link| joint(link, false));
     let joints = joints.chain(opening.iter().filter(is_news).map(|link| joint(link, true)));

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::shared::geometry::{Lane, Layout};
 use crate::shared::words::number::tenths;
 
-/// A pair of nodes of whose link something is so, in one direction or both.
+/// A faulty link between two nodes, in one direction or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct CutLink {
     pub(super) from: usize,
@@ -17,8 +17,8 @@ pub(crate) struct CutLink {
     pub(super) both_ways: bool,
 }
 
-/// Links of which something is so; those of which it is so both ways, once. What is so of links
-/// between nodes that have nothing to say to each other is not shown.
+/// Merges the two directions of each link into one entry. Omits links between nodes that never
+/// exchange messages.
 pub(crate) fn pairs(links: &[(NodeName, NodeName)], names: Names, layout: &Layout) -> Vec<CutLink> {
     let number = |name| names.id(name).map_or(0, NodeId::index);
     let cuts: Vec<_> = links.iter().map(|(from, to)| (number(*from), number(*to))).collect();
@@ -44,8 +44,7 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
         let is_cut = |cut: &CutLink| cut.both_ways && (cut.from, cut.to) == (from, to);
         !cuts.iter().any(is_cut)
     };
-    // What those say to each other who begin to talk is little; lines between all of them would be
-    // many.
+    // Omit the lines between speakers, unless all nodes are: they would be many and carry little.
     let count = layout.bodies();
     let (first, others) = match layout.speakers {
         Some(speakers) if speakers == count => (count, 0..count),

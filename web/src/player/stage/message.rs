@@ -1,4 +1,4 @@
-//! A message on its way.
+//! A message in flight on the stage.
 
 use std::rc::Rc;
 
@@ -29,34 +29,33 @@ pub(crate) struct Props {
     /// The name of its kind.
     pub(crate) what: &'static str,
     pub(crate) entries: u64,
-    /// Where its trail ends, as seen from it.
+    /// The end of its trail, relative to the message.
     pub(crate) tail: Point,
-    /// Whether it will be lost on its way.
+    /// Whether it will be lost in flight.
     pub(crate) doomed: bool,
     pub(crate) held: bool,
     /// Whether it waits for a tap, which delivers it.
     pub(crate) waits: bool,
     pub(crate) selected: bool,
-    /// Whether it is pointed at, here or on the timeline.
+    /// Whether the pointer is over it, here or on the timeline.
     pub(crate) lit: bool,
-    /// What it says, where that is written on it.
+    /// Its label, if it has one.
     pub(crate) says: Option<AttrValue>,
-    /// How far that is moved to the right, so that it stays within the drawing.
+    /// The label's offset to the right, which keeps it within the drawing.
     pub(crate) shift: f64,
-    /// How far it is moved down, so that it covers no other on the same way.
+    /// The offset downwards, which keeps it clear of other messages on its link.
     pub(crate) lift: f64,
-    /// Whether another transaction stands out.
+    /// Whether it is dimmed because another transaction is highlighted.
     pub(crate) dim: bool,
     pub(crate) page: Page<Action>,
 }
 
-/// A message: a shape that tells its kind, with a short trail. One that will be lost still flies,
-/// towards the cross where it breaks. It is drawn around its own middle and knows nothing of where
-/// that is: so it is not drawn again while it flies.
+/// Draws a message: the shape of its kind and a short trail. A doomed message flies up to its
+/// cross. The parent positions it, so this component does not render again during the flight.
 #[component]
 pub(crate) fn MessageMark(props: &Props) -> Html {
     let Props { id, kind, tail, selected, page, .. } = props;
-    // Once more, where it is selected already, opens its menu.
+    // A click on a selected message opens its menu.
     let menu = Action::Menu(*id);
     let select = run::Action::Select(Some(Selection::Message(*id)));
     let tap = if props.waits { Action::Deliver(*id) } else { menu.clone() };
@@ -141,7 +140,7 @@ pub(crate) fn way(layout: &Layout, divide: Option<Lane>, message: &MessageView) 
     lane.until(layout.cut_fraction(lane, from, to) / breaks)
 }
 
-/// How wide a message is that says this.
+/// Returns the width of a message with this label.
 fn label_width(says: &str) -> f64 {
     let wide = says.matches(['m', 'w', 'M', 'W']).count();
     real(columns(says) as u64) * 7.5 + real(wide as u64) * 3.0 + 32.0
@@ -156,29 +155,27 @@ pub(crate) fn shift(says: Option<&str>, at: Point, layout: &Layout) -> f64 {
     })
 }
 
-/// Returns how far something of this half width is moved to the right to stay within the drawing.
+/// Returns the shift to the right that keeps a shape of this half width within the drawing.
 pub(crate) fn within(half: f64, at: Point, layout: &Layout) -> f64 {
-    // Rounded, as its trail is.
+    // Round, so that the props do not change in every frame.
     ((half - at.x).max(0.0) - (at.x + half - layout.width).max(0.0)).round()
 }
 
-/// How tall a message is that says something, with a hair between it and the next.
+/// The height of a labelled message, with a small gap to the next.
 const TALL: f64 = 22.0;
 
-/// A message that says something: the nodes between which it flies, the lower first; where it is,
-/// and half its width.
+/// A labelled message: its two nodes (the lower first), its position and half its width.
 pub(crate) type Chip = ((usize, usize), Point, f64);
 
-/// Half the width of a message that says this.
 pub(crate) fn half_width(says: &str) -> f64 {
     label_width(says) / 2.0
 }
 
-/// How far each of some messages has to be moved down, or up, so that none covers another that
-/// flies between the same two nodes: they part about the middle between them.
+/// Returns a vertical offset for each message, so that those between the same two nodes do not
+/// overlap. An overlapping group spreads out around its middle.
 pub(crate) fn lifts(chips: &[Chip]) -> Vec<f64> {
     let mut lifts = vec![0.0; chips.len()];
-    // Few: put in one by one they need no sort, which would weigh more than all the rest.
+    // Sort by insertion: the list is short, and the library's sort would add much code.
     let mut order: Vec<usize> = Vec::new();
     for (nth, (way, at, _)) in chips.iter().enumerate() {
         let place = order.partition_point(|other| {
@@ -193,7 +190,7 @@ pub(crate) fn lifts(chips: &[Chip]) -> Vec<f64> {
     };
     let mut from = 0;
     while from < order.len() {
-        // Those that hang together, each pushed below the one before it.
+        // Collect a group of overlapping messages, and push each below the previous one.
         let mut to = from + 1;
         while let Some(next) = order.get(to) {
             let before = order[to - 1];
@@ -205,14 +202,14 @@ pub(crate) fn lifts(chips: &[Chip]) -> Vec<f64> {
         }
         let group = &order[from..to];
         let mean = group.iter().map(|nth| lifts[*nth]).sum::<f64>() / real(group.len() as u64);
-        // Rounded, as its trail is.
+        // Round, so that the props do not change in every frame.
         group.iter().for_each(|nth| lifts[*nth] = (lifts[*nth] - mean).round());
         from = to;
     }
     lifts
 }
 
-/// The shape; with what it says beside it, where that is known.
+/// Draws the message's shape, with its label if it has one.
 fn body(props: &Props) -> Html {
     let shape = message_shape(props.kind, props.entries);
     let Some(says) = &props.says else {
@@ -241,11 +238,10 @@ const fn light(message: Option<MessageId>) -> run::Action {
     run::Action::Light(message)
 }
 
-/// A message that flies no longer than this on the screen is seen in two frames at most.
+/// The flight time on screen up to which a message is visible for at most two frames.
 const FLEETING_MS: f64 = 34.0;
 
-/// Whether the run is played or scrubbed so fast that a message is gone before anybody could
-/// read or touch it.
+/// Returns whether playback or scrubbing is too fast for a message to be read or clicked.
 pub(crate) fn is_fleeting(run: &Run, message: &MessageView) -> bool {
     let fleeting_us = FLEETING_MS * run.player.speed.microseconds_a_millisecond();
     let is_played = run.player.playing && !run.is_told() && !run.window.reduced_motion;
@@ -253,8 +249,8 @@ pub(crate) fn is_fleeting(run: &Run, message: &MessageView) -> bool {
     run.player.is_led || is_played && flight_us < fleeting_us
 }
 
-/// Whether a message is drawn by itself. One that is `fleeting`, or one of very many, is so only
-/// if it stands out.
+/// Returns whether a message gets its own element. A `fleeting` one, or one in a crowd, gets it
+/// only while it is held, hovered or selected.
 pub(crate) fn is_apart(run: &Run, message: &MessageView, fleeting: bool) -> bool {
     !fleeting && !is_crowd(&run.scene.view)
         || message.held
@@ -262,8 +258,8 @@ pub(crate) fn is_apart(run: &Run, message: &MessageView, fleeting: bool) -> bool
         || run.selection == Some(Selection::Message(message.id))
 }
 
-/// All other messages: a few paths, whatever their number. The one under a mouse lights up, and is
-/// drawn by itself from then on; a finger takes hold of what is nearest.
+/// Draws all other messages as a few paths. Hovering gives a message its own element, and a touch
+/// picks the nearest one.
 pub(crate) fn crowded(
     run: &Run,
     act: &Callback<run::Action>,
@@ -273,7 +269,7 @@ pub(crate) fn crowded(
     let flocks = crowd::flocks(&view, &layout, is_apart);
     let flock = |(place, flock): (usize, Flock)| {
         html! {
-            // By its place: new elements cost the most, and kinds come and go.
+            // Key by position, because kinds come and go and new elements are expensive.
             <g key={place} class={classes!("message", look(flock.kind).class)}>
                 <path class="tail" d={flock.trails} />
                 <path class="body" d={flock.bodies} />
@@ -293,7 +289,7 @@ pub(crate) fn crowded(
     html! { <g class="crowd" onpointerover={over}>{ for flocks }</g> }
 }
 
-/// The stage, and the place of its drawing that an event is at.
+/// Returns the stage and an event's point in the drawing. Returns `None` over a menu.
 pub(crate) fn under(layout: &Layout, event: &PointerEvent) -> Option<(web_sys::Element, Point)> {
     let target = event.target_dyn_into::<web_sys::Element>()?;
     let around = |selector| target.closest(selector).ok().flatten();
@@ -304,7 +300,7 @@ pub(crate) fn under(layout: &Layout, event: &PointerEvent) -> Option<(web_sys::E
     Some((stage, in_drawing(layout, area, x, y)))
 }
 
-/// Moves what is drawn around a middle to a place.
+/// Returns the SVG transform that moves the origin to `at`.
 pub(crate) fn translate(at: Point) -> String {
     format!("translate({} {})", tenths(at.x), tenths(at.y))
 }

@@ -1,7 +1,6 @@
-//! The stage: the cluster as it is at this moment.
+//! The stage: the picture of the cluster at the cursor.
 //!
-//! Whoever stands on it can be touched, and links and messages be moved by hand: what that comes to
-//! is the interventions' matter.
+//! Nodes can be clicked, and links and messages dragged. The interventions handle these gestures.
 
 pub(crate) mod client;
 pub mod crowd;

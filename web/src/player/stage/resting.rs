@@ -87,7 +87,7 @@ fn all(root: &Element, selector: &str) -> Vec<Element> {
     (0..list.length()).filter_map(|nth| Some(list.item(nth)?.unchecked_into())).collect()
 }
 
-/// Something that can be moved.
+/// A message or label that can be moved.
 struct Item {
     element: Element,
     area: Area,

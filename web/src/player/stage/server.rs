@@ -18,25 +18,24 @@ use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{real, tenths, whole};
 use crate::shared::words::{Language, Text, columns, say, text, tr};
 
-/// A share of a ring, in thousandths: finer would not be seen.
+/// A share of a ring, in thousandths. A finer step would not be visible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Share(i64);
 
 impl Share {
-    /// A share from 0 to 1.
+    /// Converts a fraction from 0 to 1.
     pub(crate) const fn of(share: f64) -> Self {
         Self(whole(share * 1_000.0))
     }
 }
 
-/// How a place of the log is drawn.
+/// One position in a server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cell {
-    /// The index.
     pub(crate) index: u64,
-    /// The entry's term and whether it is committed here; `None` where the log has no such entry.
+    /// The entry's term, and whether this server has committed it. `None` if there is no entry.
     pub(crate) entry: Option<(u64, bool)>,
-    /// What it is, where it is no command.
+    /// The icon of a position that holds no command.
     pub(crate) sign: Option<Sign>,
 }
 
@@ -72,11 +71,11 @@ fn said(language: Language, server: &ServerView, index: u64) -> Option<String> {
     Some(command.unwrap_or_else(|| say!(language, "term {term}")))
 }
 
-/// What is longer does not fit into an entry.
+/// The most characters that fit into an entry.
 const LONGEST_SAYING: usize = 7;
 
-/// What a story's entries say that needs explaining: that they show only their terms, or a value
-/// like `2@3`, by which an entry that a server begins with is told from others.
+/// Returns the key to a story's entries, if they need one: they show only their terms, or a value
+/// like `2@3` that identifies a preset entry.
 pub(crate) fn entries_key(language: Language, view: &LabView, layout: &Layout) -> Option<String> {
     if layout.entry_height <= ENTRY_HEIGHT {
         return None;
@@ -99,22 +98,21 @@ pub(crate) fn preset_key(language: Language, view: &LabView, first_index: u64) -
     })
 }
 
-/// What a place of the log holds that is no command.
+/// The icon of a log position that holds no command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sign {
-    /// A snapshot stands for it.
+    /// The entry has been compacted into a snapshot.
     Snapshot,
-    /// An entry that opens a term.
+    /// The no-op that opens a term.
     Blank,
-    /// The members from here on.
+    /// A membership change.
     Members,
 }
 
 impl Sign {
-    /// Every sign.
     pub(crate) const ALL: [Self; 3] = [Self::Snapshot, Self::Blank, Self::Members];
 
-    /// As it is drawn, round the middle of a place.
+    /// Returns the icon's path, centred on the origin.
     const fn path(self) -> &'static str {
         match self {
             Self::Snapshot => "M-2.5-2.5h5m-5 2.5h5m-5 2.5h5",
@@ -123,7 +121,7 @@ impl Sign {
         }
     }
 
-    /// As it is written.
+    /// Returns the icon as a character.
     pub(crate) const fn letter(self) -> &'static str {
         match self {
             Self::Snapshot => "≡",
@@ -132,7 +130,7 @@ impl Sign {
         }
     }
 
-    /// What an entry says in its place, where there is room.
+    /// Returns the short name that replaces the icon in a wide entry.
     fn name(self, language: Language) -> &'static str {
         match self {
             // Translators: Short for "snapshot", at most 7 letters or 3 wide characters.
@@ -142,7 +140,6 @@ impl Sign {
         }
     }
 
-    /// What it means.
     pub(crate) const fn word(self) -> Text {
         match self {
             Self::Snapshot => text!("snapshot"),
@@ -152,7 +149,7 @@ impl Sign {
     }
 }
 
-/// A place of a server's log.
+/// Returns the cell for an index of a server's log.
 pub(crate) fn cell(server: &ServerView, index: u64) -> Cell {
     let entry = server.log.iter().find(|entry| entry.index == index);
     let sign = match entry.map(|entry| &entry.operation) {
@@ -168,7 +165,7 @@ pub(crate) fn cell(server: &ServerView, index: u64) -> Cell {
 /// newest such leader decides. If there is no leader, the most up-to-date log decides.
 pub(crate) fn standing(view: &LabView, server: &ServerView) -> Standing {
     let by = |other: &ServerView| other.members.standing(server.name);
-    // Of two clusters, each has its own leader.
+    // In a lab with two clusters, each has its own leader.
     if let Some(leads) = view.own.as_ref().and_then(|own| own.leader_of(server.name)) {
         return by(view.servers.iter().find(|other| leads == Some(other.name)).unwrap_or(server));
     }
@@ -196,7 +193,7 @@ pub(crate) fn label_as(
     standing: Standing,
 ) -> Label {
     let mut text = role_word_as(language, server, standing);
-    // Where there is room, the pips of a candidate are said in words too.
+    // Spell a candidate's votes out if there is room.
     let is_tight = layout.form == Form::Narrow && layout.server_count() > 3;
     let is_too_long = is_tight && server.role == RoleView::PreCandidate;
     let has_room = layout.has_wide_entries() && layout.entries > 0 && !is_too_long;
@@ -247,7 +244,7 @@ pub(crate) struct Props {
     pub(crate) radius: f64,
     pub(crate) state: LaneState,
     pub(crate) word: String,
-    /// How far the word is moved to the right, so that it stays within the drawing.
+    /// The label's offset to the right, which keeps it within the drawing.
     pub(crate) shift: f64,
     pub(crate) outside: bool,
     pub(crate) term: u64,
@@ -257,18 +254,18 @@ pub(crate) struct Props {
     pub(crate) selected: bool,
     pub(crate) armed: bool,
     pub(crate) strip: Vec<Cell>,
-    /// What the entries say; nothing where there is no room for it.
+    /// The text of each entry. Empty if entries are too small for text.
     pub(crate) says: Vec<Option<String>>,
-    /// Whether it stands in a story, where its signs are explained.
+    /// Whether the run is a story, in which icons have labels.
     pub(crate) is_told: bool,
-    /// Whether its term is written in it.
+    /// Whether the term is written inside the disc.
     pub(crate) shows_term: bool,
     pub(crate) pitch: f64,
     pub(crate) height: f64,
     pub(crate) page: Page<Action>,
 }
 
-/// What a server is drawn as.
+/// Returns the state that a server is drawn in. Being down or paused hides its role.
 pub(crate) const fn state(server: &ServerView) -> LaneState {
     match (server.up, server.paused, server.role) {
         (false, _, _) => LaneState::Down,
@@ -280,22 +277,21 @@ pub(crate) const fn state(server: &ServerView) -> LaneState {
     }
 }
 
-/// A candidate's votes.
 pub(crate) fn votes(server: &ServerView) -> Votes {
     let campaigns =
         server.up && matches!(server.role, RoleView::Candidate | RoleView::PreCandidate);
     campaigns.then_some((server.votes, server.majority))
 }
 
-/// The places of a server's log that fit under it: the same indexes for every server, so that
-/// columns compare.
+/// Returns the cells that fit below a server. All servers show the same indexes, so that their logs
+/// can be compared.
 pub(crate) fn strip(view: &LabView, layout: &Layout, server: &ServerView) -> Vec<Cell> {
     let room = layout.entries as u64;
     let first = (view.last_index + 1).saturating_sub(room).max(1);
     (first..=view.last_index).map(|index| cell(server, index)).collect()
 }
 
-/// What these places say in a story: their entries, or only the terms where logs are long.
+/// Returns the cells' texts in a story: commands, or only terms if the logs are long.
 pub(crate) fn sayings(
     language: Language,
     layout: &Layout,
@@ -318,23 +314,23 @@ pub(crate) fn sayings(
     sayings
 }
 
-/// The colour of a term, as a class: terms cycle through five.
+/// Returns the class of a term's colour. Terms cycle through five colours.
 pub(crate) fn term_class(term: u64) -> Classes {
     classes!(format!("term-{}", term % 5))
 }
 
-/// Below this radius a server is small.
+/// The radius below which a server is drawn in its small style.
 const SMALL_RADIUS: f64 = 25.0;
-/// From this radius on it is large.
+/// The radius from which a server is drawn in its large style.
 const LARGE_RADIUS: f64 = 34.0;
 
-/// Whether terms are written in servers. They fill a small one, which will do for Raft's own
-/// lab, where terms matter most.
+/// Returns whether servers show their terms. A term fills a small disc, which is worth it only in
+/// the Raft lab.
 pub(crate) fn shows_terms(layout: &Layout) -> bool {
     layout.radius >= SMALL_RADIUS || layout.lab == Lab::Raft
 }
 
-/// A server.
+/// Draws a server.
 #[component]
 pub(crate) fn ServerMark(props: &Props) -> Html {
     let Props { node, at, radius, state, selected, armed, page, .. } = props;
@@ -379,11 +375,11 @@ pub(crate) fn ServerMark(props: &Props) -> Html {
     }
 }
 
-/// What can be read of a server, in the same order: who speaks to the page can say what they see.
-/// (The spaces around its texts keep their words apart; they are not drawn.)
+/// Returns a server's accessible name. It follows the order of the visible texts, so that users of
+/// voice control can say what they see. Invisible spaces around those texts keep the words apart.
 fn label(props: &Props) -> String {
     let term = format!("{} {}", tr!(props.page.language, "term"), props.term);
-    // A term that is not written comes last.
+    // A hidden term comes last.
     let mut label = match props.shows_term {
         true => format!("{} {term} {}", props.name, props.word),
         false => format!("{} {} {term}", props.name, props.word),
@@ -395,7 +391,7 @@ fn label(props: &Props) -> String {
     label
 }
 
-/// The election timer round a server. Where none runs there is only the track.
+/// Draws the election timer as a ring. Without a timer, only its track is visible.
 pub(crate) fn ring(radius: f64, share: Option<Share>) -> Html {
     let radius = tenths(radius + RING_GAP);
     let left = share.map_or(0, |Share(share)| share);
@@ -414,7 +410,7 @@ pub(crate) fn ring(radius: f64, share: Option<Share>) -> Html {
     }
 }
 
-/// What is written in a server: its name, its term, and small signs.
+/// Draws the inside of a server: its name, its term and its icons.
 fn face(props: &Props, term: &str) -> Html {
     let large = props.radius >= LARGE_RADIUS;
     let (size, name_y, term_y) = match props.radius {
@@ -424,7 +420,7 @@ fn face(props: &Props, term: &str) -> Html {
     };
     let term = if props.shows_term { format!("{term} {} ", props.term) } else { String::new() };
     let paused = props.state == LaneState::Paused;
-    // A name that has the term below it leaves the signs little room.
+    // A term below the name leaves the icons little room.
     let above = tenths(-f64::max(props.radius * 0.66, if props.shows_term { 17.0 } else { 0.0 }));
     let beside = if paused && props.syncing { 8.0 } else { 0.0 };
     let sign = |x: f64| format!("translate({} {above})", tenths(x));
@@ -451,7 +447,7 @@ fn face(props: &Props, term: &str) -> Html {
     }
 }
 
-/// A candidate's votes: a pip for each that it needs, filled for each that it has.
+/// Draws a pip for each vote that a candidate needs, filled if it has been granted.
 fn pips((granted, needed): (u8, u8), large: bool) -> Html {
     let (pitch, y) = if large { (10.0, "27") } else { (7.0, "19") };
     let left = -pitch * (f64::from(needed) - 1.0) / 2.0;
@@ -472,8 +468,8 @@ pub(super) struct StripProps {
     pub(super) top: f64,
 }
 
-/// A server's log: tinted by term, filled where committed, outlined where not, dotted where
-/// missing.
+/// Draws a server's log, tinted by term. Committed entries are filled, others are outlined, and
+/// missing ones are dotted.
 #[component]
 pub(super) fn Strip(props: &StripProps) -> Html {
     let StripProps { cells, says, pitch, height, top } = props;
@@ -497,7 +493,7 @@ pub(super) fn Strip(props: &StripProps) -> Html {
         let class = classes!(class, text.is_some().then_some("written"));
         let text = text.map(|text| drawn::fitted("", base, &text, pitch - 5.0));
         html! {
-            // By its place: where the log has moved on, entries are not made anew.
+            // Key by position, so that no elements are created when the log moves on.
             <g key={place} {class}>
                 <rect
                     x={tenths(x + 1.0)}

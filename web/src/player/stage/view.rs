@@ -1,4 +1,4 @@
-//! The drawing: servers and clients, the links between them, and messages on their way.
+//! The stage's SVG: servers, clients, their links and the messages in flight.
 
 use std::rc::Rc;
 
@@ -51,27 +51,27 @@ pub struct Details {
     pub(crate) arranger: Html,
 }
 
-/// What is on the stage besides the cluster, and what only its lab can say of messages.
+/// The parts of the stage that the lab and other features supply.
 pub(crate) struct Additions<'a> {
     /// The parts that the viewer chunk draws.
     pub(crate) details: Details,
-    /// What lies below servers and messages.
+    /// The layer below servers and messages.
     pub(crate) backdrop: Html,
-    /// Who else is on the stage.
+    /// The lab's own nodes.
     pub(crate) cast: Html,
-    /// What nodes are marked with.
+    /// The marks on nodes.
     pub(crate) marks: Html,
     /// The open menu of a message or a node.
     pub(crate) menu: Html,
-    /// How wide it is drawn, in ems, where it is larger than its room.
+    /// The drawing's width in ems, if it is larger than its room.
     pub(crate) width: Option<String>,
-    /// What is written on a message.
+    /// Returns a message's label.
     pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
-    /// Whether a message steps back, since another transaction stands out.
+    /// Returns whether a message is dimmed because another transaction is highlighted.
     pub(crate) is_dim: &'a dyn Fn(&MessageView) -> bool,
 }
 
-/// What everything on the stage is drawn from.
+/// The inputs of the stage's views.
 #[derive(Clone, Copy)]
 struct Stage<'a> {
     run: &'a Run,
@@ -82,7 +82,7 @@ struct Stage<'a> {
     has_labels: bool,
 }
 
-/// The drawing. Its parts lie in lists of their own, each keyed by what it draws.
+/// Draws the stage. Each kind of part has its own keyed list.
 pub(crate) fn drawing(
     run: &Run,
     interventions: &Interventions,
@@ -93,7 +93,7 @@ pub(crate) fn drawing(
     let (view, layout) = (&*scene.view, &scene.layout);
     let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
     let has_room = !layout.is_map() && layout.form == Form::Wide;
-    // By hand, the tray has the labels.
+    // In the manual mode, the tray shows the labels.
     let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own, has_labels };
     let names = run.session.names();
@@ -101,7 +101,7 @@ pub(crate) fn drawing(
         Form::Wide => "wide",
         Form::Narrow => "narrow",
     };
-    // While a tool asks for nodes, a finger draws on the stage instead of scrolling it away.
+    // While a tool asks for nodes, a finger draws on the stage instead of scrolling.
     let asks = interventions.tool.asks_for_nodes();
     let long = (layout.height > 1.5 * layout.width).then_some("long");
     let class = classes!("stage", form, asks.then_some("asks"), long);
@@ -122,7 +122,7 @@ pub(crate) fn drawing(
             {class}
             width={own.width.clone()}
             viewBox={view_box}
-            // Not left to `:has` in a style sheet: the browser would ask in every frame.
+            // An attribute is cheaper than `:has`, which the browser would evaluate in every frame.
             data-lab={if layout.is_map() { "map" } else { layout.lab.name() }}
             role="group"
             aria-label={label}
@@ -153,7 +153,8 @@ pub(crate) fn drawing(
 }
 
 impl Stage<'_> {
-    /// Whether a message is drawn by itself. One that steps back cannot do so among others.
+    /// Returns whether a message gets its own element. A fleeting one still does if it is dimmed,
+    /// because a shared path cannot dim it.
     fn is_apart(&self, message: &MessageView) -> bool {
         is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
     }
@@ -228,7 +229,7 @@ impl Stage<'_> {
         let says = self.says(message);
         let share = self.share(message, lane, says.as_deref());
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
-        // Rounded: else it would differ, by nothing that can be seen, in every frame.
+        // Round, or the props would change invisibly in every frame.
         let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
         html! {
             <g key={message.name.to_string()} transform={translate(at)}>
@@ -268,7 +269,7 @@ impl Stage<'_> {
         scene.layout.label_fraction(lane, ends, (2.0 * half_width(says), 20.0), flown)
     }
 
-    /// A message as far as what it says may cover another.
+    /// Returns a message's position and size, for keeping labels apart.
     fn chip(&self, message: &MessageView) -> Chip {
         let (scene, says) = (&self.run.scene, self.says(message));
         let (from, to) = (message.id.from.index(), message.id.to.index());
@@ -279,8 +280,7 @@ impl Stage<'_> {
         ((from.min(to), from.max(to)), Point::new(at.x + aside, at.y), half)
     }
 
-    /// The line that is being drawn: to another node, or across the ring; for a message, along its
-    /// way.
+    /// Draws the line of the current drag.
     fn drag_line(&self) -> Option<Html> {
         let drag = self.interventions.drag.filter(|drag| drag.moved)?;
         let layout = &*self.run.scene.layout;
@@ -294,14 +294,14 @@ impl Stage<'_> {
     }
 }
 
-/// What a pointer does on the stage.
+/// A kind of pointer event on the stage.
 #[derive(Clone, Copy, PartialEq)]
 enum Pointer {
     Down,
     Move,
 }
 
-/// Follows the pointer, where it is pressed.
+/// Returns the handler for pointer events while the primary button is down.
 fn pointer(page: &Page<Action>, layout: &Rc<Layout>, what: Pointer) -> Callback<PointerEvent> {
     let (dispatch, layout) = (page.dispatch.clone(), Rc::clone(layout));
     Callback::from(move |event: PointerEvent| {
@@ -310,8 +310,8 @@ fn pointer(page: &Page<Action>, layout: &Rc<Layout>, what: Pointer) -> Callback<
         }
         let Some((stage, at)) = under(&layout, &event) else { return };
         if what == Pointer::Move && !stage.has_pointer_capture(event.pointer_id()) {
-            // What is dragged stays in hand where the pointer leaves the stage. (Not sooner: a
-            // click would go to the stage.)
+            // Capture the pointer, so that a drag can leave the stage. Capturing on the press would
+            // send clicks to the stage instead of its nodes.
             let _ = stage.set_pointer_capture(event.pointer_id());
         }
         dispatch.emit(match what {

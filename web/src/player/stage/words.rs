@@ -1,4 +1,4 @@
-//! What is said on the stage.
+//! The texts on the stage.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::EntryView;
@@ -6,7 +6,7 @@ use lockstep_core::lab::view::EntryView;
 use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
-    /// Nothing passes between two parts of the cluster, or between a client and most servers.
+    /// Returns the label of a partition, or of a client that cannot reach most servers.
     #[must_use]
     pub fn cut_off(self) -> &'static str {
         tr!(self, "cut off")
@@ -139,45 +139,44 @@ impl Language {
         tr!(self, "saving")
     }
 
-    /// How many servers store what a client waits for.
+    /// Says how many servers store the entry that a client waits for.
     #[must_use]
     pub fn stored_by(self, copies: usize, servers: usize) -> String {
         // Translators: {servers} is the number of all servers.
         say!(self, "stored on {copies} of {servers}")
     }
 
-    /// How many votes a candidate has.
     #[must_use]
     pub fn votes(self, votes: u8) -> String {
         plural!(self, votes, "{votes} vote", "{votes} votes")
     }
 
-    /// How many reads wait at a leader.
+    /// Says how many reads wait at a leader.
     #[must_use]
     pub fn waiting_reads(self, reads: usize) -> String {
         plural!(self, reads, "{reads} read", "{reads} reads")
     }
 
-    /// What the value means that an entry was given in advance.
+    /// Explains the value of a preset entry.
     #[must_use]
     pub fn preset_value(self, index: &str, term: &str) -> String {
         say!(self, "{index}@{term}: the value of entry {index}, written in term {term}")
     }
 
-    /// What the numbers in a long log mean.
+    /// Explains the numbers in a long log.
     #[must_use]
     pub fn entry_terms(self) -> &'static str {
         tr!(self, "Each number in a log is that entry's term")
     }
 
-    /// A link behaves otherwise than the network at large.
+    /// Describes a slow or lossy link.
     #[must_use]
     pub fn clogged_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         let arrow = if both_ways { "↔" } else { "→" };
         say!(self, "{from} {arrow} {to} is slower or less reliable than other links")
     }
 
-    /// A connection that carries nothing.
+    /// Describes a connection that is broken or reconnecting.
     #[must_use]
     pub fn broken_connection(self, one: NodeName, other: NodeName, opens: bool) -> String {
         if opens {
@@ -187,7 +186,7 @@ impl Language {
         }
     }
 
-    /// Heals a link that is cut.
+    /// Returns the label of the icon that heals a cut link.
     #[must_use]
     pub fn heal_link(self, from: NodeName, to: NodeName, both_ways: bool) -> String {
         let arrow = if both_ways { "↔" } else { "→" };

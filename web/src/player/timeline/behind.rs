@@ -1,9 +1,8 @@
-//! What lies behind the messages of a window that holds too many of them: the lanes, columns, and
-//! the operations of clients, drawn once and kept.
+//! The cached background of a window with too many messages to draw: lanes, activity columns and
+//! the bars of client operations.
 //!
-//! They are thousands of pieces. While the run is played only the last ones change, and while a
-//! finger scrubs over what has been seen none does: whatever would look as before is not drawn
-//! again.
+//! These are thousands of shapes. Playback changes only the last few, and scrubbing over the past
+//! changes none, so each part is redrawn only when it would differ.
 
 use std::rc::Rc;
 
@@ -18,68 +17,68 @@ use crate::player::timeline::tiles::Shared;
 use crate::shared::run::Selection;
 use crate::shared::words::number::whole;
 
-/// How many slots of bars are drawn and kept together.
+/// The number of slots of bars that are cached as one unit.
 const SLOTS_TOGETHER: u64 = 24;
 
 /// The lanes, columns and bars of a window.
 #[derive(Clone, Debug, Default)]
 pub struct Behind {
-    /// What all of it depends on.
+    /// The cache key of all parts.
     place: Option<Place>,
     states: States,
     settled: Settled,
-    /// The columns at the end of what has been seen: they still grow.
+    /// The last columns, which still grow.
     growing: Rc<[Shared]>,
-    /// From left to right, as far as they are known.
+    /// The bars so far, from left to right.
     bars: Vec<Bars>,
 }
 
 /// The branch, the revision of the history, and the frame.
 type Place = (usize, u64, Frame);
-/// Where the growing columns begin, and how finely the run is counted, in microseconds.
+/// The start of the growing columns and the resolution of the counts, in microseconds.
 type SettledBy = (u64, u64);
 
-/// What each node went through.
+/// The cached bands of node states.
 #[derive(Clone, Debug, Default)]
 struct States {
-    /// What the lanes are painted for, what is selected, and where they end, in half pixels.
+    /// The cache key: the lanes' aspect, the selection, and the lanes' end in half pixels.
     of: Option<(u8, Option<Selection>, i64)>,
     drawn: Rc<[Shared]>,
 }
 
-/// The columns that grow no more.
+/// The cached columns that no longer grow.
 #[derive(Clone, Debug, Default)]
 struct Settled {
     of: Option<SettledBy>,
     columns: Columns,
-    /// The number that the tallest stands for, wherever it is.
+    /// The count that a column of full height stands for.
     most: u32,
     drawn: Rc<[Shared]>,
 }
 
-/// The operations that clients began in a short part of the window.
+/// The cached operations that began in one short part of the window.
 #[derive(Clone, Debug, Default)]
 struct Bars {
-    /// Up to when they are right, in microseconds: for ever, once all of them are over.
+    /// The time until which the cache is valid. It is unlimited once all operations have ended.
     until_us: u64,
     drawn: Rc<[Shared]>,
     labels: Vec<Label>,
 }
 
 impl Behind {
-    /// All that is drawn, from the back to the front. What is as before is the very same list.
+    /// Lists the layers from back to front. An unchanged layer keeps its `Rc`.
     pub fn drawn(&self) -> impl Iterator<Item = &Rc<[Shared]>> {
         let bars = self.bars.iter().map(|bars| &bars.drawn);
         [&self.states.drawn, &self.settled.drawn, &self.growing].into_iter().chain(bars)
     }
 
-    /// What is written on the bars.
+    /// Lists the labels of the bars.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {
         self.bars.iter().flat_map(|bars| &bars.labels)
     }
 
-    /// Draws what would look otherwise than before. Where single messages are drawn there are no
-    /// columns, and the rest is little enough to be drawn with them.
+    /// Redraws the parts that have changed. A window that shows single messages needs no cache: it
+    /// has no columns and few other shapes.
     pub fn update(&mut self, input: &Input<'_>) {
         let place = (input.branch, input.session.revision(), input.frame);
         let place = input.timeline_data.is_none().then_some(place);
@@ -145,7 +144,7 @@ impl Behind {
             }
             let window = Window::new(part * part_us, (part + 1) * part_us - 1);
             let mut bars = session.bars(branch, window, slot_us);
-            // What reaches in from the left is drawn with the part before, if there is one.
+            // A bar that began earlier belongs to the previous part, if there is one.
             bars.retain(|bar| nth == 0 || bar.invoked_us >= window.from_us);
             let is_over = |bar: &Bar| bar.completed_us.is_some();
             let is_final = known_us > window.to_us && bars.iter().all(is_over);

@@ -1,4 +1,4 @@
-//! How the timeline is looked at: which messages are drawn, how large, and what is pointed at.
+//! The timeline's controls: the message filter, the zoom, and the description of the hovered item.
 
 use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
@@ -13,8 +13,7 @@ use crate::shared::ui::icons::{icon, icon_button, message_icon, paths};
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, Text, text, tr};
 
-/// A group of messages that can be shown and hidden: what a lab calls it, and the kind whose shape
-/// stands for it.
+/// A group of messages in the filter, with the lab's name for it and the kind that is its icon.
 pub(crate) type Named = (Group, &'static str, MessageKind);
 
 /// Draws the arrow that unfolds the timeline, or folds it.
@@ -100,12 +99,12 @@ fn switch(page: &Page<Action>, on: bool, action: Action, mark: Html, word: &'sta
     }
 }
 
-/// A button that makes the window `by` times as long.
+/// Draws a button that multiplies the window's length by `by`.
 fn zoom(page: &Page<Action>, word: Text, path: &'static str, by: f64) -> Html {
     icon_button(page, page.language.translate(word), path, Action::Zoom(by, None))
 }
 
-/// What is pointed at, else what is selected, in words.
+/// Describes the hovered item, or else the selected one.
 fn pointed_at(timeline: &Timeline, run: &Run, language: Language) -> String {
     let names = run.session.names();
     let arrow =

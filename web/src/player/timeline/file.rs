@@ -1,8 +1,8 @@
-//! The timeline as a file: a standalone SVG that looks the same wherever it is opened.
+//! Exports the timeline as a standalone SVG, which looks the same wherever it is opened.
 //!
-//! What the page's style sheet says of a path is written here as attributes of the path, in the
-//! light palette, because a file may be printed or put on a slide. A title says what it shows, for
-//! people and for screen readers. Nothing in it is active, and every text is escaped.
+//! The page's styles become attributes of the paths. They use the light palette, because the file
+//! may be printed or put on a slide. The file has a title for readers and screen readers. It has no
+//! active content, and every text is escaped.
 
 use std::fmt::Write as _;
 
@@ -14,14 +14,14 @@ use crate::player::timeline::ruler::ticks;
 use crate::shared::words::Language;
 use crate::shared::words::number::tenths;
 
-/// The room left of the lanes for their names, in pixels.
+/// The width of the lanes' names, in pixels.
 const NAMES: u32 = 40;
-/// The room above the ruler for the title, in pixels.
+/// The height of the title above the ruler, in pixels.
 const TITLE: u32 = 30;
-/// The room at the right and below, in pixels.
+/// The right and bottom margin, in pixels.
 const MARGIN: u32 = 14;
 
-/// The room that the label of a mark takes, in pixels.
+/// The width of a mark's label, in pixels.
 pub const LABEL: i64 = 72;
 
 const INK: &str = "#1d2330";
@@ -33,10 +33,10 @@ const FOLLOWER: &str = "#4a6fa5";
 const FAULT: &str = "#b3261e";
 const DOWN: &str = "#9aa0a6";
 
-/// A mark on the ruler: where, in pixels, what it says, and whether a person's fault.
+/// A mark on the ruler: its position in pixels, its label, and whether it is a fault.
 pub type Labelled = (i64, String, bool);
 
-/// Writes a picture as a file. `cursor`: where the run stands, in pixels.
+/// Writes a run's picture as SVG. `cursor` is the cursor's position, in pixels.
 #[must_use]
 pub fn svg(
     language: Language,
@@ -58,15 +58,14 @@ pub fn svg(
 /// The texts round the lanes of a picture.
 #[derive(Debug)]
 pub(crate) struct Margins {
-    /// The names of the lanes.
     pub names: Vec<String>,
-    /// The room for them.
+    /// The width of the names, in pixels.
     pub names_px: u32,
     /// The ticks of the axis, each with its label.
     pub ticks: Vec<(u64, String)>,
 }
 
-/// Writes a picture as a file, with any names and times.
+/// Writes a picture as SVG, with the given lane names and ticks.
 pub(crate) fn with_margins(
     picture: &Picture,
     Margins { names, names_px, ticks }: &Margins,
@@ -86,7 +85,7 @@ pub(crate) fn with_margins(
          <text x=\"{names_px}\" y=\"19\" font-size=\"14\" font-weight=\"600\">{title}</text>\n\
          <g transform=\"translate({names_px} {TITLE})\">\n"
     );
-    // Writing into a string does not fail.
+    // Writing to a `String` cannot fail.
     for &(time_us, ref time) in ticks {
         let (x, below) = (tenths(frame.x(time_us)), bottom + 12);
         let anchor = if frame.x(time_us) + 20.0 > f64::from(width) { "end" } else { "middle" };
@@ -131,7 +130,7 @@ pub(crate) fn with_margins(
     text
 }
 
-/// What the style sheet says of a path, as attributes; `None` for what only a screen shows.
+/// Returns the attributes that replace a class's styles, or `None` if the class is not exported.
 fn style(class: &str) -> Option<String> {
     let mut words = class.split(' ').filter(|word| !word.is_empty());
     let (what, which) = (words.next()?, words.next().unwrap_or_default());
@@ -178,7 +177,7 @@ fn style(class: &str) -> Option<String> {
     Some(format!(" fill=\"{fill}\" stroke=\"{stroke}\"{more}"))
 }
 
-/// A text as the content of an element. What XML cannot hold at all is left out.
+/// Escapes a text for XML, and removes the characters that XML forbids.
 fn escape(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.chars() {

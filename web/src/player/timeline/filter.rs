@@ -1,42 +1,40 @@
-//! Which messages are drawn.
+//! The filter for messages on the timeline.
 
 use lockstep_core::analysis::timeline_data::Arrow;
 
 use crate::shared::ui::kinds::Group;
 
-/// Which messages are drawn.
+/// The groups of messages that the timeline draws.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Filter {
-    /// Whether any are.
+    /// Whether messages are drawn at all.
     pub messages: bool,
-    /// One bit for each group that is not.
+    /// One bit for each hidden group.
     hidden: u8,
 }
 
 impl Default for Filter {
-    /// Heartbeats are folded away: they would hide everything else.
+    /// Hides heartbeats, which would cover everything else.
     fn default() -> Self {
         Self { messages: true, hidden: 0 }.toggled(Group::Beats)
     }
 }
 
 impl Filter {
-    /// Everything is drawn.
+    /// The filter that hides nothing.
     pub const ALL: Self = Self { messages: true, hidden: 0 };
 
-    /// Whether a group is drawn, if messages are.
+    /// Returns whether a group is enabled, regardless of `messages`.
     #[must_use]
     pub const fn has(self, group: Group) -> bool {
         self.hidden & 1 << group as u8 == 0
     }
 
-    /// With a group drawn that was not, or the other way round.
     #[must_use]
     pub const fn toggled(self, group: Group) -> Self {
         Self { hidden: self.hidden ^ 1 << group as u8, ..self }
     }
 
-    /// Whether a message is drawn.
     #[must_use]
     pub const fn shows(self, arrow: &Arrow) -> bool {
         self.messages && self.has(Group::of(arrow.kind, arrow.beat))

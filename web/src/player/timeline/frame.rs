@@ -1,4 +1,4 @@
-//! A frame: which part of time is shown, and how large.
+//! The mapping between a window of time and the timeline's pixels.
 
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Window;
@@ -7,44 +7,43 @@ use crate::shared::words::number::{microseconds, real};
 
 /// The height of the ruler above the lanes, in pixels.
 pub const RULER: u32 = 20;
-/// The height of the times below the lanes, in pixels.
+/// The height of the time axis below the lanes, in pixels.
 pub const AXIS: u32 = 16;
-/// The height of the strip below the times that shows where the window is, in pixels.
+/// The height of the overview strip below the axis, in pixels.
 pub const STRIP: u32 = 10;
-/// The most that a lane takes while the timeline has its usual height, in pixels.
+/// The greatest height of a lane at the timeline's default size, in pixels.
 const TALLEST_LANE: u32 = 26;
-/// The most that a lane takes where something stands below the lanes, in pixels.
+/// The greatest height of a lane if something is drawn below the lanes, in pixels.
 const LOWER_LANE: u32 = 19;
-/// The least that a lane takes, in pixels.
+/// The least height of a lane, in pixels.
 const LOWEST_LANE: u32 = 14;
-/// From so many lanes on, the lowest are only as high as their names.
+/// The number of lanes from which a lane may be as low as its name.
 const MANY_LANES: u32 = 8;
 const NAME: u32 = 12;
-/// The room for all lanes, in pixels, while the timeline has its usual height.
+/// The total height of the lanes at the timeline's default size, in pixels.
 const LANES: u32 = 150;
-/// The room for all lanes of a folded timeline, and the most that one of them takes, in pixels.
+/// The total height of a folded timeline's lanes, and the greatest height of one, in pixels.
 const FOLDED_LANES: u32 = 27;
 const FOLDED_LANE: u32 = 5;
 /// The shortest window, in microseconds.
 pub const SHORTEST_US: u64 = 500;
 
-/// A part of time on a surface of so many pixels.
+/// A window of time, and the size at which it is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// The first time that is shown, in microseconds.
+    /// The start of the window.
     pub from_us: u64,
-    /// The last, in microseconds: later than the first.
+    /// The end of the window, which is always after its start.
     pub to_us: u64,
-    /// How wide it is drawn, in pixels.
+    /// The width, in pixels.
     pub width: u32,
     /// The height of a lane, in pixels.
     pub pitch: u32,
-    /// How many lanes there are.
     pub lanes: u32,
 }
 
 impl Frame {
-    /// A frame for so many nodes that is `extra` pixels taller than it need be.
+    /// Creates a frame that is `extra` pixels taller than its default.
     #[must_use]
     pub fn new(window: Window, width: u32, lanes: u32, extra: u32) -> Self {
         let Window { from_us, to_us } = window;
@@ -52,14 +51,14 @@ impl Frame {
         Self { from_us, to_us: to_us.max(from_us + 1), width: width.max(1), pitch, lanes }
     }
 
-    /// The same with the lowest lanes, as where two stand one above the other.
+    /// Returns the frame with the lowest lanes, for example to stack two timelines.
     #[must_use]
     pub fn low(self, extra: u32) -> Self {
         let lowest = if self.lanes < MANY_LANES { LOWEST_LANE } else { NAME };
         Self { pitch: lowest + extra / self.lanes.max(1), ..self }
     }
 
-    /// The same with lanes that leave room for something below them.
+    /// Returns the frame with lower lanes, which leave room for something below them.
     #[must_use]
     pub fn lower(self, extra: u32) -> Self {
         let lower = LOWER_LANE + extra / self.lanes.max(1);
@@ -78,71 +77,68 @@ impl Frame {
         self.pitch <= FOLDED_LANE
     }
 
-    /// The time that it shows.
     #[must_use]
     pub const fn window(&self) -> Window {
         Window::new(self.from_us, self.to_us)
     }
 
-    /// How long it is, in microseconds.
     #[must_use]
     pub const fn span_us(&self) -> u64 {
         self.to_us - self.from_us
     }
 
-    /// Where a time is, in pixels from the left: less than nothing where it is earlier.
+    /// Returns a time's distance from the left edge, in pixels. It is negative before the window.
     #[must_use]
     pub fn x(&self, time_us: u64) -> f64 {
         let scale = f64::from(self.width) / real(self.span_us());
         (real(time_us) - real(self.from_us)) * scale
     }
 
-    /// Which time is at a place, in microseconds.
+    /// Returns the time at a horizontal position.
     #[must_use]
     pub fn time_us(&self, x: f64) -> u64 {
         let share = x / f64::from(self.width);
         microseconds(real(self.from_us) + share * real(self.span_us()))
     }
 
-    /// How much time a stretch of so many pixels is, in microseconds: one at least.
+    /// Converts a width to a duration of at least one microsecond.
     #[must_use]
     pub fn stretch_us(&self, pixels: u32) -> u64 {
         (self.span_us() * u64::from(pixels) / u64::from(self.width)).max(1)
     }
 
-    /// The middle of a node's lane, in pixels from the top.
+    /// Returns the middle of a node's lane, in pixels from the top.
     #[must_use]
     pub fn y(&self, node: NodeId) -> f64 {
         f64::from(self.middle(u32::from(node.0)))
     }
 
-    /// The middle of a lane, in pixels from the top.
+    /// Returns the middle of a lane, in pixels from the top.
     #[must_use]
     pub const fn middle(&self, lane: u32) -> u32 {
         RULER + self.pitch * lane + self.pitch / 2
     }
 
-    /// Where the lanes end, in pixels from the top.
+    /// Returns the lower edge of the last lane, in pixels from the top.
     #[must_use]
     pub const fn bottom(&self) -> u32 {
         RULER + self.pitch * self.lanes
     }
 
-    /// Whether a time is shown.
+    /// Returns whether a time is within the frame.
     #[must_use]
     pub const fn shows(&self, time_us: u64) -> bool {
         self.touches(Window::new(time_us, time_us))
     }
 
-    /// Whether any of a stretch of time is shown.
+    /// Returns whether a window overlaps the frame.
     #[must_use]
     pub const fn touches(&self, window: Window) -> bool {
         window.from_us <= self.to_us && window.to_us >= self.from_us
     }
 }
 
-/// The window that is `by` times as long, in which the time `at_us` keeps its place. `None`: it
-/// would show everything.
+/// Scales a window by `by` around `at_us`. Returns `None` if it would cover the whole run.
 #[must_use]
 pub fn zoomed(window: Window, by: f64, at_us: u64, horizon_us: u64) -> Option<Window> {
     let before = real(window.length_us());
@@ -155,7 +151,7 @@ pub fn zoomed(window: Window, by: f64, at_us: u64, horizon_us: u64) -> Option<Wi
     Some(within(from_us, span_us, horizon_us))
 }
 
-/// A window of a length, moved so that it lies within the run.
+/// Returns a window of this length, shifted to lie within the run.
 #[must_use]
 pub fn within(from_us: u64, span_us: u64, horizon_us: u64) -> Window {
     let from_us = from_us.min(horizon_us.saturating_sub(span_us));

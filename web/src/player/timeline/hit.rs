@@ -1,4 +1,4 @@
-//! What is under the pointer.
+//! Hit testing: finding the message or event under the pointer.
 
 use lockstep_core::analysis::timeline_data::TimelineData;
 use lockstep_core::lab::Session;
@@ -9,19 +9,19 @@ use crate::player::timeline::filter::Filter;
 use crate::player::timeline::frame::Frame;
 use crate::player::timeline::picture::{dots, drawn, ends, known_until_us};
 
-/// Something that can be pointed at.
+/// An item under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hit {
-    /// A message: its line.
+    /// The line of a message.
     Message(MessageId),
-    /// An event: the end of a line or a dot; the message that it concerns.
+    /// An event at a dot or at the end of a line, with its message if it has one.
     Event(EventId, Option<MessageId>),
 }
 
-/// The end of a line is preferred to another line that is this much nearer, in pixels.
+/// The bonus, in pixels, that favours the end of a line over a nearer line.
 const ADVANTAGE: f64 = 3.0;
 
-/// What is at a place of a frame, or within `reach` pixels of it: the nearest.
+/// Returns the nearest item within `reach` pixels of `at`.
 #[must_use]
 pub fn hit(
     session: &Session,

@@ -1,8 +1,7 @@
-//! Lanes: what each node went through, how much happened on it, and what clients asked for.
+//! The lanes: each node's states, its activity, and the operations of clients.
 //!
-//! A run may have changed its states a million times. A lane is therefore not walked band by band:
-//! what is too short to be seen is leapt over by binary search, so that painting costs no more than
-//! there are pixels.
+//! A run may have a million state changes. Binary search skips the bands that are too short to see,
+//! so the cost of painting depends on the number of pixels.
 
 use lockstep_core::analysis::timeline_data::Bar;
 use lockstep_core::check::LaneState;
@@ -19,25 +18,22 @@ use crate::player::timeline::strokes;
 use crate::player::timeline::strokes::Stroke;
 use crate::shared::ui::icons::state_class;
 
-/// The width of a column that stands for many events, in pixels.
+/// The width of an activity column, in pixels.
 const COLUMN: u32 = 4;
-/// Where a client's operations are too many, one is drawn for so many pixels.
+/// The pixels per drawn operation, when a client has too many to draw them all.
 pub const SLOT: u32 = 3;
-/// The room that a letter of a label takes, in pixels.
+/// The width of a letter of a label, in pixels.
 const LETTER: f64 = 6.7;
 
-/// A stretch of a lane in one colour: where it begins and ends, in pixels, and the state.
+/// A part of a lane in one state. Its ends are in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
-    /// Where it begins.
     pub from: f64,
-    /// Where it ends.
     pub to: f64,
-    /// The state that it stands for.
     pub state: LaneState,
 }
 
-/// A lane's visible stretches up to `edge_us`, without a gap.
+/// Returns a lane's visible stretches up to `edge_us`, without gaps.
 #[must_use]
 pub fn stretches(bands: &[Band], frame: &Frame, edge_us: u64) -> Vec<Stretch> {
     let end_us = edge_us.min(frame.to_us);
@@ -50,7 +46,7 @@ pub fn stretches(bands: &[Band], frame: &Frame, edge_us: u64) -> Vec<Stretch> {
         let seen_us = from_us + shortest_us;
         let later = &bands[place + 1..];
         let next = place + 1 + later.partition_point(|band| band.from_us < seen_us);
-        // What changes before it can be seen is left to its neighbour.
+        // A band that is too short to see merges into its neighbour.
         let (to_us, following) = if next == place + 1 {
             (bands.get(next).map_or(end_us, |band| band.from_us), next)
         } else {
@@ -66,7 +62,7 @@ pub fn stretches(bands: &[Band], frame: &Frame, edge_us: u64) -> Vec<Stretch> {
     stretches
 }
 
-/// How thick a state is painted: states differ in height and line too, not only in colour.
+/// Returns the thickness of a state's band, so that states differ by more than colour.
 pub(crate) fn thickness(state: LaneState, pitch: u32) -> Option<u32> {
     match state {
         LaneState::Leader => Some((pitch * 5 / 10).clamp(5, 14)),
@@ -98,7 +94,7 @@ pub(crate) fn thickness(state: LaneState, pitch: u32) -> Option<u32> {
     }
 }
 
-/// Paints the lanes: one path for each state, and one for what has not been run yet.
+/// Paints the lanes: one path for each state, and one for the time that has not been run yet.
 #[must_use]
 pub fn paint(lanes: &[Lane<'_>], frame: &Frame, edge_us: u64) -> Vec<Stroke> {
     let mut paths = LaneState::ALL.map(|_| String::new());
@@ -106,7 +102,7 @@ pub fn paint(lanes: &[Lane<'_>], frame: &Frame, edge_us: u64) -> Vec<Stroke> {
     for (lane, nth) in lanes.iter().zip(0..) {
         let y = f64::from(frame.middle(nth));
         for stretch in stretches(lane.bands, frame, edge_us) {
-            // A hair of space, so that two terms of the same state are two stretches.
+            // Leave a small gap, so that two terms in the same state stay distinct.
             let to = (stretch.to - 0.7).max(stretch.from + 0.5);
             strokes::level(&mut paths[stretch.state as usize], stretch.from, to, y);
         }
@@ -123,32 +119,32 @@ pub fn paint(lanes: &[Lane<'_>], frame: &Frame, edge_us: u64) -> Vec<Stroke> {
     painted.chain([ahead]).filter(|stroke| !stroke.path.is_empty()).collect()
 }
 
-/// How much happened on each lane, where it is too much to be drawn one by one: columns, as tall as
-/// the most that happened anywhere in the frame allows.
+/// Draws activity columns for a window that is too dense for single messages. They are scaled to
+/// the busiest column in the frame.
 #[must_use]
 pub fn columns(density: &Density, frame: &Frame) -> Option<Stroke> {
     let columns = Columns::of(density, frame, frame.window());
     columns.draw(frame, columns.most(), "density")
 }
 
-/// How much happened on each lane in each stretch of a window.
+/// The activity on each lane of a window, counted per column.
 #[derive(Clone, Debug, Default)]
 pub struct Columns {
-    /// How long a stretch is, in microseconds.
+    /// The duration of a column.
     wide_us: u64,
-    /// Where, from when on, in microseconds, and how much.
+    /// The node, start time in microseconds and count of each column.
     counts: Vec<(NodeId, u64, u32)>,
 }
 
 impl Columns {
-    /// When the column begins that holds a time, in microseconds.
+    /// Returns the start of the column that contains a time.
     #[must_use]
     pub fn start_us(density: &Density, frame: &Frame, time_us: u64) -> u64 {
         let wide_us = density.stretch_us(frame.stretch_us(COLUMN));
         time_us / wide_us * wide_us
     }
 
-    /// Counts what happened in a window, for columns as wide as a frame needs them.
+    /// Counts a window's activity, in columns of the width that the frame needs.
     #[must_use]
     pub fn of(density: &Density, frame: &Frame, window: Window) -> Self {
         let stretch_us = frame.stretch_us(COLUMN);
@@ -160,13 +156,13 @@ impl Columns {
         Self { wide_us: density.stretch_us(stretch_us), counts: counts.collect() }
     }
 
-    /// The most that happened in any stretch.
+    /// Returns the largest count.
     #[must_use]
     pub fn most(&self) -> u32 {
         self.counts.iter().map(|(_, _, count)| *count).max().unwrap_or(0)
     }
 
-    /// Draws the columns, if there are any; the tallest that could be stands for `most`.
+    /// Draws the columns, if there are any. A count of `most` gets the full height.
     #[must_use]
     pub fn draw(&self, frame: &Frame, most: u32, class: &str) -> Option<Stroke> {
         if self.counts.is_empty() {
@@ -186,7 +182,7 @@ impl Columns {
     }
 }
 
-/// What became of an operation: its name in the style sheet, and a letter that says the same.
+/// Returns the CSS class and the symbol of an operation's outcome.
 const fn ending(bar: &Bar) -> (&'static str, char) {
     match bar.outcome {
         OutcomeView::Ok if bar.in_vain => ("failed", '✕'),
@@ -196,8 +192,8 @@ const fn ending(bar: &Bar) -> (&'static str, char) {
     }
 }
 
-/// The operations of clients: a bar for each, from its invocation to its answer. One that has none
-/// yet is open to the right.
+/// Draws a bar for each client operation, from its invocation to its answer. A pending one is open
+/// to the right.
 #[must_use]
 pub fn bars(bars: &[Bar], frame: &Frame, now_us: u64) -> (Vec<Stroke>, Vec<Label>) {
     let mut paths: Vec<Stroke> = Vec::new();

@@ -7,17 +7,17 @@
 //! a [`Picture`]: a few dozen SVG paths, however much there is to show. An export writes the
 //! picture to a file; the page draws the same paths and reuses the unchanged ones ([`Kept`]).
 //!
-//! - [`frame`]: which part of time is shown, and where times and nodes are in it.
-//! - [`mod@picture`]: what is drawn, made of [`strokes`] and [`lanes`].
-//! - [`tiles`]: messages that were drawn once and are moved, not drawn again.
-//! - [`behind`]: lanes, columns and bars, kept in the same way.
-//! - [`ruler`]: how long the line is, its ticks, and the marks on it.
+//! - [`frame`]: the mapping of times and nodes to pixels.
+//! - [`mod@picture`]: the paths of a window, built with [`strokes`] and [`lanes`].
+//! - [`tiles`]: the cache of drawn messages.
+//! - [`behind`]: the cache of lanes, columns and bars.
+//! - [`ruler`]: the timeline's length, ticks and marks.
 //! - [`moments`]: a lab's key moments, marked on the lanes.
-//! - [`hit`]: what is under the pointer.
-//! - [`filter`]: which messages are drawn.
-//! - [`reading`]: brings the messages of a window, as it is looked at.
+//! - [`hit`]: hit testing.
+//! - [`filter`]: the filter for messages.
+//! - [`reading`]: loading a window's messages in slices.
 //! - `legend`: the names of the colours on a story's folded timeline.
-//! - [`mod@file`]: a picture as a file.
+//! - [`mod@file`]: the export to SVG.
 
 pub mod behind;
 pub(crate) mod controls;
@@ -59,138 +59,129 @@ use crate::player::timeline::tiles::Tiles;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::kinds::Group;
 
-/// How wide the lanes are taken to be before they have been measured, in pixels.
+/// The assumed width of the lanes until they are measured, in pixels.
 const UNMEASURED: u32 = 1_000;
-/// How wide they are drawn for paper, in pixels: as wide as `web/style/paper.css` makes them.
+/// The width of the lanes in print, in pixels, as in `web/style/paper.css`.
 const PRINTED: u32 = 666;
 
-/// How the run is looked at in time.
+/// The state of the timeline.
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
     /// Whether the user has unfolded the lanes: see [`Timeline::is_folded`].
     pub is_unfolded: bool,
     /// The number of results that other features had for the unfolded lanes after the last action.
     pub results: u8,
-    /// Which part of time is shown, in microseconds; `None` for the whole run.
+    /// The visible window. `None` shows the whole run.
     pub window: Option<Window>,
-    /// Which messages are drawn.
     pub filter: Filter,
-    /// How much taller than need be the lanes are, in pixels.
+    /// The height that the user has added to the lanes, in pixels.
     pub extra: u32,
-    /// While their handle is held: where it would be if they had their usual height, in pixels from
+    /// While the resize handle is held, its position at the lanes' default height, in pixels from
     /// the top of the window.
     pub grip: Option<i32>,
-    /// What is pointed at here.
+    /// The item under the pointer.
     pub pointed: Option<Hit>,
-    /// What a press is.
+    /// The gesture in progress.
     pub press: Option<Press>,
-    /// The messages of the window.
     pub reading: Reading,
-    /// What has been drawn of the window.
     pub kept: Kept,
-    /// The selected event.
     pub selected: Option<Event>,
-    /// The selected message, where it is not on its way any more: what became of it, and what it
-    /// said, with the names of figure 2.
+    /// The selected message if it is no longer in flight, with its fields as the Raft paper's
+    /// figure 2 names them.
     pub gone: Option<(Arrow, Vec<(&'static str, String)>)>,
-    /// Where the cursor was when the window was last moved, in microseconds.
+    /// The cursor's time at the last update, which tells whether it has moved since.
     pub cursor_us: u64,
 }
 
-/// What is drawn once and kept from frame to frame.
+/// The paths that are cached between frames.
 #[derive(Clone, Debug, Default)]
 pub struct Kept {
     /// The messages of the window that have ended.
     pub tiles: Tiles,
-    /// What lies behind them where they are too many.
+    /// The background of a window with too many messages to draw.
     pub behind: Behind,
 }
 
 impl Kept {
-    /// Draws what would look otherwise than before.
+    /// Redraws the parts that have changed.
     pub fn update(&mut self, input: &Input<'_>) {
         self.tiles.update(input);
         self.behind.update(input);
     }
 }
 
-/// What a press on the lanes will turn out to be.
+/// A gesture on the lanes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Press {
-    /// The cursor follows.
+    /// Drags the cursor.
     Scrub(Touch),
-    /// The window follows: where the press was last.
+    /// Drags the window. Holds the pointer's last `x`.
     Pan(f64),
-    /// Something was pressed: it is selected, unless the pointer moves away from there.
+    /// Selects an item on release, unless the pointer moves away first.
     Pick(Hit, Touch),
-    /// Two fingers: where they were last.
+    /// Zooms with two fingers. Holds their last positions.
     Pinch([Touch; 2]),
-    /// The strip that shows where the window is.
+    /// Drags the window along the overview strip.
     Strip,
 }
 
-/// A finger or the pointer, on the lanes.
+/// A finger or the mouse on the lanes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Touch {
-    /// Which one: fingers differ.
+    /// The pointer's id, which tells fingers apart.
     pub id: i32,
-    /// Where, in pixels from the left of the lanes.
+    /// Pixels from the left of the lanes.
     pub x: f64,
-    /// Where, in pixels from the top of the ruler.
+    /// Pixels from the top of the ruler.
     pub y: f64,
-    /// How near something must be to be meant, in pixels.
+    /// The radius of hit testing, in pixels.
     pub reach: f64,
 }
 
-/// Something that happens to the timeline.
+/// An input to the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Action {
-    /// The lanes are so many pixels wide.
+    /// Reports the width of the lanes, in pixels.
     Measured(u32),
-    /// A button or a finger goes down; with `pans`, to move the window and not the cursor.
+    /// A pointer goes down. If the flag is set, it drags the window instead of the cursor.
     Press(Touch, bool),
-    /// The pointer or a finger moves.
     Move(Touch),
-    /// A button or a finger goes up.
     Release(Touch),
-    /// The pointer has left.
     Leave,
-    /// The window becomes so many times as long; the place that stays, in pixels, if not the
-    /// cursor's.
+    /// Scales the window's length around a position in pixels, or else around the cursor.
     Zoom(f64, Option<f64>),
-    /// The window moves by a share of its length.
+    /// Moves the window by a share of its length.
     Pan(f64),
-    /// The whole run is shown.
+    /// Shows the whole run.
     Whole,
-    /// The lanes are unfolded, or folded into the bottom bar.
+    /// Unfolds the lanes, or folds them into the bottom bar.
     Unfold(bool),
-    /// The lanes become taller by so many pixels, or lower where negative.
+    /// Changes the lanes' height by this many pixels.
     Taller(i32),
-    /// Their handle is taken hold of, so many pixels from the top of the window; or let go of.
+    /// Grabs the resize handle, in pixels from the top of the window. `None` releases it.
     Grip(Option<i32>),
-    /// A pointer over the handle has come to so many pixels from the top of the window.
+    /// Moves the pointer on the resize handle, in pixels from the top of the window.
     Pull(i32),
-    /// Messages are drawn, or no longer.
+    /// Shows or hides all messages.
     Messages,
-    /// A group of messages is drawn, or no longer.
+    /// Shows or hides a group of messages.
     Group(Group),
-    /// The next event of the lane is selected, or the one before where negative.
+    /// Selects the lane's next event, or the previous one if negative.
     Walk(i8),
-    /// The cursor goes to the moment of what is selected.
+    /// Moves the cursor to the selection.
     GoTo,
 }
 
-/// What the timeline wants of the rest of the page.
+/// Work that the timeline needs from the rest of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// The cursor is to go to a time, in microseconds.
+    /// Move the cursor to this time, in microseconds.
     Seek(u64),
-    /// Something is to be selected.
     Select(Selection),
 }
 
 impl Timeline {
-    /// The timeline of another run: looked at in the same way.
+    /// Returns the timeline for a new run. Only the user's display options are kept.
     #[must_use]
     pub fn cleared(&self) -> Self {
         let Self { is_unfolded, filter, extra, .. } = *self;
@@ -204,20 +195,19 @@ impl Timeline {
         !self.is_unfolded && !run.window.prints && run.window.embed.is_none() && !run.is_told()
     }
 
-    /// The part of time that is shown, in microseconds.
+    /// Returns the visible window.
     #[must_use]
     pub fn window_us(&self, run: &Run) -> Window {
         self.window.unwrap_or(Window::new(0, horizon_us(run)))
     }
 
-    /// Whether there is a closer look (`by` is less than 1) or a wider one.
+    /// Returns whether the window can shrink (`by` below 1) or grow any further.
     #[must_use]
     pub fn can_zoom(&self, run: &Run, by: f64) -> bool {
         if by < 1.0 { self.window_us(run).length_us() > SHORTEST_US } else { self.window.is_some() }
     }
 
-    /// The part of time that is shown, and how large. `is_compared`: another branch's lanes stand
-    /// below these.
+    /// Returns the frame to draw. `is_compared` is true if another branch's lanes are shown below.
     #[must_use]
     pub fn frame(&self, run: &Run, is_compared: bool) -> Frame {
         let lanes = u32::from(run.session.names().count());
@@ -230,19 +220,19 @@ impl Timeline {
         if self.is_folded(run) {
             return frame.folded();
         }
-        // The frame of another page may be low, too. On paper there is room.
+        // An embedded page may be low too. Paper always has room.
         let is_low =
             is_compared || run.window.embed.is_some() || run.window.low && !run.window.prints;
         match is_low {
             true => frame.low(self.extra),
-            // The tree of branches takes room that the stage should keep.
+            // Lower lanes make room for the tree of branches, so that the stage keeps its size.
             false if run.scene.branches.len() > 1 => frame.lower(self.extra),
             false => frame,
         }
     }
 
-    /// What the picture of the lanes is made of. `cone`: what the selected event can have had to do
-    /// with, where that is to stand out.
+    /// Collects the inputs of the picture. `cone` highlights the selected event's causes and
+    /// effects.
     #[must_use]
     pub fn input<'a>(&'a self, run: &'a Run, frame: Frame, cone: Option<&'a Cone>) -> Input<'a> {
         Input {

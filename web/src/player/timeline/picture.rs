@@ -1,9 +1,8 @@
-//! The picture: everything that is drawn of a window, as plain values.
+//! The picture of a window, as plain values.
 //!
-//! However many messages there are, a picture is some tens of paths: one for all lines of a kind,
-//! one for all their ends. A path's class says what it is; the style sheet says how that looks.
-//! Where the selected event's causes and effects are to stand out, each event has an [`Emphasis`]:
-//! what differs in it lies on paths of its own.
+//! A picture is a few dozen paths, however many messages it has: one for all lines of a kind, and
+//! one for all their ends. The style sheet styles each path by its class. To highlight the selected
+//! event's causes and effects, each [`Emphasis`] gets its own paths.
 
 use lockstep_core::analysis::causality::{Cone, Relation};
 use lockstep_core::analysis::timeline_data::{Arrow, Dot, DotKind, End, TimelineData};
@@ -22,12 +21,11 @@ use crate::shared::run::Selection;
 use crate::shared::ui::kinds::{Group, KINDS, look};
 use crate::shared::words::number::fraction;
 
-/// With more than one message in so many pixels they are crowded.
+/// The width per message, in pixels, below which messages are crowded.
 const CROWDED: f64 = 4.0;
 
 impl From<Option<Relation>> for Emphasis {
-    /// How an event stands out by its relation to the selected one; where that is not known, not at
-    /// all.
+    /// Converts an event's relation to the selected one. An unknown relation gives no emphasis.
     fn from(relation: Option<Relation>) -> Self {
         match relation {
             None => Self::Plain,
@@ -39,19 +37,17 @@ impl From<Option<Relation>> for Emphasis {
     }
 }
 
-/// How much an event stands out.
+/// The highlighting of an event, by its causal relation to the selected one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Emphasis {
-    /// As usual.
     #[default]
     Plain,
-    /// It led to what is selected.
+    /// It may have caused the selected event.
     Past,
-    /// What is selected led to it.
+    /// The selected event may have caused it.
     Future,
-    /// Neither.
+    /// Neither can have affected the other.
     Concurrent,
-    /// It is what is selected.
     Selected,
 }
 
@@ -59,7 +55,7 @@ impl Emphasis {
     const ALL: [Self; 5] =
         [Self::Plain, Self::Past, Self::Future, Self::Concurrent, Self::Selected];
 
-    /// Its name in the style sheet; nothing for what looks as usual.
+    /// Returns the suffix of the CSS class, which is empty for a plain event.
     #[must_use]
     pub const fn class(self) -> &'static str {
         match self {
@@ -71,8 +67,7 @@ impl Emphasis {
         }
     }
 
-    /// That of a message, from its sending and its arrival: it belongs to what led to an event, or
-    /// followed from it, where both do.
+    /// Returns a message's emphasis. It is in the past or the future only if both of its ends are.
     pub(crate) const fn of_both(sent: Self, ended: Self) -> Self {
         match (sent, ended) {
             (Self::Selected, other) | (other, Self::Selected) => other,
@@ -84,37 +79,32 @@ impl Emphasis {
     }
 }
 
-/// What a picture is made of.
+/// The inputs of a picture.
 #[derive(Clone, Copy, Debug)]
 pub struct Input<'a> {
-    /// The run.
     pub session: &'a Session,
-    /// Which of the things is painted that a node's lane can show.
+    /// The aspect of the nodes that the lanes show, such as one cache line.
     pub line: u8,
-    /// The branch that is drawn: it need not be the one that the cursor is on.
+    /// The branch to draw, which need not be the cursor's.
     pub branch: usize,
-    /// Which part of time, and how large.
     pub frame: Frame,
-    /// The messages of that branch and time, where they were read; see
-    /// [`crate::player::timeline::reading`].
+    /// The window's messages, if they have been read: see [`crate::player::timeline::reading`].
     pub timeline_data: Option<&'a TimelineData>,
-    /// Which messages are drawn.
     pub filter: Filter,
-    /// What is selected, and when and where it happened, where it is an event.
     pub selection: Option<Selection>,
-    /// When and where the selected event happened.
+    /// The time and node of the selected event.
     pub selected_at: Option<(u64, NodeId)>,
-    /// The message that is pointed at.
+    /// The message under the pointer.
     pub lit: Option<MessageId>,
-    /// What the selected event can have had to do with, where that stands out.
+    /// The selected event's causes and effects, if they are highlighted.
     pub cone: Option<&'a Cone>,
-    /// The transaction of which the messages stand out, where no events do.
+    /// The transaction whose messages are highlighted, unless there is a `cone`.
     pub followed: Option<Transaction>,
 }
 
 #[cfg(test)]
 impl<'a> Input<'a> {
-    /// The first branch in a frame, with all messages, and nothing that stands out.
+    /// Returns the input for the first branch, with all messages and no highlights.
     pub fn plain(
         session: &'a Session,
         frame: Frame,
@@ -137,13 +127,13 @@ impl<'a> Input<'a> {
 }
 
 impl Input<'_> {
-    /// How an event stands out; where a transaction is followed, only its messages do.
+    /// Returns an event's emphasis. Following a transaction dims all events.
     fn shade(&self, event: EventId) -> Emphasis {
         let other = if self.followed.is_some() { Emphasis::Concurrent } else { Emphasis::Plain };
         self.cone.map_or(other, |cone| cone.relation(event).into())
     }
 
-    /// How a message stands out.
+    /// Returns a message's emphasis.
     fn shade_of(&self, arrow: &Arrow) -> Emphasis {
         match self.followed {
             Some(followed) if self.cone.is_none() && arrow.is_of(followed) => Emphasis::Past,
@@ -155,26 +145,23 @@ impl Input<'_> {
 /// A short text in a picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// Where it begins, in pixels from the left.
+    /// The left end, in pixels.
     pub x: f64,
-    /// Its base line, in pixels from the top.
+    /// The baseline, in pixels from the top.
     pub y: f64,
-    /// What it says.
     pub text: String,
-    /// What it is, for the style sheet.
+    /// The CSS class.
     pub class: &'static str,
 }
 
-/// What is drawn of a window.
+/// The paths and labels of a window.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// Which part of time, and how large.
     pub frame: Frame,
-    /// What is drawn, from the back to the front. No two have the same class.
+    /// The paths from back to front, each with a different class.
     pub strokes: Vec<Stroke>,
-    /// What is written.
     pub labels: Vec<Label>,
-    /// Whether there was too much to draw single messages, or they are still being read.
+    /// Whether single messages are left out, because they are too many or still being read.
     pub dense: bool,
 }
 
@@ -200,7 +187,7 @@ pub fn is_crowded(messages: usize, width: f64) -> bool {
     f64::from(u32::try_from(messages).unwrap_or(u32::MAX)) * CROWDED > width
 }
 
-/// What lies behind the messages: lanes, columns, and the operations of clients.
+/// Draws the background: lanes, activity columns and client operations.
 #[must_use]
 pub fn backdrop(input: &Input<'_>) -> (Vec<Stroke>, Vec<Label>) {
     let Input { session, branch, frame, timeline_data, .. } = *input;
@@ -220,7 +207,7 @@ pub fn backdrop(input: &Input<'_>) -> (Vec<Stroke>, Vec<Label>) {
     (strokes, labels)
 }
 
-/// The lanes themselves: what each node went through.
+/// Draws each node's states on its lane.
 #[must_use]
 pub fn states(input: &Input<'_>) -> Vec<Stroke> {
     let Input { session, branch, frame, .. } = *input;
@@ -238,7 +225,7 @@ pub fn states(input: &Input<'_>) -> Vec<Stroke> {
     strokes
 }
 
-/// What lies over the messages: what is selected, and what is pointed at.
+/// Draws the selected and the hovered item above the messages.
 #[must_use]
 pub fn foreground(input: &Input<'_>) -> Vec<Stroke> {
     let mut strokes =
@@ -252,8 +239,8 @@ pub fn foreground(input: &Input<'_>) -> Vec<Stroke> {
     strokes
 }
 
-/// Where a message begins and ends, as far as it has come, in pixels. `edge_us`: until when the
-/// branch has been seen.
+/// Returns the two ends of a message's line so far, in pixels. `edge_us` is the latest time seen on
+/// the branch.
 #[must_use]
 pub fn ends(arrow: &Arrow, frame: &Frame, edge_us: u64) -> [(f64, f64); 2] {
     let (from_y, to_y) = (frame.y(arrow.id.from), frame.y(arrow.id.to));
@@ -300,7 +287,7 @@ pub fn drawn<'a>(
     frame: &'a Frame,
     filter: Filter,
 ) -> impl Iterator<Item = &'a Arrow> {
-    // Arrows lie in the order of their ends: those that ended before the frame are leapt over.
+    // Arrows are sorted by their ends, so skip those that ended before the frame.
     let first = timeline_data.arrows().partition_point(|arrow| arrow.end_us < frame.from_us);
     let all = timeline_data.arrows()[first..].iter().chain(timeline_data.flying());
     all.filter(move |arrow| filter.shows(arrow) && arrow.sent_us <= frame.to_us)
@@ -317,7 +304,7 @@ pub fn dots<'a>(
     within.filter(move |dot| dot.kind != DotKind::Beat || filter.has(Group::Beats))
 }
 
-/// Draws messages and dots: a path for all lines of a kind, one for all their ends, and so on.
+/// Draws messages and dots, with one path for each kind of line, end and dot.
 #[must_use]
 pub fn messages<'a>(
     input: &Input<'_>,
@@ -333,8 +320,8 @@ pub fn messages<'a>(
     drawing.finish(crowded)
 }
 
-/// The paths of all messages and dots, while they are drawn: a row for each kind, and one more for
-/// crosses and dots of each sort.
+/// The paths under construction: a row for each kind of line, end and dot, with a column for each
+/// emphasis.
 struct Drawing {
     lines: Vec<[String; 5]>,
     tips: Vec<[String; 5]>,
@@ -383,7 +370,7 @@ impl Drawing {
             DotKind::Choice => strokes::mark(&mut self.choices[shade], at, strokes::CHOICE),
             DotKind::Disconnected => strokes::mark(&mut self.parted[shade], at, strokes::PARTED),
             DotKind::Connected => strokes::mark(&mut self.joined[shade], at, strokes::JOINED),
-            // The bar that begins there says it.
+            // The operation's bar already shows it.
             DotKind::Operation => {}
         }
     }
@@ -419,8 +406,7 @@ impl Drawing {
     }
 }
 
-/// The message that is selected and the one that is pointed at, over all others: a copy of each has
-/// the same beginning, and is shown too.
+/// Draws the selected and the hovered message above all others, together with their duplicates.
 fn pointed_at(input: &Input<'_>, timeline_data: &TimelineData) -> Vec<Stroke> {
     let until_us = known_until_us(input.session, timeline_data);
     let selected = match input.selection {

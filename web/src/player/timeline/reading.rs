@@ -1,4 +1,4 @@
-//! Reading: brings the messages of a window, when it is looked at.
+//! Loads the messages of the visible window.
 //!
 //! The run's index tells roughly which steps a window contains. If they are few enough to draw,
 //! timeline data is read for them plus a margin on both sides. It is read in slices, so that no
@@ -11,7 +11,7 @@ use lockstep_core::sim::time::Window;
 
 /// A window with more steps than this is not drawn message by message.
 pub const MAX_DRAWN: u64 = 6_000;
-/// How many steps before and after the window are read, at most.
+/// The most steps that are read on each side of the window.
 const MARGIN: u64 = 1_000;
 
 /// The messages of a window, as far as they have been read.
@@ -22,14 +22,13 @@ pub struct Reading {
 }
 
 impl Reading {
-    /// What can be drawn.
+    /// Returns the data that is ready to be drawn.
     #[must_use]
     pub const fn timeline_data(&self) -> Option<&TimelineData> {
         self.shown.as_ref()
     }
 
-    /// Brings what a window of a branch holds, by at most `most` steps of work. `true`: there is
-    /// more to be brought.
+    /// Reads at most `most` steps of a branch's window. Returns whether work remains.
     pub fn work(&mut self, session: &Session, branch: usize, window: Window, most: u64) -> bool {
         let is_old = |timeline_data: &mut TimelineData| {
             (timeline_data.branch(), timeline_data.revision()) != (branch, session.revision())
@@ -50,13 +49,13 @@ impl Reading {
         {
             self.coming = None;
             let done = timeline_data.last() >= last || timeline_data.read(session, last, most);
-            // What was left far behind is let go of, now and then.
+            // Drop old steps in batches, once they are far behind the window.
             if timeline_data.first() + MAX_DRAWN < first {
                 timeline_data.forget_before(first.saturating_sub(MARGIN));
             }
             return !done;
         }
-        // What is shown meanwhile must have something to do with the window.
+        // Keep showing the old data only if it overlaps the window.
         self.shown
             .take_if(|timeline_data| timeline_data.first() > last || timeline_data.last() < first);
         let is_off = |timeline_data: &mut TimelineData| {

@@ -1,4 +1,4 @@
-//! The timeline's ruler: how long the line is, its ticks, and the marks on it.
+//! The timeline's ruler: its length, its ticks and its marks.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::session::CheckReport;
@@ -10,11 +10,11 @@ use crate::shared::run::Run;
 use crate::shared::words::columns;
 use crate::shared::words::number::whole;
 
-/// Ruler marks closer than this are one, in pixels.
+/// The distance below which marks are merged, in pixels.
 const MARK_DISTANCE: i64 = 2;
 
-/// The end of the timeline, in microseconds: what is worth watching, and where more has been seen,
-/// a little beyond.
+/// Returns the end of the timeline: the run's `until_us`, or a little past the latest time seen if
+/// that is later.
 #[must_use]
 pub fn horizon_us(run: &Run) -> u64 {
     end_us(run.until_us, run.scene.edge.time_us)
@@ -29,7 +29,7 @@ fn end_us(until_us: u64, edge_us: u64) -> u64 {
     (wanted.div_ceil(step) * step).min(LONGEST_RUN_US.max(edge_us))
 }
 
-/// The distance of ticks: a round number that gives at most ten.
+/// Returns a round interval that divides a span into at most ten parts.
 #[must_use]
 pub fn tick_us(span_us: u64) -> u64 {
     let mut decade = 100;
@@ -43,14 +43,14 @@ pub fn tick_us(span_us: u64) -> u64 {
     }
 }
 
-/// Times to write below the lanes, in microseconds.
+/// Returns the times of the ticks, in microseconds.
 #[must_use]
 pub fn ticks(frame: &Frame) -> Vec<u64> {
     let step = tick_us(frame.span_us());
     (frame.from_us.div_ceil(step)..=frame.to_us / step).map(|tick| tick * step).collect()
 }
 
-/// Every how many ticks a time is written, so that no two touch. `longest`: the last one.
+/// Returns the number of ticks per label, so that no two labels touch. `longest` is the last label.
 #[must_use]
 pub fn ticks_to_a_label(frame: &Frame, longest: &str) -> u64 {
     let apart = whole(frame.x(frame.from_us + tick_us(frame.span_us())));
@@ -62,43 +62,38 @@ pub fn ticks_to_a_label(frame: &Frame, longest: &str) -> u64 {
 /// A mark on the ruler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Where, in pixels.
+    /// The position, in pixels.
     pub at: i64,
-    /// When, in microseconds.
     pub time_us: u64,
-    /// What.
     pub kind: MarkKind,
 }
 
-/// What a mark stands for.
+/// The event that a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// An intervention.
     Choice(Choice),
-    /// Several interventions too close to be told apart.
+    /// Several interventions that are too close to tell apart.
     Choices {
-        /// How many.
         count: u32,
-        /// Whether any of them is more than an operation that somebody is asked for.
+        /// Whether any of them is a fault.
         fault: bool,
     },
-    /// A check failed.
     Failure,
 }
 
-/// How much room a label on the ruler takes, in pixels: some six and a half a letter.
+/// Estimates a label's width, at 6.5 pixels per letter.
 #[must_use]
 pub fn label_length(label: &str) -> i64 {
     i64::try_from(columns(label)).unwrap_or(0) * 13 / 2
 }
 
-/// Whether a choice is more than an operation that somebody is asked for.
+/// Returns whether a choice is anything but a client's request.
 const fn is_fault(choice: &Choice) -> bool {
     !matches!(choice, Choice::Operate { .. })
 }
 
 impl MarkKind {
-    /// Whether it is to look like a fault.
+    /// Returns whether the mark is drawn as a fault.
     #[must_use]
     pub const fn is_fault(&self) -> bool {
         match self {
@@ -109,8 +104,7 @@ impl MarkKind {
     }
 }
 
-/// The marks of a branch that are in the frame: its interventions and the first failure of each
-/// check.
+/// Returns a branch's marks within the frame: its interventions, and each check's first failure.
 #[must_use]
 pub fn marks(choices: &[Timed], checks: &[CheckReport], frame: &Frame) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();

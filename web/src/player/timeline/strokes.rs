@@ -1,18 +1,17 @@
 //! SVG path output: numbers with one decimal, and the small icons at the ends of lines.
 //!
-//! A path takes thousands of pieces. They are appended to one text, by whole-number arithmetic.
+//! A path has thousands of pieces, so they are appended to one string and formatted with integer
+//! arithmetic.
 
 use crate::shared::words::number::write_tenths;
 
 /// One path of a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stroke {
-    /// What it is, for the style sheet: names of classes, with spaces between. No two paths of a
-    /// list have the same.
+    /// The CSS classes, separated by spaces. They are unique within a list of strokes.
     pub class: String,
-    /// The path.
     pub path: String,
-    /// How thick its line is, in pixels, where the style sheet does not say.
+    /// The line's width in pixels, unless the style sheet sets it.
     pub thickness: Option<u32>,
 }
 
@@ -21,14 +20,14 @@ fn number(path: &mut String, length: f64) {
     write_tenths(path, length, true);
 }
 
-/// Goes to a place.
+/// Starts a new subpath.
 pub fn go(path: &mut String, x: f64, y: f64) {
     path.push('M');
     number(path, x);
     number(path, y);
 }
 
-/// A straight line from one place to another.
+/// Appends a straight line.
 pub fn line(path: &mut String, from: (f64, f64), to: (f64, f64)) {
     go(path, from.0, from.1);
     path.push('L');
@@ -36,14 +35,14 @@ pub fn line(path: &mut String, from: (f64, f64), to: (f64, f64)) {
     number(path, to.1);
 }
 
-/// A level line.
+/// Appends a horizontal line.
 pub fn level(path: &mut String, from_x: f64, to_x: f64, y: f64) {
     go(path, from_x, y);
     path.push('H');
     number(path, to_x);
 }
 
-/// A level line that goes on from where the path is, or begins anew.
+/// Appends a horizontal line. With `goes_on`, a vertical one joins it to the path's end.
 pub fn step(path: &mut String, [from_x, to_x]: [f64; 2], y: f64, goes_on: bool) {
     if goes_on {
         path.push('V');
@@ -55,7 +54,7 @@ pub fn step(path: &mut String, [from_x, to_x]: [f64; 2], y: f64, goes_on: bool) 
     number(path, to_x);
 }
 
-/// A box; one that is open to the right has no right side.
+/// Appends a box. An `open` one has no right side.
 pub fn frame(path: &mut String, [left, top, right, bottom]: [f64; 4], open: bool) {
     go(path, right, top);
     path.push('H');
@@ -75,18 +74,18 @@ pub fn mark(path: &mut String, (x, y): (f64, f64), shape: &str) {
     path.push_str(shape);
 }
 
-/// Where a message was lost.
+/// The icon of a lost message.
 pub const CROSS: &str = "m-3-3l6 6m0-6l-6 6";
-/// A timer that ran out, on its lane.
+/// The icon of an expired timer.
 pub const TIMER: &str = "m-3-3h6l-6 6h6z";
-/// An intervention, on its lane.
+/// The icon of an intervention.
 pub const CHOICE: &str = "m-3.5 0l3.5-3.5 3.5 3.5-3.5 3.5z";
-/// A connection that is found broken: a ring, struck out, above the lane, since a new one may open
-/// at the same moment.
+/// The icon of a broken connection: a struck-out ring. It is above the lane, because a new
+/// connection may open at the same moment.
 pub const PARTED: &str = "m-3-5a3 3 0 1 0 6 0a3 3 0 1 0-6 0zm-1.4 4.4l8.8-8.8";
-/// A connection that has opened anew: a ring with a full middle, below the lane.
+/// The icon of a reopened connection: a ring with a dot, below the lane.
 pub const JOINED: &str = "m-3 5a3 3 0 1 0 6 0a3 3 0 1 0-6 0zm2 0h2";
-/// A ring round whatever is selected.
+/// The ring round the selected event.
 pub const RING: &str = "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z";
 
 /// The icon at the end of a message when there is no room for a larger one.

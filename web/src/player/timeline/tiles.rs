@@ -1,9 +1,9 @@
-//! Tiles: messages that were drawn once and are moved, not drawn again.
+//! Tiles: cached paths of messages, which are moved instead of redrawn.
 //!
-//! While a run plays, the window follows the cursor, and a handful of messages arrive in each
-//! frame. Written anew each time, thousands of lines would cost the frame. Messages that have ended
-//! are therefore drawn in tiles of some hundreds, in the order of their ends, each from a time of
-//! its own; to follow is then to move the tiles. Only the last one changes, until it is full.
+//! During playback the window follows the cursor, and only a few messages end in each frame.
+//! Writing thousands of lines again would take the whole frame. So finished messages are grouped
+//! into tiles, in the order of their ends, each with its own time origin. Following the cursor only
+//! moves the tiles, and only the last one changes until it is full.
 
 use lockstep_core::sim::time::Window;
 use std::rc::Rc;
@@ -19,22 +19,18 @@ use crate::player::timeline::picture::{Input, is_crowded, messages};
 use crate::player::timeline::strokes::Stroke;
 use crate::shared::ui::kinds::Group;
 
-/// How many messages a tile holds.
+/// The number of messages in a full tile.
 const FULL: usize = 192;
 
-/// A path that is shared, not copied.
+/// A [`Stroke`] that is cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shared {
-    /// What it is, for the style sheet.
     pub class: Rc<str>,
-    /// The path.
     pub path: Rc<str>,
-    /// How thick its line is, in pixels, where the style sheet does not say.
     pub thickness: Option<u32>,
 }
 
 impl Shared {
-    /// Paths, to be shared from now on.
     #[must_use]
     pub fn all(strokes: Vec<Stroke>) -> Rc<[Self]> {
         let shared = |Stroke { class, path, thickness }| Self {
@@ -51,17 +47,16 @@ impl Shared {
 pub struct Tile {
     /// The tile's index within its timeline data.
     pub number: usize,
-    /// Where it is drawn from, in microseconds.
+    /// The time at the tile's origin.
     pub anchor_us: u64,
-    /// What is drawn.
     pub strokes: Rc<[Shared]>,
-    /// The times that it touches.
+    /// The time that its messages span.
     touches: Window,
-    /// How many messages are on it, and the last event.
+    /// The number of its messages, and its last event.
     holds: (usize, EventId),
 }
 
-/// What tiles depend on, besides the messages.
+/// The cache key of the tiles: everything but the messages that affects their paths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Look {
     branch: usize,
@@ -73,9 +68,8 @@ struct Look {
     width: u32,
     pitch: u32,
     crowded: bool,
-    /// The event whose causes and effects stand out, and how many there are.
+    /// The event whose causes and effects are highlighted, and their counts.
     cone: Option<(EventId, Counts)>,
-    /// The transaction that is followed.
     followed: Option<Transaction>,
 }
 
@@ -87,12 +81,12 @@ pub struct Tiles {
 }
 
 impl Tiles {
-    /// The tiles that are seen in a frame.
+    /// Lists the tiles that overlap a frame.
     pub fn seen(&self, frame: &Frame) -> impl Iterator<Item = &Tile> {
         self.tiles.iter().filter(|tile| frame.touches(tile.touches))
     }
 
-    /// Draws what has come, or everything anew where it would look otherwise.
+    /// Draws the new messages, or all of them if the cache key has changed.
     pub fn update(&mut self, input: &Input<'_>) {
         let Some(timeline_data) = input.timeline_data.filter(|_| input.filter.messages) else {
             *self = Self::default();
@@ -107,7 +101,7 @@ impl Tiles {
         self.tiles.retain(|tile| tile.number >= first);
         let full = |tile: &Tile| tile.holds.0 == FULL;
         if self.tiles.last().is_some_and(|tile| !full(tile)) {
-            // Drawn again where something has been added: a dot, at least.
+            // Redraw the last tile if it has gained a message or a dot.
             let last = timeline_data.arrows().last().map(|arrow| arrow.event);
             let dot = timeline_data.dots().last().map(|dot| dot.event);
             if self.tiles.last().is_some_and(|tile| Some(tile.holds.1) >= last.max(dot)) {
@@ -129,7 +123,7 @@ impl Tiles {
         let shown = timeline_data.arrows().iter().filter(|arrow| filter.shows(arrow)).count();
         let from_us = timeline_data.arrows().first().map_or(0, |arrow| arrow.end_us);
         let wide = frame.x(frame.from_us + timeline_data.end_us().saturating_sub(from_us));
-        // What is crowded stays so until there is clearly more room: nothing flickers.
+        // Stay crowded until there is clearly more room, so that the style does not flicker.
         let before = self.look.is_some_and(|look| look.crowded && look.span_us == frame.span_us());
         let crowded = is_crowded(if before { shown + shown / 2 } else { shown }, wide);
         Look {

@@ -1,4 +1,4 @@
-//! What an action does to the timeline: what is looked at, and what a finger on the lanes means.
+//! The timeline's update: zooming, panning, selecting and pointer gestures.
 
 use lockstep_core::analysis::causality::Cone;
 use lockstep_core::lab::What;
@@ -13,25 +13,25 @@ use crate::player::timeline::{Action, Frame, Press, Request, Timeline, Touch, fr
 use crate::shared::run::{Run, Selection};
 use crate::shared::words::number::{microseconds, real};
 
-/// How many steps an update reads at most for the lanes: some milliseconds of work.
+/// The most steps that one update reads, which is a few milliseconds of work.
 const READ_STEPS: u64 = 3_000;
-/// Within this many pixels a press that moves is still a press.
+/// The farthest that a pointer can move during a click, in pixels.
 const STILL: f64 = 4.0;
-/// So many pixels the cursor may stay behind a finger that is still moving.
+/// The distance by which the cursor may lag behind a moving pointer, in pixels.
 const NEAR: u32 = 12;
-/// The tallest that the lanes become, in pixels more than need be.
+/// The most height that the user can add to the lanes, in pixels.
 const TALLEST: u32 = 420;
-/// While playing, the cursor is kept before this share of the window.
+/// The share of the window that the cursor does not pass during playback.
 const FOLLOWED: f64 = 0.86;
 
-/// Something that happens to the timeline. `is_compared`: another branch's lanes stand below.
+/// Applies an action. `is_compared` is true if another branch's lanes are shown below.
 pub(crate) fn update(
     timeline: &mut Timeline,
     run: &mut Run,
     is_compared: bool,
     action: Action,
 ) -> Option<Request> {
-    // The keys for a closer look need the lanes.
+    // Zooming and walking need the unfolded lanes.
     if timeline.is_folded(run) && matches!(action, Action::Zoom(..) | Action::Walk(_)) {
         timeline.is_unfolded = true;
     }
@@ -66,8 +66,8 @@ pub(crate) fn update(
     None
 }
 
-/// After every action: brings what the window holds, and keeps the cursor in it while it moves.
-/// `true`: there is more to be brought.
+/// Keeps the cursor in view and reads the window's messages. Call it after every action. Returns
+/// whether reading is unfinished.
 pub(crate) fn look(
     timeline: &mut Timeline,
     run: &Run,
@@ -84,13 +84,13 @@ pub(crate) fn look(
     more
 }
 
-/// After every action: finds what is selected.
+/// Looks up the selected event or message. Call it after every action.
 pub(crate) fn find(timeline: &mut Timeline, run: &mut Run) {
     find_event(timeline, run);
     find_message(timeline, run);
 }
 
-/// Where the selected event is.
+/// Looks up the selected event by replaying its step.
 fn find_event(timeline: &mut Timeline, run: &mut Run) {
     let Some(Selection::Event(event)) = run.selection else {
         timeline.selected = None;
@@ -102,12 +102,12 @@ fn find_event(timeline: &mut Timeline, run: &mut Run) {
     let events = run.session.events(event.step(), event.step());
     timeline.selected = events.into_iter().find(|one| one.id == event);
     if timeline.selected.is_none() {
-        // On this branch nothing of that name happened.
+        // This branch has no such event.
         run.selection = None;
     }
 }
 
-/// What the selected message said, where it is long gone.
+/// Looks up the contents of a selected message that is no longer in flight.
 fn find_message(timeline: &mut Timeline, run: &Run) {
     let Some(Selection::Message(id)) = run.selection else {
         timeline.gone = None;
@@ -115,7 +115,7 @@ fn find_message(timeline: &mut Timeline, run: &Run) {
     };
     let arrow =
         timeline.reading.timeline_data().and_then(|timeline_data| timeline_data.arrow(id)).copied();
-    // It may have been found in a window that was left since.
+    // Keep the old result, which may come from a window that is no longer loaded.
     let Some(arrow) = arrow.filter(|arrow| arrow.event != arrow.sent) else { return };
     if timeline.gone.as_ref().is_some_and(|(gone, _)| *gone == arrow) {
         return;
@@ -131,8 +131,7 @@ fn find_message(timeline: &mut Timeline, run: &Run) {
     timeline.gone = said.map(|said| (arrow, said));
 }
 
-/// Keeps the cursor in the window: while it plays, with some of the future in view; and where it
-/// has gone elsewhere.
+/// Keeps a moving cursor in the window. During playback, some of the future stays in view.
 fn follow(timeline: &mut Timeline, run: &Run) {
     let now_us = run.session.moment().time_us;
     let moved = std::mem::replace(&mut timeline.cursor_us, now_us) != now_us;
@@ -150,13 +149,13 @@ fn follow(timeline: &mut Timeline, run: &Run) {
 }
 
 fn show(timeline: &mut Timeline, run: &Run, from_us: u64, span_us: u64) {
-    // While it is played the run has no end yet that a window could meet.
+    // During playback the run still grows, so its end must not stop the window.
     let horizon_us = horizon_us(run).max(from_us + span_us);
     timeline.window = Some(frame::within(from_us, span_us, horizon_us));
 }
 
-/// Makes the window `by` times as long. The time `at_us` keeps its place, else that of the cursor,
-/// or of the middle where the cursor is out of sight.
+/// Scales the window by `by` around `at_us`. The default is the cursor, or the window's middle if
+/// the cursor is out of view.
 fn zoom(timeline: &mut Timeline, run: &Run, by: f64, at_us: Option<u64>) {
     let window = timeline.window_us(run);
     let now_us = run.session.moment().time_us;
@@ -187,7 +186,7 @@ fn point_at(timeline: &mut Timeline, run: &mut Run, hit: Option<Hit>) {
     };
 }
 
-/// The cursor goes to where the finger is.
+/// Moves the cursor to the pointer.
 fn scrub(run: &mut Run, frame: &Frame, x: f64) -> Option<Request> {
     let time_us = frame.time_us(x.clamp(0.0, f64::from(frame.width)));
     run.player.near_us = Some(time_us.saturating_sub(frame.stretch_us(NEAR)));
@@ -225,7 +224,7 @@ fn press(
     None
 }
 
-/// The window's middle goes to a place of the strip, on which the whole run lies.
+/// Centres the window on a position of the overview strip, which spans the whole run.
 fn strip(timeline: &mut Timeline, run: &Run, frame: &Frame, x: f64) {
     let share = (x / f64::from(frame.width)).clamp(0.0, 1.0);
     let middle_us = real(horizon_us(run)) * share;
@@ -262,7 +261,7 @@ fn moved(timeline: &mut Timeline, run: &mut Run, frame: &Frame, touch: Touch) ->
     None
 }
 
-/// What was under each finger stays under it.
+/// Zooms and pans so that the time under each finger stays under it.
 fn pinch(timeline: &mut Timeline, run: &Run, frame: &Frame, before: [Touch; 2], after: [Touch; 2]) {
     let apart = |[one, other]: [Touch; 2]| (one.x - other.x).abs().max(8.0);
     let middle = |[one, other]: [Touch; 2]| f64::midpoint(one.x, other.x);
@@ -280,7 +279,7 @@ fn release(timeline: &mut Timeline, run: &mut Run, touch: Touch) -> Option<Reque
         Some(Press::Pick(Hit::Event(event, _), _)) => {
             Some(Request::Select(Selection::Event(event)))
         }
-        // One finger is left: it does nothing more until it goes up, too.
+        // The remaining finger pans until it is lifted, so that it does not move the cursor.
         Some(Press::Pinch(_)) => {
             timeline.press = Some(Press::Pan(touch.x));
             None
@@ -289,7 +288,7 @@ fn release(timeline: &mut Timeline, run: &mut Run, touch: Touch) -> Option<Reque
     }
 }
 
-/// Selects the next event of the lane on which something is selected; the window follows.
+/// Selects the next or previous event on the selected lane, and moves the window to it.
 fn walk(timeline: &mut Timeline, run: &Run, by: i8) -> Option<Request> {
     let now_us = run.session.moment().time_us;
     let selected = timeline.selected.as_ref();
@@ -328,7 +327,7 @@ fn walk(timeline: &mut Timeline, run: &Run, by: i8) -> Option<Request> {
     Some(Request::Select(Selection::Event(event)))
 }
 
-/// The cursor goes to what is selected: right after it happened.
+/// Moves the cursor to just after the selected event or message.
 fn go_to(timeline: &Timeline, run: &mut Run) {
     let event = match run.selection {
         Some(Selection::Event(event)) => Some(event),
@@ -345,13 +344,13 @@ fn go_to(timeline: &Timeline, run: &mut Run) {
     }
 }
 
-/// A change of the lanes' height by one press of a key, in pixels.
+/// The change of the lanes' height per key press, in pixels.
 pub(crate) const TALLER: i32 = 24;
 
-/// How much a turn of a wheel zooms: its way in pixels.
+/// Converts a wheel's movement, in pixels, to a zoom factor.
 #[must_use]
 pub(crate) fn wheel_factor(way: f64) -> f64 {
-    // A power without logarithms: a notch of a hundred pixels zooms by a fifth.
+    // Approximate an exponential linearly: a notch of 100 pixels zooms by a factor of 1.25.
     let notches = (way / 100.0).clamp(-4.0, 4.0);
     if notches >= 0.0 { 1.0 + notches * 0.25 } else { 1.0 / (1.0 - notches * 0.25) }
 }

@@ -1,7 +1,7 @@
-//! The timeline: how the run came to be, and the way to any moment of it.
+//! The timeline's view: the run's history, and a slider to any moment of it.
 //!
-//! One picture of a few paths, whatever there is to see; where a finger is on it, the update finds
-//! out what is there.
+//! The lanes are one picture of a few paths. Their items have no elements, so the update finds the
+//! one under the pointer.
 
 use std::rc::Rc;
 
@@ -25,21 +25,19 @@ use crate::shared::ui::scale::{ems, text_scale, view_box};
 use crate::shared::words::number::{fraction, tenths, whole};
 use crate::shared::words::{Language, tr};
 
-/// The element on which the lanes are drawn.
+/// The selector of the element that holds the lanes.
 pub(crate) const SURFACE: &str = ".scrubber";
 /// The width of the lanes' names, in pixels, as in `web/style/timeline.css`.
 const NAMES: u32 = 34;
 
-/// What other features draw over the lanes.
+/// The layers that other features draw over the lanes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Over {
-    /// Below the cursor.
     pub below_cursor: Html,
-    /// Above it.
     pub above_cursor: Html,
 }
 
-/// The upper edge of the card, which can be dragged: the lanes become taller.
+/// Draws the card's upper edge, which resizes the lanes when it is dragged.
 pub(crate) fn handle(page: &Page<Action>, frame: &Frame) -> Html {
     let by_key = page.dispatch.filter_reform(|event: KeyboardEvent| {
         let by = match event.key().as_str() {
@@ -50,7 +48,7 @@ pub(crate) fn handle(page: &Page<Action>, frame: &Frame) -> Html {
         event.prevent_default();
         Some(Action::Taller(by))
     });
-    // Where the pointer is, not how far it has moved: some browsers do not say that of a finger.
+    // Use the position, because some browsers report no movement for a finger.
     let y = |event: &PointerEvent| {
         i32::try_from(whole(f64::from(event.client_y()) / text_scale())).unwrap_or_default()
     };
@@ -77,7 +75,7 @@ pub(crate) fn handle(page: &Page<Action>, frame: &Frame) -> Html {
     }
 }
 
-/// Lanes, ruler and axis, with the cursor over them: the whole of it is one slider.
+/// Draws the lanes, ruler, axis and cursor as one slider.
 pub(crate) fn line(
     (timeline, input): (&Timeline, &Input<'_>),
     run: &Run,
@@ -149,12 +147,12 @@ pub(crate) fn line(
     }
 }
 
-/// The grid with its times, and everything on the lanes.
+/// Draws the grid and the contents of the lanes.
 pub(crate) fn drawing(kept: &Kept, input: &Input<'_>, language: Language) -> Html {
     let frame = &input.frame;
     html! {
         <>
-            // Made anew for paper: Yew may change what is there only after it was printed.
+            // Recreate the grid for printing: Yew may update an existing component too late.
             <Grid key={frame.width} frame={*frame} {language} />
             <svg width={frame.width.to_string()} height={frame.bottom().to_string()}>
                 { tiled(kept, input) }
@@ -163,7 +161,6 @@ pub(crate) fn drawing(kept: &Kept, input: &Input<'_>, language: Language) -> Htm
     }
 }
 
-/// One path.
 pub(crate) fn path(stroke: Stroke) -> Html {
     let thickness = stroke.thickness.map(|thickness| thickness.to_string());
     html! {
@@ -176,7 +173,7 @@ pub(crate) fn path(stroke: Stroke) -> Html {
     }
 }
 
-/// Every text of a picture.
+/// Draws a picture's labels.
 pub(crate) fn texts<'a>(labels: impl Iterator<Item = &'a Label>) -> Html {
     let labels = labels.enumerate().map(|(nth, label)| {
         html! {
@@ -194,19 +191,18 @@ struct StillProps {
 }
 
 impl PartialEq for StillProps {
-    /// Whether it is the very same list: long paths are not compared in every frame.
+    /// Compares by pointer, to avoid comparing long paths in every frame.
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.strokes, &other.strokes)
     }
 }
 
-/// Paths that stay as they are for many frames.
+/// Draws paths that stay the same for many frames.
 #[component]
 fn Still(props: &StillProps) -> Html {
     html! { <>{ for props.strokes.iter().map(shared) }</> }
 }
 
-/// One path that is shared.
 fn shared(stroke: &Shared) -> Html {
     let class = AttrValue::from(Rc::clone(&stroke.class));
     let thickness = stroke.thickness.map(|thickness| thickness.to_string());
@@ -220,10 +216,10 @@ fn shared(stroke: &Shared) -> Html {
     }
 }
 
-/// Everything on the lanes. Messages that have ended lie on tiles, which are only moved.
+/// Draws the contents of the lanes. Finished messages lie on tiles, which are only moved.
 fn tiled(Kept { tiles, behind }: &Kept, input: &Input<'_>) -> Html {
     let frame = &input.frame;
-    // What lies behind single messages is little, and drawn anew; else it is kept.
+    // Behind single messages, the background is small enough to redraw. Otherwise it is cached.
     let (backdrop, labels) =
         input.timeline_data.map(|_| picture::backdrop(input)).unwrap_or_default();
     let still = |(nth, strokes): (usize, &Rc<[Shared]>)| {
@@ -293,7 +289,6 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame) -> Html {
     }
 }
 
-/// What a pointer does.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Gesture {
     Press,
@@ -302,11 +297,11 @@ pub(crate) enum Gesture {
     Leave,
 }
 
-/// Says where the pointer is on the lanes, and what it does there.
+/// Returns the handler that reports a gesture with its position on the lanes.
 pub(crate) fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
-        // Yew listens at the root of the page: the line is found from the element that was hit.
+        // Yew listens at the page's root, so find the lanes from the event's target.
         let target = event.target_dyn_into::<Element>();
         let line = target.and_then(|target| target.closest(SURFACE).ok().flatten());
         let Some(line) = line else { return };
@@ -323,7 +318,7 @@ pub(crate) fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<Pointer
                 if event.button() > 1 {
                     return;
                 }
-                // The drag goes on where the pointer leaves the line.
+                // Capture the pointer, so that a drag continues outside the lanes.
                 let _ = line.set_pointer_capture(event.pointer_id());
                 Action::Press(touch, middle || event.shift_key())
             }
@@ -335,7 +330,7 @@ pub(crate) fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<Pointer
     })
 }
 
-/// Enter goes to the moment of what is selected.
+/// Returns the handler for Enter, which moves the cursor to the selection.
 fn by_key(page: &Page<Action>) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -352,13 +347,13 @@ struct GridProps {
     language: Language,
 }
 
-/// A thin line for each tick of the axis, and below the lanes as many times as there is room for.
+/// Draws a thin line for each tick, and as many labels as fit.
 #[component]
 fn Grid(props: &GridProps) -> Html {
     let (frame, language) = (&props.frame, props.language);
     let step = tick_us(frame.span_us());
     let label = |time_us: u64| {
-        // As many decimals as the ticks differ in, at least one.
+        // Show enough decimals to tell ticks apart, and at least one.
         match step {
             ..1_000 => format!("{}{} s", language.seconds(time_us), time_us % 1_000 / 100),
             1_000..100_000 => format!("{} s", language.seconds(time_us)),
@@ -412,7 +407,7 @@ struct MarksProps {
     height: u32,
 }
 
-/// Interventions and failed checks on the ruler, and where this branch grew.
+/// Draws the ruler's marks: interventions, failed checks and the start of the branch.
 #[component]
 fn Marks(props: &MarksProps) -> Html {
     let language = props.language;
@@ -467,7 +462,7 @@ fn Marks(props: &MarksProps) -> Html {
     }
 }
 
-/// Where the run stands.
+/// Draws the cursor.
 pub(crate) fn cursor(x: &str, height: u32) -> Html {
     html! {
         <g class="cursor" transform={format!("translate({x} 0)")}>
@@ -477,7 +472,7 @@ pub(crate) fn cursor(x: &str, height: u32) -> Html {
     }
 }
 
-/// Where the window is in the whole run, and where the cursor is.
+/// Draws the overview strip, which shows the window and the cursor within the whole run.
 fn strip(frame: &Frame, horizon_us: u64, now_us: u64) -> Html {
     let width = f64::from(frame.width);
     let [from, to, now] = [frame.from_us, frame.to_us, now_us]

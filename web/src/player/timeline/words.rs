@@ -1,4 +1,4 @@
-//! What the timeline says.
+//! The timeline's texts.
 
 use lockstep_core::analysis::timeline_data::{Arrow, End};
 use lockstep_core::lab::Session;
@@ -10,7 +10,6 @@ pub(crate) const TOO_DENSE: Text =
     text!("Too many messages to draw: the bars show activity. Zoom in to see them.");
 
 impl Language {
-    /// A group of kinds of messages.
     #[must_use]
     pub fn message_group(self, group: Group) -> &'static str {
         match group {
@@ -22,7 +21,7 @@ impl Language {
         }
     }
 
-    /// A message of the timeline: which, when it was sent, and what became of it.
+    /// Describes a message: its name, when it was sent, and how it ended.
     #[must_use]
     pub fn arrow(self, session: &Session, arrow: &Arrow) -> String {
         let kind = self.message_in(session.config().lab(), arrow.kind, arrow.kind_name);

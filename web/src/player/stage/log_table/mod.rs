@@ -62,7 +62,7 @@ fn is_about_logs(session: &Session) -> bool {
     let features = &config.features;
     let concerns_logs = |bug: &Bug| match bug {
         Bug::VoteForStaleLog | Bug::ReadBeforeCommit => true,
-        // It is easiest to see on a vote.
+        // This bug is easiest to see on a vote, which needs no table.
         Bug::AnswerBeforeSync => false,
         _ => matches!(Area::of(*bug), Area::Replication | Area::Commitment | Area::Snapshots),
     };
