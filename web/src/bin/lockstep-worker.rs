@@ -28,11 +28,11 @@ fn main() {
         }
         answer(&errand, language, &answering, &mut reader);
     });
-    // It listens for as long as the worker lives.
+    // Leak the closure, because it must live as long as the worker.
     scope.set_onmessage(Some(listener.into_js_value().unchecked_ref()));
 }
 
-/// Answers an errand: a list of texts, and then a file's bytes or files.
+/// Answers an errand, which is a list of texts followed by a file's bytes or by files.
 fn answer(
     errand: &js_sys::Array,
     language: Language,
@@ -41,7 +41,7 @@ fn answer(
 ) {
     let send = |kind: u8, text: &str, percent: u32| {
         let (kind, text, percent) = (kind.into(), JsValue::from_str(text), percent.into());
-        // What cannot be sent cannot be said either.
+        // If posting fails, there is no way to report that either.
         let _ = scope.post_message(&js_sys::Array::of3(&kind, &text, &percent));
     };
     let texts: Vec<String> = errand.iter().filter_map(|text| text.as_string()).collect();

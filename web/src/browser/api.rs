@@ -1,4 +1,4 @@
-//! `window.lockstep`: the page for other programs, such as pages that embed it and its own tests.
+//! `window.lockstep`: the page's API, for embedding pages, scripts and tests.
 //!
 //! ```js
 //! lockstep.open(text)         // a link (its address and `#` may be missing) or a scenario file
@@ -6,17 +6,17 @@
 //! lockstep.seek(seconds)      // to a time of this branch
 //! lockstep.step(events)       // forward, or back where negative
 //! lockstep.speed(factor)      // 0.001 to 100: the nearest stop of the slider
-//! lockstep.state()            // what there is to see, and what the page is doing
+//! lockstep.state()            // the view of the run, and the state of playback
 //! lockstep.events(count)      // the events of the last steps, newest last, in the page's language
 //! lockstep.link()             // the address of this moment; null while a recording is shown
 //! ```
 //!
-//! It comes a moment after the page is drawn: then the window gets an event `lockstep`.
+//! The API appears shortly after the page is drawn, with a `lockstep` event on the window.
 //!
-//! Times in `state()` are microseconds; names are those of scenario files. What changes the page
-//! does so soon after the call has returned: `state().travelling` tells whether something that was
-//! asked for is still to be done, a file to be read or a run to be replayed. There is no need to
-//! wait for it: what is asked for after a file is done when the file is open.
+//! Times in `state()` are microseconds, and names are those of scenario files. A command takes
+//! effect soon after the call returns. `state().travelling` is true until then, and while a file is
+//! being read or a run replayed. Callers need not wait: commands that follow `open` are queued
+//! until the file is open.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -36,7 +36,7 @@ use crate::shared::run::Replay;
 use crate::shared::run::history::Judged;
 use crate::shared::words::number::{digest, microseconds};
 
-/// What `state()` gives.
+/// The result of `state()`.
 #[derive(Debug, Serialize)]
 struct State<'a> {
     time_us: u64,
@@ -64,7 +64,7 @@ struct Check {
     verdict: &'static str,
 }
 
-/// What is known of the clients' history; `completed` operations of it were judged.
+/// The verdict on the first `completed` operations of the clients' history.
 #[derive(Debug, Serialize)]
 struct Linearizability {
     verdict: &'static str,
@@ -88,7 +88,7 @@ impl Linearizability {
     }
 }
 
-/// What `events()` gives.
+/// An item of the result of `events()`.
 #[derive(Debug, Serialize)]
 struct Told {
     step: u64,
@@ -155,7 +155,7 @@ pub(super) fn plain<T: Serialize>(value: &T) -> JsValue {
     value.serialize(&serializer).unwrap_or(JsValue::NULL)
 }
 
-/// The calls that are answered, and change nothing.
+/// The calls that only read.
 pub(crate) const QUESTIONS: [&str; 3] = ["state", "events", "link"];
 
 /// Answers one of [`QUESTIONS`].
@@ -163,7 +163,7 @@ pub(crate) fn answer(model: &Model, question: &str, argument: &Argument) -> JsVa
     match question {
         "state" => plain(&State::of(model)),
         "events" => plain(&told(model, microseconds(argument.number().unwrap_or(1.0)))),
-        // The link of the hidden run would pass for that of the recording, which has none.
+        // A recording has no link, and that of the hidden run would be mistaken for one.
         _ if recordings::is_shown(model) => JsValue::NULL,
         _ => {
             let fragment = model.scenario().encode();
@@ -172,13 +172,14 @@ pub(crate) fn answer(model: &Model, question: &str, argument: &Argument) -> JsVa
     }
 }
 
-/// Has the page do something when the caller has come to its end, who may ask before that.
+/// Dispatches a command. It runs only after the calling script ends, so it is marked as pending for
+/// any `state()` before then.
 pub(crate) fn order(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>, action: Action) {
     model.borrow_mut().opening.is_asked = true;
     dispatch.emit(action);
 }
 
-/// Gives an object a function of one argument, which lives as long as the page.
+/// Adds a method with one argument to an object. The closure lives as long as the page.
 pub(super) fn add(
     object: &js_sys::Object,
     name: &str,
@@ -186,18 +187,18 @@ pub(super) fn add(
 ) {
     let call = move |argument: JsValue| call(Argument::of(&argument));
     let closure = Closure::<dyn Fn(JsValue) -> JsValue>::new(call).into_js_value();
-    // An object made a moment ago takes any property.
+    // Setting a property of a fresh object cannot fail.
     let _ = js_sys::Reflect::set(object, &JsValue::from_str(name), &closure);
 }
 
-/// Makes an object a property of the window.
+/// Sets a property of `window`.
 pub(super) fn expose(name: &str, object: &js_sys::Object) {
     if let Some(window) = web_sys::window() {
         let _ = js_sys::Reflect::set(&window, &JsValue::from_str(name), object);
     }
 }
 
-/// Publishes the page's API as `window.lockstep`, and hears the page around this one.
+/// Publishes `window.lockstep`, and starts listening to the parent page.
 pub fn publish(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
     let object = js_sys::Object::new();
     for command in &COMMANDS {

@@ -1,5 +1,6 @@
-//! What other programs can have the page do: by `window.lockstep` ([`api`](crate::browser::api)),
-//! or by messages from the page around this one ([`embedder`](crate::browser::embedder)).
+//! The commands that other programs can give the page, through `window.lockstep`
+//! ([`api`](crate::browser::api)) or by messages from the parent page
+//! ([`embedder`](crate::browser::embedder)).
 
 use wasm_bindgen::JsValue;
 
@@ -9,10 +10,10 @@ use crate::shared::run::embed::Control;
 use crate::shared::run::speed::Speed;
 use crate::shared::words::number::{microseconds, whole};
 
-/// What a call is given.
+/// The argument of a call.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Argument {
-    /// Nothing, or nothing that any call takes.
+    /// No argument, or one of a type that no call accepts.
     Nothing,
     Number(f64),
     Text(String),
@@ -36,15 +37,15 @@ impl Argument {
     }
 }
 
-/// A call that does something to the page.
+/// A call that changes the page.
 #[derive(Debug)]
 pub(crate) struct Command {
     pub(crate) name: &'static str,
-    /// What it takes, for whoever gives it something else.
+    /// A description of the expected argument, for error messages.
     pub(crate) takes: &'static str,
-    /// What an embedded page has to be allowed for it.
+    /// The control that an embedded page needs for this call.
     pub(crate) control: Option<Control>,
-    /// What is done; nothing where the argument makes no sense.
+    /// Builds the action. Returns `None` if the argument is invalid.
     pub(crate) action: fn(&Argument) -> Option<Action>,
 }
 
@@ -52,7 +53,6 @@ const fn then(play: Play) -> Option<Action> {
     Some(Action::Open(Open::Then(play)))
 }
 
-/// Every such call.
 pub(crate) const COMMANDS: [Command; 6] = [
     Command {
         name: "open",
@@ -92,8 +92,7 @@ pub(crate) const COMMANDS: [Command; 6] = [
     },
 ];
 
-/// The text of an opened thing: a scenario file has braces, and may have comments before the first;
-/// a link has none.
+/// Tells a scenario file from a link. Only a file has braces, though comments may precede them.
 fn opened(text: &str) -> Open {
     let text = text.trim();
     if text.contains('{') {

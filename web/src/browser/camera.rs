@@ -1,4 +1,4 @@
-//! The way to the camera (`web/film/camera.js`), which is loaded on first use.
+//! The bridge to the camera (`web/film/camera.js`), which is loaded on first use.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,10 +10,10 @@ use crate::browser::script;
 use crate::tools::film;
 use crate::tools::film::Shot;
 
-/// The function that the camera leaves in the window.
+/// The name of the function that the camera defines on `window`.
 const CAMERA: &str = "lockstepCamera";
 
-/// Has the camera do something, and tells when that is done.
+/// Runs a command of the camera, and dispatches its result.
 pub(crate) fn shoot(shot: Shot, dispatch: Callback<Action>) {
     spawn_local(async move {
         let done = match carry_out(&shot).await {

@@ -1,10 +1,10 @@
-//! Messages from the page around this one, which may be of another host: `docs/embedding.md` says
-//! what they look like.
+//! Messages from the parent page, which may have another origin. `docs/embedding.md` has their
+//! format.
 //!
-//! Only the page that holds the frame is heard: it has chosen what is shown, and by `controls` what
-//! can be done to it. Nobody is told anything who has not asked, and what goes out is addressed to
-//! the origin that has asked. One without a name (a file, a sandboxed frame) cannot be addressed;
-//! but the page around a frame cannot be replaced by another while the frame is there.
+//! Only the frame's direct parent is heard: it chose the run and, with `controls`, the allowed
+//! actions. The page sends nothing unasked, and addresses each reply to the origin that asked. An
+//! opaque origin (a file or a sandboxed frame) cannot be addressed, but a frame's parent cannot be
+//! replaced while the frame exists.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -23,23 +23,23 @@ use crate::browser::calls::{Argument, COMMANDS};
 use crate::shared::run::embed::Embed;
 use crate::shared::words::number::whole;
 
-/// The version of the protocol, which every message names.
+/// The protocol version, which every message carries.
 const VERSION: f64 = 1.0;
-/// How often the height is looked at, once it was asked for: whatever it depends on may change.
+/// The interval at which the height is polled once it has been requested. Too many things affect it
+/// to observe them all.
 const LOOK_MS: u32 = 250;
 
-/// What a message asks for.
+/// A request from the parent page.
 #[derive(Clone, Debug, PartialEq)]
 enum Asked {
-    /// Something is to be done to the page.
     Do(Action),
-    /// One of [`QUESTIONS`] is to be answered.
+    /// Answers one of [`QUESTIONS`].
     Tell(&'static str),
-    /// The height that the frame would like, now and whenever it changes.
+    /// Reports the frame's preferred height, now and whenever it changes.
     Height,
 }
 
-/// What a message asks for, or what is wrong with it.
+/// Parses a message's request, or returns an error message for the sender.
 fn read(version: f64, call: &str, argument: &Argument, embed: Embed) -> Result<Asked, String> {
     if version != VERSION {
         return Err(format!("this page speaks version {VERSION}, not {version}"));
@@ -74,16 +74,16 @@ fn read(version: f64, call: &str, argument: &Argument, embed: Embed) -> Result<A
     }
 }
 
-/// The page around this one.
+/// The parent page.
 #[derive(Clone)]
 struct Embedder {
     window: Window,
-    /// Where it comes from, as it is addressed.
+    /// The target origin for replies.
     origin: String,
 }
 
 impl Embedder {
-    /// Who has sent a message, if it is the page around this one.
+    /// Returns the sender of a message, if it is the parent page.
     fn of(event: &MessageEvent) -> Option<Self> {
         let here = web_sys::window()?;
         let around = here.parent().ok()??;
@@ -94,19 +94,19 @@ impl Embedder {
         is_around.then_some(Self { window: around, origin })
     }
 
-    /// Sends something, with the version.
+    /// Posts a message with these fields and the protocol version.
     fn send(&self, fields: &[(&str, &JsValue)]) {
         let message = Object::new();
         for (name, value) in [("lockstep", &JsValue::from_f64(VERSION))].iter().chain(fields) {
-            // An object made a moment ago takes any property.
+            // Setting a property of a fresh object cannot fail.
             let _ = Reflect::set(&message, &JsValue::from_str(name), value);
         }
-        // Fails only where the page around this one has gone.
+        // Fails only if the parent page is gone.
         let _ = self.window.post_message(&message, &self.origin);
     }
 }
 
-/// Hears the page around this one from now on, if there is one.
+/// Starts listening to the parent page, if this page is embedded.
 pub(crate) fn listen(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
     let (Some(window), Some(embed)) = (web_sys::window(), model.borrow().run.window.embed) else {
         return;
@@ -116,7 +116,7 @@ pub(crate) fn listen(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
     let heard = move |event: &web_sys::Event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         let field = |name: &str| Reflect::get(&event.data(), &JsValue::from_str(name)).ok();
-        // What has no version is not for this page.
+        // A message without a version is meant for another listener.
         let Some(version) = field("lockstep").and_then(|version| version.as_f64()) else { return };
         let Some(embedder) = Embedder::of(event) else { return };
         let call = field("call").and_then(|call| call.as_string()).unwrap_or_default();
@@ -146,7 +146,7 @@ pub(crate) fn listen(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) {
     EventListener::new(&window, "message", heard).forget();
 }
 
-/// Tells the height whenever it has become another.
+/// Polls the preferred height, and reports each change.
 fn tell_changes(embedder: Embedder, told_px: i32) -> Interval {
     let told = Cell::new(told_px);
     Interval::new(LOOK_MS, move || {
@@ -156,7 +156,7 @@ fn tell_changes(embedder: Embedder, told_px: i32) -> Interval {
     })
 }
 
-/// The height at which the stage's drawing is as wide as the frame, in CSS pixels.
+/// Returns the frame's height, in CSS pixels, at which the stage's drawing fills its width.
 fn wished_px() -> Option<i32> {
     let window = web_sys::window()?;
     let stage = window.document()?.query_selector(".stage").ok()??;

@@ -1,4 +1,4 @@
-//! Files: scenarios and logs that are dropped on the page, chosen, or saved.
+//! Dropped files, downloads and the clipboard.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
@@ -35,7 +35,7 @@ pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventList
     vec![over, drop]
 }
 
-/// Offers pieces of text as a file. Its name says what is in it.
+/// Offers pieces of text as a download. The name's extension gives the format.
 pub(crate) fn download(name: &str, pieces: &Array) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type("text/plain;charset=utf-8");
@@ -50,7 +50,7 @@ pub(crate) fn download(name: &str, pieces: &Array) -> Result<(), JsValue> {
     Url::revoke_object_url(&address)
 }
 
-/// Puts a text into the clipboard; where that fails, it is offered as a file, if it is one.
+/// Copies a text to the clipboard. If that fails, it downloads `file` instead, if there is one.
 pub(crate) fn copy(text: String, file: Option<(String, Array)>, dispatch: Callback<Action>) {
     spawn_local(async move {
         let copied = to_clipboard(&text).await.is_ok();
@@ -65,7 +65,7 @@ pub(crate) fn copy(text: String, file: Option<(String, Array)>, dispatch: Callba
 
 pub(crate) async fn to_clipboard(text: &str) -> Result<(), JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
-    // Away from https and localhost there is no clipboard at all.
+    // The clipboard API exists only on https and localhost.
     let navigator = window.navigator();
     if !js_sys::Reflect::has(&navigator, &JsValue::from_str("clipboard"))? {
         return Err(JsValue::NULL);

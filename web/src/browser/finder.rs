@@ -1,15 +1,15 @@
-//! Keys while a story is looked for. The run is hidden then, so its keys rest: letters go into the
-//! search field, and the arrows go from hit to hit.
+//! Keys in the story finder. The run is hidden, so its shortcuts are off: letters go to the search
+//! field, and arrows move between hits.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, KeyboardEvent};
 
 use crate::screens::catalogue::FIELD;
 
-/// The hits that are not folded away.
+/// The selector of the hits that are not folded away.
 const HITS: &str = ".hit-list > div .found-story, .hit-list > [open] .found-story";
 
-/// Answers a key. `false`: it is for the page, as at any other time.
+/// Handles a key. Returns `false` to leave it to the page's usual shortcuts.
 pub(crate) fn takes(event: &KeyboardEvent) -> bool {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else {
         return false;
@@ -28,7 +28,7 @@ pub(crate) fn takes(event: &KeyboardEvent) -> bool {
         "ArrowDown" | "ArrowUp" => (neighbour(&document, key == "ArrowDown", field), false),
         _ if is_in_field => (None, false),
         "/" => (field, false),
-        // The letter lands in the field, since that has the focus by then.
+        // Focus the field, so that the browser types the key into it.
         key if key == "Backspace" || key != " " && key.chars().count() == 1 => (field, true),
         _ => (None, false),
     };
@@ -41,7 +41,7 @@ pub(crate) fn takes(event: &KeyboardEvent) -> bool {
     true
 }
 
-/// The hit below or above the chosen one; above the first is the field.
+/// Returns the hit below or above the current one. Above the first is the search field.
 fn neighbour(document: &Document, down: bool, field: Option<Element>) -> Option<Element> {
     let list = document.query_selector_all(HITS).ok()?;
     let hits = (0..list.length()).filter_map(|nth| list.item(nth)?.dyn_into::<Element>().ok());

@@ -10,7 +10,7 @@ use crate::app::keys::Shortcut;
 const OF_PAGE: [Shortcut; 5] =
     [Shortcut::Escape, Shortcut::Projector, Shortcut::Share, Shortcut::Language, Shortcut::Theme];
 
-/// Handles a key. Returns `false` if it is for the page, as at any other time.
+/// Handles a key. Returns `false` to leave it to the page's usual shortcuts.
 pub(crate) fn takes(event: &KeyboardEvent) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let Some(document) = document else { return false };

@@ -1,4 +1,4 @@
-//! How large the page has made the timeline and the stage, which are drawn to fit.
+//! Measures the timeline and the stage, which are drawn to fit their elements.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
@@ -10,10 +10,10 @@ use crate::player::timeline;
 use crate::shared::ui::scale::text_scale;
 use crate::shared::words::number::whole;
 
-/// The lanes with their messages, or the thin lines of a story: never both are there.
+/// The selector of the full timeline or a story's thin one. Only one exists at a time.
 const TIMELINE: &str = ".scrubber, .thin";
 
-/// Says how large an element is, whenever that changes.
+/// An observer that reports an element's size whenever it changes.
 #[derive(Debug)]
 pub struct Measure {
     selector: &'static str,
@@ -38,10 +38,10 @@ impl Drop for Measure {
 }
 
 impl Measure {
-    /// For the timeline and for the stage.
+    /// Creates the observers of the timeline and the stage.
     #[must_use]
     pub fn all(dispatch: &Callback<Action>) -> [Self; 2] {
-        // Rounded down, so that the lanes never have to shrink into their place.
+        // Round down, so that the lanes never have to be scaled to fit.
         let timeline = |[width, _]: [f64; 2]| {
             Action::Timeline(timeline::Action::Measured(pixels((width / text_scale()).floor())))
         };
@@ -66,7 +66,8 @@ impl Measure {
         Self { selector, observer, observed: None, _changed: changed }
     }
 
-    /// The page was drawn: the element may be another one than before.
+    /// Observes the current element. Call it after each render, which may have replaced the
+    /// element.
     pub fn watch(&mut self) {
         if self.observed.as_ref().is_some_and(|element| element.is_connected()) {
             return;

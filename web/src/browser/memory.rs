@@ -1,16 +1,15 @@
-//! What the browser remembers: the person's preferences, the runs that they keep, the last ones
-//! that they did not, where they are in the tour, their progress in the stories, and what they have
-//! seen of a lab's tables.
+//! Local storage: the user's preferences, saved and autosaved runs, the place in the tour, progress
+//! in the stories, and the cells seen of a lab's tables.
 //!
-//! Other pages of the same host share this memory, so each key begins with the project's name.
-//! Earlier versions left it out. What they kept is read all the same, and stays where it is, for
-//! whoever opens such a version again.
+//! Other pages of the same host share the storage, so each key begins with the project's name. Keys
+//! from earlier versions lack that prefix. They are still read, and are left in place for those
+//! versions.
 //!
 //! `web/start.js` reads the keys of the preferences before the first paint, and `web/language.js`
 //! reads and writes that of the language.
 //!
-//! A run's key is `run:` and its name; its value is when it was kept, a space, and its link's
-//! fragment. The key of one of the last runs is `last:` and its [`Place`]; its value is when it was
+//! A saved run's key is `run:` and its name; its value is the date, a space, and its link's
+//! fragment. An autosaved run's key is `last:` and its [`Place`]; its value is the date when it was
 //! left.
 
 use js_sys::Date;
@@ -25,7 +24,7 @@ use crate::screens::catalogue::progress::Progress;
 use crate::tools::saved::trail::{Last, MAX_LAST, Place, Step};
 use crate::tools::saved::{Kept, Memory};
 
-/// What keys begin with, and what they began with once.
+/// The current key prefix, and that of earlier versions.
 const PREFIXES: [&str; 2] = ["lockstep/", ""];
 const THEME: &str = "theme";
 const VIEW: &str = "view";
@@ -39,17 +38,17 @@ const PROGRESS: &str = "progress";
 const RUN: &str = "run:";
 const LAST: &str = "last:";
 
-/// The browser's memory, unless it keeps none for this page.
+/// Returns the local storage, unless the browser denies it to this page.
 pub(super) fn storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-/// Where something is kept from now on.
+/// Returns the key under which a name is written.
 pub(super) fn key(name: &str) -> String {
     format!("{}{name}", PREFIXES[0])
 }
 
-/// What is kept under a name, the newer first.
+/// Lists the values stored under a name, the current prefix first.
 fn recalled(name: &str) -> impl Iterator<Item = String> {
     let storage = storage();
     let recall = move |prefix| storage.as_ref()?.get_item(&format!("{prefix}{name}")).ok()?;
@@ -83,13 +82,13 @@ pub fn remember(preferences: Preferences) {
     }
 }
 
-/// The number of the tour's part that was told last; empty if none was.
+/// Returns the number of the tour's last visited part, or an empty text.
 #[must_use]
 pub fn recall_tour() -> String {
     recalled(TOUR).next().unwrap_or_default()
 }
 
-/// Remembers it. Where the browser will not, it counts until the page is closed.
+/// Stores the tour's current part. If the browser refuses, it lasts until the page is closed.
 pub fn remember_tour(number: &str) {
     let Some(storage) = storage() else { return };
     let _ = storage.set_item(&key(TOUR), number);
@@ -116,14 +115,14 @@ pub(crate) fn remember_progress(records: &str) {
     let _ = storage.set_item(&key(PROGRESS), &progress.line());
 }
 
-/// What was seen of a lab's tables, in a text for each version of the page that has kept some.
+/// Returns the cells seen of a lab's tables, joining the texts of all key prefixes.
 #[must_use]
 pub fn recall_seen() -> String {
     recalled(CELLS).collect::<Vec<_>>().join(" ")
 }
 
-/// Remembers it, with what other windows have shown meanwhile; an empty text: forgets all. Where
-/// the browser will not, it counts until the page is closed.
+/// Merges the cells seen with those that other windows have stored. An empty text removes all. If
+/// the browser refuses, they last until the page is closed.
 pub fn remember_seen(lab: Lab, text: &str) {
     let Some(storage) = storage() else { return };
     if text.is_empty() {
@@ -136,10 +135,10 @@ pub fn remember_seen(lab: Lab, text: &str) {
     let _ = storage.set_item(&key(CELLS), &seen);
 }
 
-/// Carries out what is asked for, and gives the list of kept runs and that of the last ones.
+/// Performs a storage request, and returns the saved runs and the autosaved ones.
 ///
 /// # Errors
-/// The browser's memory is full, or it keeps nothing for this page. Nothing was lost by that.
+/// Fails if the storage is full or unavailable. Nothing stored is lost.
 pub fn ask(memory: &Memory) -> Result<(Vec<Kept>, Vec<Last>), JsValue> {
     let storage = storage().ok_or(JsValue::NULL)?;
     match memory {
@@ -165,7 +164,7 @@ pub fn ask(memory: &Memory) -> Result<(Vec<Kept>, Vec<Last>), JsValue> {
     let mut kept: Vec<Kept> = Vec::new();
     for (name, value) in entries(&storage, RUN)? {
         let (date, fragment) = value.rsplit_once(' ').unwrap_or_default();
-        // An earlier version of the page may have kept another run under the same name.
+        // An earlier version may have saved another run under the same name.
         if kept.iter().all(|newer| newer.name != name) {
             kept.push(Kept { name, date: date.to_owned(), fragment: fragment.to_owned() });
         }
@@ -174,10 +173,10 @@ pub fn ask(memory: &Memory) -> Result<(Vec<Kept>, Vec<Last>), JsValue> {
     Ok((kept, last.filter_map(|(text, date)| Last::of(&text, date)).collect()))
 }
 
-/// Keeps a run among the last ones, in place of how it was before.
+/// Autosaves a run, replacing its previous entry.
 ///
 /// # Errors
-/// As of [`ask`].
+/// Fails like [`ask`].
 pub(crate) fn keep_last(step: &Step) -> Result<(), JsValue> {
     let storage = storage().ok_or(JsValue::NULL)?;
     let key = |text: &str| key(&format!("{LAST}{text}"));
@@ -192,8 +191,8 @@ pub(crate) fn keep_last(step: &Step) -> Result<(), JsValue> {
     Ok(())
 }
 
-/// What is kept of a kind: what follows in each key, and its value. Values begin with a date: the
-/// newest comes first.
+/// Lists the entries of one kind, each as the rest of its key and its value. Values begin with a
+/// date, and the newest comes first.
 fn entries(storage: &Storage, kind: &str) -> Result<Vec<(String, String)>, JsValue> {
     let mut entries: Vec<(String, String)> = Vec::new();
     for nth in 0..storage.length()? {
@@ -208,10 +207,10 @@ fn entries(storage: &Storage, kind: &str) -> Result<Vec<(String, String)>, JsVal
     Ok(entries)
 }
 
-/// The person's date and time, as a text that sorts: `2026-11-25 14:30:12.345`.
+/// Returns the local date and time as a sortable text: `2026-11-25 14:30:12.345`.
 fn now() -> String {
     let now = Date::new_0();
-    // There is a standard text of the time in Greenwich: it is taken as if it were that time here.
+    // The ISO format is in UTC, so shift the time by the zone's offset first.
     let here_ms = now.get_time() - now.get_timezone_offset() * 60_000.0;
     let text = String::from(Date::new(&here_ms.into()).to_iso_string());
     text.trim_end_matches('Z').replace('T', " ")

@@ -1,4 +1,4 @@
-//! The browser: carries out what the page asks for, and turns what happens there into actions.
+//! The browser layer: it performs the page's effects, and turns browser events into actions.
 //!
 //! Effects that only the lazy UI chunk requests are loaded with it, as [`Chores`].
 
@@ -42,13 +42,14 @@ pub trait Chores: Debug + Sync {
     /// Performs an effect that only the lazy UI chunk requests.
     fn perform(&self, runner: &mut Runner, effect: Effect);
 
-    /// Answers a key that is pressed while the run is hidden. `false`: it is for the page.
+    /// Handles a key while the run is hidden. Returns `false` to leave it to the page.
     fn takes(&self, event: &KeyboardEvent) -> bool;
 
-    /// Reads dropped files and folders as hand-ins if marking is shown. `false`: it is not.
+    /// Reads dropped files and folders as hand-ins. Returns `false` unless marking is shown.
     fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool;
 
-    /// Shows the page to other programs and to the tests, and tells it its own address.
+    /// Publishes the API and the tests' probe. Also gives the model its address and stored
+    /// progress.
     fn publish(
         &self,
         model: &Rc<RefCell<Model>>,
@@ -57,11 +58,10 @@ pub trait Chores: Debug + Sync {
     );
 }
 
-/// All that the browser does.
+/// The implementation of [`Chores`].
 #[derive(Debug)]
 pub struct AllChores;
 
-/// See [`AllChores`].
 pub static CHORES: AllChores = AllChores;
 
 impl Chores for AllChores {
@@ -96,7 +96,7 @@ impl Chores for AllChores {
 
 static COME: OnceLock<&'static dyn Chores> = OnceLock::new();
 
-/// They have come.
+/// Installs the operations when the lazy UI chunk has loaded.
 pub fn install(chores: &'static dyn Chores) {
     let _ = COME.set(chores);
 }

@@ -1,4 +1,4 @@
-//! The root component: model, update and effects, tied together.
+//! The root component, which connects the model, its update and the effects.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,36 +17,35 @@ use crate::screens::story;
 use crate::shared::run::Play;
 use crate::tools::saved::trail;
 
-/// What the program tells the page.
+/// The root component's properties, which `main` supplies.
 #[derive(Clone, Copy, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// How parts of the program are fetched.
+    /// The loader of the program's chunks.
     pub fetch: Fetch,
 }
 
 /// A message to the root component.
 #[derive(Debug)]
 pub enum Message {
-    /// An action for the model.
     Act(Action),
     /// A browser test's request to begin again with a new model, as after a load.
     Restart,
 }
 
-/// The page.
 #[derive(Debug)]
 pub struct App {
     model: Rc<RefCell<Model>>,
     runner: Runner,
-    /// Where what a person does on the page goes.
+    /// The receiver of the user's actions. In an embedded page, it drops those that are not
+    /// allowed.
     dispatch: Callback<Action>,
-    /// Whether other programs can see the page.
+    /// Whether `window.lockstep` has been published.
     is_published: bool,
     /// Whether this model has been drawn.
     is_drawn: bool,
     /// The number of restarts so far.
     restarts: u32,
-    /// Listens as long as the page is there.
+    /// Held only to keep the listener alive.
     _wheel: Option<EventListener>,
 }
 
@@ -63,7 +62,7 @@ impl Component for App {
         model.tour.last = memory::recall_tour();
         Runner::dress(model.preferences, model.theme());
         let visited = visits::visited();
-        // Whoever comes without an address of a run is told a story, unless they prefer otherwise.
+        // A visitor without a link to a run gets a story, unless they prefer the laboratory.
         let prefers_stories = !model.preferences.laboratory || model.run.window.projector;
         let is_told = visited.is_none() && embed.is_none() && prefers_stories;
         if is_told {
@@ -83,7 +82,7 @@ impl Component for App {
         }
         let wheel = timeline::wheel(&model, &dispatch);
         let dispatch = match embed {
-            // What is drawn may do only what it has controls for.
+            // An embedded page accepts only the actions that it has controls for.
             Some(embed) => Callback::from(move |action: Action| {
                 if action.is_allowed(embed) {
                     dispatch.emit(action);
@@ -116,7 +115,7 @@ impl Component for App {
             self.runner.frame_came();
         }
         let was_led = is_frame && self.model.borrow().run.player.is_led;
-        // Patterns, not `==`: that would bring much code into the first program.
+        // Use patterns, because `==` would add much code to the first chunk.
         let slice = matches!(action, Action::Judge);
         let woken = matches!(action, Action::Trail(trail::Action::Wake));
         let effects = update(&mut self.model.borrow_mut(), action);
@@ -124,20 +123,20 @@ impl Component for App {
             && let Some(chores) = chores()
             && !self.model.borrow().arrivals.is_awaited()
         {
-            // The run of the address is open. Not through what is drawn: an embedded page's API is
-            // not narrowed.
+            // The address's run is open now. The API bypasses `dispatch`, so embedding does not
+            // restrict it.
             let restart = context.link().callback(|()| Message::Restart);
             chores.publish(&self.model, &context.link().callback(Message::Act), restart);
             self.is_published = true;
         }
         self.runner.catch_up();
-        // First, so that a list of the last runs is one of now.
+        // Autosave first, so that a requested list of autosaved runs is current.
         let told = lazy_ui().map(|lazy_ui| lazy_ui.follow(&mut self.model.borrow_mut(), woken));
         let told = told.unwrap_or_default();
         told.into_iter().chain(effects).for_each(|effect| self.runner.run(effect));
-        // A judgement that is not finished has nothing to show.
+        // An unfinished linearizability check has nothing to show.
         let is_new = !slice || !self.model.borrow().run.watch.is_judging();
-        // Nor has a frame that leaves the cursor to a finger: that has just had the page drawn.
+        // Nor has a frame during scrubbing, which has just redrawn the page.
         let is_new = is_new && (!was_led || self.model.borrow().run.player.is_led);
         self.model.borrow_mut().changes += u64::from(is_new);
         is_new
@@ -145,7 +144,7 @@ impl Component for App {
 
     fn rendered(&mut self, context: &Context<Self>, _first: bool) {
         self.runner.drawn();
-        // The run of an address comes first, and asks for the lazy UI when it is open.
+        // A linked run loads first, and requests the lazy UI itself once it is open.
         if !std::mem::replace(&mut self.is_drawn, true) && visits::visited().is_none() {
             context.link().send_message(Message::Act(Action::Fetch(Part::LazyUi)));
         }
@@ -158,8 +157,9 @@ impl Component for App {
             run: self.dispatch.reform(Action::from),
             is_whole: lazy_ui().is_some(),
         };
-        // For paper everything is made anew. Yew may put changes off until after the browser has
-        // printed, but never what is new. A restart must drop the components' state, too.
+        // A new key recreates all components. Printing needs that, because Yew may defer updates
+        // until after the browser has printed, but not creation. A restart needs it to drop their
+        // state.
         let key = self.restarts * 2 + u32::from(self.model.borrow().run.window.prints);
         let change = self.model.borrow().changes;
         html! {
@@ -174,7 +174,7 @@ impl Component for App {
 struct DrawnProps {
     model: Rc<RefCell<Model>>,
     page: PageContext,
-    /// The count of the change that is to be drawn.
+    /// The model's change counter, which decides whether to redraw.
     change: u64,
 }
 
@@ -184,8 +184,8 @@ impl PartialEq for DrawnProps {
     }
 }
 
-/// All that is drawn. It is a component of its own because Yew compares and copies, in each frame,
-/// whatever a provider is given as its children.
+/// Draws the page. It is a separate component because Yew compares and clones a provider's children
+/// in every frame.
 #[component]
 fn Drawn(props: &DrawnProps) -> Html {
     crate::app::view::page(&props.model.borrow(), &props.page)

@@ -1,4 +1,4 @@
-//! Carries effects out.
+//! Performs the effects that the update requests.
 
 use gloo_events::EventListener;
 use gloo_render::{AnimationFrame, request_animation_frame};
@@ -26,27 +26,27 @@ use crate::tools::quiz;
 use crate::tools::saved;
 use crate::tools::saved::trail;
 
-/// How long a notice stays, in milliseconds.
+/// The time for which a notice is shown.
 const NOTICE_MS: u32 = 5_000;
-/// Seeds drawn for a person are below this: short enough to be read out in a class.
+/// The bound on random seeds, which keeps them short enough to read out in a class.
 const SHORT_SEEDS: u64 = 1_000_000;
 
-/// Holds what must live as long as it is to act: listeners, the frame asked for, a running timer.
+/// The owner of listeners, timers, animation frames and web workers, which stop when dropped.
 #[derive(Debug)]
 pub struct Runner {
     dispatch: Callback<Action>,
-    /// How parts of the program are fetched.
+    /// The loader of the program's chunks.
     fetch: Fetch,
     frame: Option<AnimationFrame>,
-    /// A frame that is asked for, but not at once.
+    /// The timer of a delayed frame.
     later: Option<Timeout>,
     notice: Option<Timeout>,
     judgement: Option<Timeout>,
-    /// The browser is left alone until then.
+    /// The timer that wakes the trail, which limits how often it writes to the browser.
     rest: Option<Timeout>,
-    /// What gets the focus once the page is drawn anew: the last of these that is there.
+    /// The ids to focus after the next render. The last one that exists wins.
     focus: Vec<&'static str>,
-    /// Where the tree of branches is scrolled to then.
+    /// The position to scroll the tree of branches to after the next render.
     scroll: Option<i32>,
     worker: Option<WebWorker>,
     /// A separate web worker for counting futures, so that other requests do not wait for it.
@@ -68,7 +68,7 @@ pub struct Runner {
 }
 
 impl Runner {
-    /// Listens to the browser from now on.
+    /// Creates the runner, and starts listening to the browser.
     #[must_use]
     pub fn new(dispatch: Callback<Action>, fetch: Fetch) -> Self {
         let listeners = surroundings::listen(&dispatch);
@@ -101,12 +101,12 @@ impl Runner {
         self.worker = other.worker.take_if(|worker| !worker.is_busy());
     }
 
-    /// A frame that was asked for has come.
+    /// Clears the pending frame request once its frame has arrived.
     pub fn frame_came(&mut self) {
         (self.frame, self.later) = (None, None);
     }
 
-    /// The page has been drawn anew.
+    /// Scrolls, focuses and measures. Call it after each render.
     pub fn drawn(&mut self) {
         if let Some(to) = self.scroll.take()
             && let Some(document) = document()
@@ -118,7 +118,7 @@ impl Runner {
         self.measures.iter_mut().for_each(Measure::watch);
     }
 
-    /// Carries an effect out.
+    /// Performs an effect, or defers it if it needs the lazy UI chunk.
     pub fn run(&mut self, effect: Effect) {
         match effect {
             Effect::NextFrame => self.ask_for_frame(),
@@ -158,7 +158,7 @@ impl Runner {
         std::mem::take(&mut self.deferred).into_iter().for_each(|effect| self.run(effect));
     }
 
-    /// Carries out what the first program never asks for.
+    /// Performs the effects that the first chunk never requests.
     pub(crate) fn perform(&mut self, effect: Effect) {
         match effect {
             Effect::NextFrame
@@ -238,7 +238,7 @@ impl Runner {
                 work::store(&slot, &text).into_iter().for_each(|it| self.dispatch.emit(it));
             }
             Effect::Download { name, text } => {
-                // A browser that refuses says so itself.
+                // The browser reports a refused download itself.
                 let _ = files::download(&name, &Array::of1(&text.into()));
             }
             Effect::Write(task) => {
@@ -249,7 +249,7 @@ impl Runner {
                 let dispatch = self.dispatch.clone();
                 let print = move || {
                     // A browser that cannot print does nothing. One that prints later, as phones
-                    // do, says so again then.
+                    // do, fires its own print events then.
                     let _ = web_sys::window().map(|window| window.print());
                     dispatch.emit(Action::Page(Page::Window(Window::Print(false))));
                 };
@@ -274,7 +274,7 @@ impl Runner {
             Errand::Recording { .. } => (&mut self.reader, true),
             _ => (&mut self.worker, false),
         };
-        // Of futures, trials, figures, searches and logs, only the last question is still asked.
+        // For futures, trials, figures, searches and logs, a new request cancels the running one.
         let is_gone = |worker: &WebWorker| worker.is_lost() || counts && worker.is_busy();
         if worker.as_ref().is_none_or(is_gone) {
             *worker = WebWorker::call(self.dispatch.clone()).ok();
@@ -285,7 +285,7 @@ impl Runner {
         }
     }
 
-    /// Shows the document in a language and a theme.
+    /// Applies the language and the theme to the document.
     pub fn dress(preferences: Preferences, theme: Theme) {
         let document = web_sys::window().and_then(|window| window.document());
         let Some(root) = document.and_then(|document| document.document_element()) else { return };
@@ -293,7 +293,7 @@ impl Runner {
         let _ = root.set_attribute("data-theme", theme.name());
     }
 
-    /// One clock for the whole page: at most one frame is asked for at a time.
+    /// Requests an animation frame, unless one is pending. The whole page shares this clock.
     fn ask_for_frame(&mut self) {
         self.later = None;
         if self.frame.is_none() {
@@ -322,13 +322,13 @@ impl Runner {
     }
 }
 
-/// The clock that frames are told of, in milliseconds.
+/// Returns the time on the clock of animation frames.
 fn now_ms() -> f64 {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.map_or(0.0, |performance| performance.now())
 }
 
-/// A number at random.
+/// Returns a random seed below [`SHORT_SEEDS`].
 fn drawn() -> u64 {
     getrandom::u64().unwrap_or_default() % SHORT_SEEDS
 }
@@ -348,7 +348,7 @@ fn focus(id: &str) {
     }
 }
 
-/// A browser that has no full screen, or gives none, shows the page in its window all the same.
+/// Enters or leaves full screen. If the browser refuses, the page stays in its window.
 fn fullscreen(on: bool) {
     let Some(document) = document() else { return };
     let shown = document.fullscreen_element().is_some();

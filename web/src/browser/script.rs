@@ -8,10 +8,10 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::browser::worker;
 
-/// The number of scripts that did not come.
+/// The number of scripts that failed to load.
 static FAILURES: AtomicU32 = AtomicU32::new(0);
 
-/// Loads and runs a module, which leaves what it offers in the window.
+/// Loads and runs a module, which puts its exports on `window`.
 pub(crate) async fn load(name: &str) -> Result<(), JsValue> {
     let document = web_sys::window().and_then(|window| window.document()).ok_or(JsValue::NULL)?;
     let script = document.create_element("script")?;

@@ -1,4 +1,4 @@
-//! What the browser tells the page: the window, its keys and its address, as actions.
+//! Turns the browser's window, keys and address into actions.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,14 +17,15 @@ use crate::shared::run::Surroundings;
 use crate::shared::run::embed::Embed;
 use crate::tools::saved::link::is_local;
 
-/// Where the stage takes its narrow form. The same sizes as in `web/style/windows.css`: a phone,
-/// either way up. They are ems, so that a window with large text counts as a small one.
+/// The media query for the stage's narrow form: a phone in either orientation, as in
+/// `web/style/windows.css`. It uses ems, so that a window with large text counts as small.
 const NARROW: &str = "(max-width: 47.5em), (max-height: 32em)";
-/// The same within another page, whose frame may be small and wide.
+/// The query for the narrow form in an embedded page, whose frame may be small but wide.
 const UPRIGHT: &str = "(max-aspect-ratio: 1/1)";
-/// Where the stage would be too small to be read beside a diagram of its usual height.
+/// The query for a window in which a timeline of the default height would leave the stage
+/// illegible.
 const LOW: &str = "(max-height: 50em)";
-/// Where a preview has room beside a list. The same width as in `web/style/find/hits.css`.
+/// The query for room for a preview beside a list, as in `web/style/find/hits.css`.
 const BROAD: &str = "(min-width: 1000px)";
 const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
@@ -47,7 +48,7 @@ const fn form(narrow: bool) -> Form {
     if narrow { Form::Narrow } else { Form::Wide }
 }
 
-/// What the window is like now.
+/// Reads the window's current properties.
 #[must_use]
 pub fn look() -> Surroundings {
     Surroundings {
@@ -66,7 +67,7 @@ pub fn look() -> Surroundings {
     }
 }
 
-/// The page's address without its fragment.
+/// Returns the page's address without its fragment.
 #[must_use]
 pub fn address() -> String {
     let address = web_sys::window().and_then(|window| window.location().href().ok());
@@ -74,15 +75,15 @@ pub fn address() -> String {
     address.split_once('#').map_or(address.clone(), |(before, _)| before.to_owned())
 }
 
-/// The page's address without its fragment and without what embeds it.
+/// Returns the page's address without its fragment and its query string.
 #[must_use]
 pub fn plain_address() -> String {
     let address = address();
     address.split_once('?').map_or(address.clone(), |(before, _)| before.to_owned())
 }
 
-/// A link to this page as others can open it. Where only this machine can, it leads to where
-/// Lockstep is published, if index.html says that.
+/// Returns a link that others can open. A local one is redirected to the published site, if
+/// index.html names it.
 #[must_use]
 pub fn for_others(link: String) -> String {
     if !is_local(&link) {
@@ -96,13 +97,13 @@ pub fn for_others(link: String) -> String {
     }
 }
 
-/// How the page is embedded in another, if it is.
+/// Returns the embedding options from the address, if it has any.
 #[must_use]
 pub fn embed() -> Option<Embed> {
     Embed::of_query(&web_sys::window()?.location().search().ok()?)
 }
 
-/// Listens until the listeners are dropped.
+/// Listens to the window until the returned listeners are dropped.
 #[must_use]
 pub fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     let mut listeners = Vec::new();
@@ -122,26 +123,26 @@ pub fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     }
     listeners.extend(crate::browser::visits::listen(dispatch));
     listeners.extend(left_fullscreen(dispatch));
-    // Where the page is embedded, what is dropped on it is not its own to open.
+    // An embedded page does not open dropped files.
     let opens = embed().is_none();
     listeners.extend(crate::browser::files::dropped(dispatch, opens));
     listeners
 }
 
-/// Tells the scripts of this page that something has happened.
+/// Fires an event on `window`, for the page's scripts.
 pub fn announce(event: &str) {
     if let (Some(window), Ok(event)) = (web_sys::window(), Event::new(event)) {
         let _ = window.dispatch_event(&event);
     }
 }
 
-/// Whether the address asks for projector mode.
+/// Returns whether the address asks for projector mode.
 fn asks_for_projector() -> bool {
     let query = web_sys::window().and_then(|window| window.location().search().ok());
     query.is_some_and(|query| query.split(['?', '&']).any(|part| part == "projector"))
 }
 
-/// The browser leaves the full screen by itself where Escape is pressed, and tells no key.
+/// Reports the end of full screen. The browser handles that Escape itself, and sends no key event.
 fn left_fullscreen(dispatch: &Callback<Action>) -> Option<EventListener> {
     let document = web_sys::window()?.document()?;
     let (dispatch, watched) = (dispatch.clone(), document.clone());
@@ -152,7 +153,7 @@ fn left_fullscreen(dispatch: &Callback<Action>) -> Option<EventListener> {
     }))
 }
 
-/// Says when a property of the window changes.
+/// Dispatches an action whenever a media query's result changes.
 fn watch(
     media: &'static str,
     dispatch: &Callback<Action>,
@@ -165,22 +166,22 @@ fn watch(
     Some(EventListener::new(&query, "change", changed))
 }
 
-/// What takes the focus when it is clicked.
+/// The selector of the elements that take the focus when clicked.
 const CONTROL: &str = "a, button, input, select, summary, textarea, [tabindex]";
 
-/// Answers the page's keys.
+/// Installs the listeners for the page's shortcuts.
 fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventListener; 4] {
     let last = EventListenerOptions::enable_prevent_default();
     let first = EventListenerOptions { phase: EventListenerPhase::Capture, ..last };
-    // What the person has clicked and not left by keyboard. (`:focus-visible` would not tell: any
-    // key makes it match.)
+    // The control that the user has clicked and not left by keyboard. `:focus-visible` cannot tell,
+    // because any key makes it match.
     let clicked = Rc::new(RefCell::new(None));
     let [pointed, chosen] = [(); 2].map(|()| Rc::clone(&clicked));
     let touched = move |event: &Event| {
         let control = target(event).and_then(|target| target.closest(CONTROL).ok()?);
         *pointed.borrow_mut() = control;
     };
-    // A list in which something was chosen would take all keys.
+    // After a choice by pointer, a drop-down list would keep the focus and swallow all keys.
     let chosen = move |event: &Event| {
         let list = target(event).filter(|_| !in_dialog(event));
         let list = list.filter(|list| chosen.borrow().as_ref() == Some(list));
@@ -201,8 +202,8 @@ fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventList
             clicked.replace(None);
         }
         let was_clicked = clicked.borrow().is_some() && *clicked.borrow() == target(event);
-        // What was clicked has the focus, but Space plays all the same. And Enter confirms where
-        // nodes were chosen on the stage.
+        // Space plays even if a clicked control has the focus. Enter confirms a tool after nodes
+        // were picked on the stage.
         let is_for_page = match focus(event) {
             Focus::Button if key == "Enter" => {
                 target(event).is_some_and(|target| target.has_attribute("data-node"))
@@ -229,7 +230,7 @@ fn keyboard(window: &web_sys::Window, dispatch: &Callback<Action>) -> [EventList
     ]
 }
 
-/// Does what a key means. `false`: it means nothing here, or is not for the page.
+/// Dispatches a key's action. Returns `false` if the key has none here, or is not for the page.
 fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Action>) -> bool {
     if is_composing(event) || event.alt_key() || event.default_prevented() || in_dialog(event) {
         return false;
@@ -237,7 +238,7 @@ fn press(event: &KeyboardEvent, key: &str, focus: Focus, dispatch: &Callback<Act
     if chores().is_some_and(|chores| chores.takes(event)) {
         return false;
     }
-    // These scroll, except in a story and in projector mode: there they go from step to step.
+    // These keys scroll, except in a story and in projector mode, where they change the step.
     if matches!(key, "PageDown" | "PageUp") && !has_steps(event) {
         return false;
     }
@@ -271,7 +272,7 @@ fn has_steps(event: &Event) -> bool {
     })
 }
 
-/// A dialog has its own keys; the browser closes it with Escape.
+/// Returns whether an event is inside a dialog, which has its own keys and closes on Escape.
 fn in_dialog(event: &Event) -> bool {
     let within = |target: Element| target.closest("dialog").ok()?;
     target(event).and_then(within).is_some()

@@ -1,5 +1,4 @@
-//! What the timeline needs of the browser: the wheel, which scrolls the page only where there is
-//! nothing to zoom.
+//! The mouse wheel over the timeline.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -17,8 +16,8 @@ use crate::player::timeline::update::wheel_factor;
 use crate::player::timeline::view::SURFACE;
 use crate::shared::ui::scale::text_scale;
 
-/// Turns the wheel over the timeline into zooming, and its sideways way into panning. Where there
-/// is nothing to zoom or pan, the page scrolls.
+/// Zooms on vertical wheel movement and pans on horizontal. The page scrolls instead if the
+/// timeline is at its limit.
 pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<EventListener> {
     let (model, dispatch) = (Rc::clone(model), dispatch.clone());
     let options = EventListenerOptions::enable_prevent_default();
@@ -42,7 +41,7 @@ pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<
             let place = (f64::from(event.client_x()) - area.left()) / text_scale();
             (timeline::Action::Zoom(by, Some(place)), can_zoom(&model.borrow(), by))
         };
-        // Once a turn scrolls the page, the browser lets nobody stop it before it ends.
+        // Once a gesture scrolls the page, its events cannot be cancelled until it ends.
         if has_room && event.cancelable() {
             event.prevent_default();
             dispatch.emit(Action::Timeline(action));

@@ -1,8 +1,7 @@
-//! The browser's history, and the address bar: which run is at which entry (see
-//! [`crate::tools::saved::trail`]).
+//! The browser's history and address bar (see [`crate::tools::saved::trail`]).
 //!
-//! An entry's state is its run and its view, as a text. Its address is what was opened or shared
-//! there, so that it can still be copied; the state, which is newer, comes first.
+//! An entry's state is a text with its run and its view. Its address stays the link that was opened
+//! or shared there, so that it can still be copied. The state is newer, and takes precedence.
 
 use gloo_events::EventListener;
 use js_sys::Reflect;
@@ -18,7 +17,7 @@ fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-/// What is to be opened where the browser is now; `None` where its entry says nothing.
+/// Returns the run to open for the current history entry, or `None` if the entry names none.
 #[must_use]
 pub fn visited() -> Option<Open> {
     let state = history().and_then(|history| history.state().ok());
@@ -27,23 +26,24 @@ pub fn visited() -> Option<Open> {
 }
 
 fn visit(state: &JsValue) -> Open {
-    // Within another page, no entry is this page's own.
+    // An embedded page does not own any history entry.
     let state = state.as_string().filter(|_| surroundings::embed().is_none());
     let hash = web_sys::window().and_then(|window| window.location().hash().ok());
     Open::Visit(state, hash.unwrap_or_default().trim_start_matches('#').to_owned())
 }
 
-/// Says where the browser goes: back and forward, and to another fragment.
+/// Reports navigation: Back, Forward, and changes of the fragment.
 pub(crate) fn listen(dispatch: &Callback<Action>) -> Option<EventListener> {
     let (window, dispatch) = (web_sys::window()?, dispatch.clone());
     Some(EventListener::new(&window, "popstate", move |event| {
-        // Not the history's: that may be written to since.
+        // Read the event's state, because `history.state` may have been overwritten since.
         let state = Reflect::get(event, &JsValue::from_str("state")).unwrap_or_default();
         dispatch.emit(Action::Open(visit(&state)));
     }))
 }
 
-/// Writes a step into the browser's history. A browser that takes no more for now is told later.
+/// Writes a step to the browser's history. If the browser throttles the call, a later one catches
+/// up.
 pub(crate) fn tell(step: &Step) {
     let Some(history) = history() else { return };
     let state = step.held().text().map_or(JsValue::NULL, JsValue::from);
@@ -58,18 +58,18 @@ pub(crate) fn tell(step: &Step) {
     };
 }
 
-/// Goes back one entry. The browser says when it is there, as if a person had pressed Back.
+/// Goes back one entry. The browser reports it as if the user had pressed Back.
 pub(crate) fn go_back() {
     let _ = history().map(|history| history.back());
 }
 
-/// Goes to a fragment. The browser says when it is there, as if a person had followed a link.
+/// Goes to a fragment. The browser reports it as if the user had followed a link.
 pub(crate) fn go_to(fragment: &str) {
     let _ = web_sys::window().map(|window| window.location().assign(&format!("#{fragment}")));
 }
 
-/// Puts a link into the address bar, without a step of the browser's history and without the event
-/// that would open it. Gives the whole address.
+/// Shows a link in the address bar, without adding a history entry or opening it. Returns the whole
+/// address.
 pub(crate) fn show_link(fragment: &str) -> Result<String, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let history = window.history()?;

@@ -29,7 +29,7 @@ use crate::tools::futures;
 use crate::tools::saved;
 use crate::tools::tuning;
 
-/// Errands that are not answered yet, oldest first, each with the pieces that have come.
+/// The unanswered errands, oldest first, each with the pieces received so far.
 type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
 
 /// A handle to the web worker. Dropping it terminates the worker, even if it is busy.
@@ -37,9 +37,9 @@ type Errands = Rc<RefCell<VecDeque<(Language, Errand, Array)>>>;
 pub struct WebWorker {
     worker: Worker,
     errands: Errands,
-    /// Whether it could not be loaded, or has failed: it will answer nothing any more.
+    /// Whether the worker has failed to load or has crashed, and so will never answer.
     is_lost: Rc<Cell<bool>>,
-    /// The language that the web worker has.
+    /// The language whose tables the worker has.
     language: Cell<Language>,
     _listeners: [EventListener; 2],
 }
@@ -54,7 +54,7 @@ impl WebWorker {
     /// Starts the web worker.
     ///
     /// # Errors
-    /// The browser has no workers, or will not start this one.
+    /// Fails if the browser has no workers or refuses to start this one.
     pub fn call(dispatch: Callback<Action>) -> Result<Self, JsValue> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
@@ -70,7 +70,7 @@ impl WebWorker {
                 let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
                 hear(&Array::from(&event.data()), &answered, &dispatch);
             }),
-            // It could not be loaded: nothing that it was asked will be answered.
+            // The worker has failed, so fail all of its errands.
             EventListener::new(&worker, "error", move |_| {
                 loses.set(true);
                 let lost: Vec<_> = lost.borrow_mut().drain(..).collect();
@@ -82,13 +82,12 @@ impl WebWorker {
         Ok(Self { worker, errands, is_lost, language: Cell::default(), _listeners: listeners })
     }
 
-    /// Whether it will answer nothing any more.
     #[must_use]
     pub fn is_lost(&self) -> bool {
         self.is_lost.get()
     }
 
-    /// Whether it has something to do.
+    /// Returns whether it has unanswered requests.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         !self.errands.borrow().is_empty()
@@ -100,8 +99,8 @@ impl WebWorker {
         self.errands.borrow().len()
     }
 
-    /// Sends it away. Exports and sweeps are given up; whatever else it was asked for is still to
-    /// be done.
+    /// Terminates the worker, and returns the errands to send again: those for scenario files,
+    /// catalogues and marking. Exports and sweeps are abandoned.
     #[must_use]
     pub fn dismiss(self) -> Vec<(Language, Errand)> {
         let errands = std::mem::take(&mut *self.errands.borrow_mut());
@@ -121,7 +120,7 @@ impl WebWorker {
     /// Sends a request to the web worker.
     ///
     /// # Errors
-    /// The browser will not pass it on.
+    /// Fails if the browser cannot post the message.
     pub fn send(&self, language: Language, errand: Errand) -> Result<(), JsValue> {
         // Tables are large, so they are sent only when the language has changed.
         let is_known = self.language.replace(language) == language;
@@ -180,7 +179,7 @@ fn hear(said: &Array, errands: &Errands, dispatch: &Callback<Action>) {
     deliver(errand, answer, pieces, dispatch);
 }
 
-/// What becomes of an answer.
+/// Turns an errand's answer into an action or a download.
 pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Callback<Action>) {
     match (errand, answer) {
         (Errand::Read(_), answer) => page.emit(Action::Open(Open::Read(answer))),
@@ -188,14 +187,14 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
             page.emit(Action::Page(Page::Language(languages::Action::Compiled(answer))));
         }
         (Errand::Write { name, .. }, Ok(text)) => {
-            // A browser that refuses says so itself.
+            // The browser reports a refused download itself.
             let _ = files::download(&name, &Array::of1(&text.into()));
         }
         (Errand::Write { .. }, Err(problem)) => page.emit(Action::Open(Open::Unwritten(problem))),
         (Errand::Export { name, format, .. }, Ok(_)) => {
             page.emit(Action::Saved(saved::Action::Written));
             if format == Format::Golden {
-                // A script goes into a file of its own in an editor: it is copied.
+                // A script is pasted into an editor, so copy it to the clipboard.
                 files::copy(pieces.join("").into(), Some((name, pieces)), page.clone());
             } else {
                 let _ = files::download(&name, &pieces);

@@ -1,17 +1,13 @@
-//! Parts of the drawing.
+//! Rectangles in the drawing.
 
 use crate::shared::geometry::{Body, Point};
 
-/// A part of the drawing.
+/// A rectangle, in units of the drawing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Area {
-    /// Where it begins.
     pub left: f64,
-    /// Where it begins.
     pub top: f64,
-    /// How wide it is.
     pub width: f64,
-    /// How high it is.
     pub height: f64,
 }
 
@@ -20,19 +16,17 @@ impl Area {
         Self { left, top, width, height }
     }
 
-    /// Where it ends.
     #[must_use]
     pub fn bottom(self) -> f64 {
         self.top + self.height
     }
 
-    /// The middle of its width.
+    /// Returns the `x` of its centre.
     #[must_use]
     pub fn middle(self) -> f64 {
         self.left + self.width / 2.0
     }
 
-    /// Returns its centre.
     pub(crate) fn centre(self) -> Point {
         Point::new(self.middle(), self.top + self.height / 2.0)
     }
@@ -52,7 +46,7 @@ impl Area {
             && other.bottom() <= self.bottom()
     }
 
-    /// So large an area round a place.
+    /// Creates an area of this size, centred on a point.
     pub(crate) fn around(middle: Point, (width, height): (f64, f64)) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
@@ -70,14 +64,14 @@ impl Area {
         Body::Card { centre, half_width: self.width / 2.0, half_height: self.height / 2.0 }
     }
 
-    /// The nth of so many columns of it.
+    /// Divides the area into `of` columns, and returns the `nth`.
     pub(crate) fn column(self, nth: u8, of: u8) -> Self {
         let width = self.width / f64::from(of);
         Self { left: self.left + width * f64::from(nth), width, ..self }
     }
 }
 
-/// Fails where one of these areas leaves a drawing of that size, or overlaps another.
+/// Asserts that the areas lie within a drawing of this size and do not overlap.
 #[cfg(test)]
 pub(crate) fn assert_apart(areas: &[Area], (width, height): (f64, f64), what: &str) {
     const HAIR: f64 = 0.01;

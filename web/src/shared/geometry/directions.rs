@@ -1,10 +1,10 @@
-//! Where things stand in a ring.
+//! The directions of servers in a ring.
 
 use std::f64::consts::FRAC_1_SQRT_2;
 use std::iter::successors;
 
-/// Cosine and sine of a half, a third, … of half a turn, for 1 to 9 servers: written out, so that
-/// the program needs no trigonometry.
+/// The cosine and sine of π/n, for n from 1 to 9 servers. The table keeps trigonometry out of the
+/// program.
 const HALF_STEPS: [(f64, f64); 9] = [
     (-1.0, 0.0),
     (0.0, 1.0),
@@ -17,8 +17,8 @@ const HALF_STEPS: [(f64, f64); 9] = [
     (0.939_692_620_786, 0.342_020_143_326),
 ];
 
-/// The directions in which servers stand, as points of the unit circle. An odd number has one at
-/// the top, an even number a flat top, which leaves more room for what is written below them.
+/// Returns the servers' directions, as points on the unit circle. An odd count has a server at the
+/// top. An even count has a flat top, which leaves more room for labels.
 pub(crate) fn directions(servers: u8) -> Vec<(f64, f64)> {
     let (cosine, sine) = HALF_STEPS[usize::from(servers - 1)];
     let turn = |(x, y): (f64, f64)| (x * cosine - y * sine, x * sine + y * cosine);
@@ -26,7 +26,7 @@ pub(crate) fn directions(servers: u8) -> Vec<(f64, f64)> {
     let top = (0.0, -1.0);
     let first = if servers % 2 == 1 { top } else { back(top) };
     let all = successors(Some(first), |direction| Some(turn(turn(*direction))));
-    // Cleans up what is zero but for rounding.
+    // Snap rounding errors to zero.
     let clean = |number: f64| if number.abs() < 1e-9 { 0.0 } else { number };
     all.take(usize::from(servers)).map(|(x, y)| (clean(x), clean(y))).collect()
 }

@@ -1,4 +1,4 @@
-//! Where messages are on their way.
+//! The positions of messages in flight.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
@@ -7,30 +7,30 @@ use lockstep_core::sim::network::MessageId;
 use crate::shared::geometry::{Layout, Point};
 use crate::shared::words::number::fraction;
 
-/// With more messages than this on their way they are drawn together.
+/// The number of messages in flight above which they are drawn as shared paths.
 const CROWD: usize = 80;
-/// How far from its middle a message can be taken hold of.
+/// The distance within which a pointer grabs a message.
 pub const REACH: f64 = 14.0;
 
-/// How far on its way a message is drawn: from 0 to 1. One that is held stays where it was.
+/// Returns a message's progress, from 0 to 1. A held message stays where it was held.
 #[must_use]
 pub fn share(message: &MessageView, now_us: u64) -> f64 {
     fraction(message.sent_us, message.due_us, message.held_us.unwrap_or(now_us))
 }
 
-/// Where a message is drawn.
+/// Returns a message's position.
 #[must_use]
 pub fn place(message: &MessageView, layout: &Layout, now_us: u64) -> Point {
     layout.way(message).at(share(message, now_us))
 }
 
-/// Whether there are so many messages that they are drawn together.
+/// Returns whether there are so many messages that they are drawn as shared paths.
 #[must_use]
 pub const fn is_crowd(view: &LabView) -> bool {
     view.messages.len() > CROWD
 }
 
-/// The message that is nearest to a place, within reach of it.
+/// Returns the nearest message within reach of a point.
 #[must_use]
 pub fn nearest(view: &LabView, layout: &Layout, at: Point) -> Option<MessageId> {
     let far = |message: &MessageView| place(message, layout, view.time_us).distance(at);

@@ -1,4 +1,4 @@
-//! What a lab says of its stage.
+//! The trait through which a lab lays out its stage.
 
 use std::fmt::Debug;
 
@@ -9,44 +9,43 @@ use lockstep_core::lab::{Event, Lab, Session};
 use crate::shared::geometry::{Lane, Layout, Room};
 use crate::shared::table::{Own, Table};
 
-/// Where things stand in a lab, and what is drawn of what has happened lately.
+/// A lab's layout, and the recent events that its picture shows.
 pub trait LabStage: Debug + Sync {
-    /// Which lab it is.
     fn lab(&self) -> Lab;
 
-    /// Where everything stands.
+    /// Returns the layout for the laboratory.
     fn layout(&self, session: &Session, room: Room) -> Layout;
 
-    /// Where everything stands in a story: large enough for the last row of a lecture hall, and
-    /// without what a story does not need.
+    /// Returns the layout for a story: legible from the back of a lecture hall, and without the
+    /// parts that a story does not need.
     fn told_layout(&self, session: &Session, room: Room) -> Layout;
 
-    /// The same as a layout that is shown, in another room.
+    /// Returns the same kind of layout as `shown`, for another room.
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
         if shown.told { self.told_layout(session, room) } else { self.layout(session, room) }
     }
 
-    /// How many steps before the last one are looked at for what has happened lately.
+    /// Returns the number of steps before the last one whose events go to `lately_seen`.
     fn lately(&self) -> u64 {
         0
     }
 
-    /// What is drawn of what has happened lately.
+    /// Extracts the data that the picture needs from recent events.
     fn lately_seen(&self, _lately: &[Event]) -> Option<Own> {
         None
     }
 
-    /// Which of the things that lanes can be painted for an event is about.
+    /// Returns the line that an event is about, such as a cache line, if the lab has several.
     fn line_of(&self, _: &Event) -> Option<u8> {
         None
     }
 
-    /// What the lanes are painted for while this line is chosen.
+    /// Returns the aspect that the timeline's lanes show while this line is chosen.
     fn aspect(&self, _: &Layout, line: u8) -> u8 {
         line
     }
 
-    /// Takes out of a view what has no place on this stage.
+    /// Removes the parts of a view that this layout does not show.
     fn stage(&self, _: &Layout, _: &mut LabView) {}
 
     /// Tells whether the lab's picture shows its liars itself, in place of the shared marks.
@@ -54,17 +53,17 @@ pub trait LabStage: Debug + Sync {
         false
     }
 
-    /// Where a message flies, if that depends on more than its two nodes.
+    /// Returns a message's lane, if it depends on more than its two nodes.
     fn way(&self, _: &Layout, _: &MessageView) -> Option<Lane> {
         None
     }
 
-    /// The line between two nodes, where it is not straight; `beside`: how far to the right of its
-    /// middle, as one looks ahead.
+    /// Returns the line between two nodes, if it is not straight. `beside` is 0 for their link, and
+    /// 1 for the lane of this direction, to the right of the link.
     fn lane(&self, _: &Layout, _from: usize, _to: usize, _beside: f64) -> Option<Lane> {
         None
     }
 }
 
-/// The stages of the labs.
+/// The stage of each loaded lab.
 pub static STAGES: Table<dyn LabStage> = Table::new();

@@ -5,22 +5,19 @@ use crate::shared::geometry::Point;
 /// A line on which messages of one direction fly.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lane {
-    /// Where they leave.
     pub from: Point,
-    /// Where they arrive.
     pub to: Point,
-    /// The place that bends the line, where it is not straight.
+    /// The control point of a curved line. `None` if it is straight.
     pub via: Option<Point>,
 }
 
 impl Lane {
-    /// A straight line.
     #[must_use]
     pub const fn straight(from: Point, to: Point) -> Self {
         Self { from, to, via: None }
     }
 
-    /// The place at a share of the way.
+    /// Returns the point at a share of the way.
     #[must_use]
     pub fn at(self, share: f64) -> Point {
         match self.via {
@@ -36,7 +33,7 @@ impl Lane {
         Self { to: self.at(fraction), via, ..self }
     }
 
-    /// The share of the way at which the line comes nearest to a place: 0 to 1.
+    /// Returns the share of the way, from 0 to 1, that is nearest to a point.
     #[must_use]
     pub fn nearest(self, place: Point) -> f64 {
         if self.via.is_some() {
@@ -49,14 +46,15 @@ impl Lane {
         (along / (x * x + y * y).max(1.0)).clamp(0.0, 1.0)
     }
 
-    /// On which side of the line a place lies: right of it, as one looks ahead, is positive.
+    /// Returns a positive number if a point is to the right of the line, seen from its start.
     #[must_use]
     pub fn side(self, place: Point) -> f64 {
         (self.to.x - self.from.x) * (place.y - self.from.y)
             - (self.to.y - self.from.y) * (place.x - self.from.x)
     }
 
-    /// A stroke across the line, `ahead` of a share of the way, reaching so far to either side.
+    /// Returns the ends of a stroke across the line. It is `ahead` units past `share`, and extends
+    /// `reach` to each side.
     #[must_use]
     pub fn across(self, share: f64, ahead: f64, reach: f64) -> [Point; 2] {
         let whole = self.from.distance(self.to).max(1.0);
@@ -70,7 +68,7 @@ impl Lane {
         [-reach, reach].map(|side| Point::new(middle.x - y * side, middle.y + x * side))
     }
 
-    /// The place a little behind a share of the way: where a message's trail begins.
+    /// Returns the point `length` before `share`, where a message's trail begins.
     #[must_use]
     pub fn behind(self, share: f64, length: f64) -> Point {
         let whole = self.from.distance(self.to).max(1.0);
@@ -78,7 +76,7 @@ impl Lane {
     }
 }
 
-/// A straight line so far to the right, as one looks ahead, and so much shorter at both ends.
+/// Moves a straight line to its right by `offset`, and shortens each end by `gap`.
 pub(crate) fn shifted(lane: Lane, offset: f64, gap: f64) -> Lane {
     let Lane { from, to, .. } = lane;
     let length = from.distance(to).max(1.0);

@@ -18,7 +18,7 @@ const MAX_TWO_LINE_ROWS: u8 = 6;
 const SIDE_BY_SIDE_WIDTH: f64 = 800.0;
 /// The height of the ring of servers below a table.
 const RING_HEIGHT: f64 = 186.0;
-/// The same on a phone for more than five servers, which stand in two straight rows.
+/// The ring's height on a phone with more than five servers, which stand in two straight rows.
 const FLAT_RING_HEIGHT: f64 = 168.0;
 
 /// The place of the table.

@@ -1,9 +1,9 @@
-//! Where things are on the stage.
+//! The positions of nodes and links on the stage.
 //!
-//! Servers stand in a ring, the first at the top, clockwise; clients beside it, or below it where
-//! the window is narrow. Everything is computed in the units of the drawing, which the browser
-//! scales to its [`Room`]. Pure functions: in the same room a cluster always stands the same way,
-//! and a message's place follows from when it was sent, when it is due and what time it is.
+//! Servers stand in a ring, clockwise from the top. Clients stand beside it, or below it in a
+//! narrow window. Lengths are in units of the drawing, which the browser scales to its [`Room`].
+//! All functions are pure: a cluster always has the same layout in the same room, and a message's
+//! position follows from its send time, its due time and the current time.
 
 pub(crate) mod area;
 mod clearance;
@@ -31,29 +31,25 @@ use lockstep_core::lab::view::MessageView;
 
 use crate::shared::words::number::{real, whole};
 
-/// A place in the drawing.
+/// A point in the drawing. `y` grows downwards.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// To the right.
     pub x: f64,
-    /// Downwards.
     pub y: f64,
 }
 
 impl Point {
-    /// A place.
     #[must_use]
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
 
-    /// The place at a share of the way to another one.
+    /// Returns the point at a share of the way to another.
     #[must_use]
     pub fn towards(self, other: Self, share: f64) -> Self {
         Self::new(self.x + (other.x - self.x) * share, self.y + (other.y - self.y) * share)
     }
 
-    /// How far it is to another one.
     #[must_use]
     pub fn distance(self, other: Self) -> f64 {
         length(other.x - self.x, other.y - self.y)
@@ -70,7 +66,7 @@ pub enum Form {
     Narrow,
 }
 
-/// What a node looks like, as far as lines that end at it are concerned.
+/// The outline of a node, at which its links end.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Body {
     Disc { centre: Point, radius: f64 },
@@ -84,7 +80,7 @@ impl Body {
         }
     }
 
-    /// Where a line from the centre to `target` leaves the body.
+    /// Returns the point where a line from the centre to `target` leaves the body.
     pub(crate) fn edge(self, target: Point) -> Point {
         let centre = self.centre();
         let (dx, dy) = (target.x - centre.x, target.y - centre.y);
@@ -100,47 +96,41 @@ impl Body {
     }
 }
 
-/// Where a node stands that has no part in the layer that is shown.
+/// The body of a node that is not in the layer that is shown.
 const OFF_STAGE: Body = Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
 
-/// The places of a cluster.
+/// The positions and sizes of a run's nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// The form that it was made for.
     pub form: Form,
-    /// The width of the drawing.
     pub width: f64,
-    /// The height of the drawing.
     pub height: f64,
     /// The radius of a server's disc; its ring lies outside.
     pub radius: f64,
-    /// How many log entries are shown under a server.
+    /// The number of log entries shown below a server.
     pub entries: usize,
     /// The distance from one entry to the next.
     pub entry_pitch: f64,
-    /// The height of an entry.
     pub entry_height: f64,
-    /// Whether it is a story's: there is room for what entries say.
+    /// Whether this is a story's layout, whose entries have room for text.
     pub told: bool,
-    /// The width of a client's card.
     pub card_width: f64,
-    /// The height of a client's card.
     pub card_height: f64,
     pub(crate) servers: Vec<Point>,
     pub(crate) clients: Vec<Point>,
-    /// Who takes part besides: cards of their own sizes.
+    /// The cards of nodes that are neither servers nor clients.
     pub(crate) others: Vec<Body>,
-    /// How many servers make a cluster: those of two clusters have nothing to say to each other.
+    /// The number of servers per cluster. Servers of different clusters have no links.
     pub(crate) cluster: usize,
-    /// Where only some of the nodes begin to talk, how many: the first of all.
+    /// The number of leading nodes that start exchanges, if only some do. Every link has one of
+    /// them.
     pub(crate) speakers: Option<usize>,
-    /// How many of the last cards are no nodes, but parts of nodes that have another card.
+    /// The number of cards, at the end, that show parts of nodes that already have a card.
     pub(crate) colocated: usize,
     /// Whether the lab draws the store's clients itself.
     pub(crate) has_own_clients: bool,
-    /// Whose stage it is.
     pub(crate) lab: Lab,
-    /// What else stands on it.
+    /// Further geometry, whose type only its owner knows: the lab, the log table or the map.
     pub own: Option<Own>,
     /// The routes of a map, which replace the lab's lanes.
     pub(crate) router: Option<Router>,
@@ -158,57 +148,55 @@ impl PartialEq for Router {
     }
 }
 
-/// From a disc's edge to the middle of its timer's ring.
+/// The distance from a disc's edge to the middle of its timer's ring.
 pub const RING_GAP: f64 = 6.0;
-/// From a disc's edge to the base of the word below it.
+/// The distance from a disc's edge to the baseline of its label.
 pub const LABEL_DROP: f64 = 24.0;
-/// From a disc's edge to the top of the log below it.
+/// The distance from a disc's edge to the top of its log.
 pub const LOG_DROP: f64 = 31.0;
 /// The height of a log entry without a text.
 pub const ENTRY_HEIGHT: f64 = 12.0;
-/// The height of a log entry with one.
+/// The height of a log entry with a text.
 const TOLD_ENTRY_HEIGHT: f64 = 17.0;
-/// From one entry to the next, where they say more than their terms.
+/// The distance between entries that show their commands.
 const WIDE_ENTRY_PITCH: f64 = 50.0;
-/// Below a story's drawing: a line that explains the entries that servers begin with.
+/// The height of the line below a story's drawing that explains preset entries.
 const KEY_HEIGHT: f64 = 18.0;
-/// The height of the lowest wide drawing. It has room in the laboratory at 1280 × 720.
+/// The least height of a wide drawing. It fits the laboratory at 1280 × 720.
 pub(crate) const LOWEST: f64 = 246.0;
-/// The height of the lowest narrow drawing: it still fills a phone that lies on its side.
+/// The least height of a narrow drawing. It still fills a phone in landscape.
 pub(crate) const LOWEST_NARROW: f64 = 340.0;
-/// The most servers whose entries say what they are, in a story.
+/// The most servers for which a story's entries show text.
 const MAX_SAYING: u8 = 5;
-/// How far the lanes of the two directions between two nodes lie from the middle.
+/// The distance between a link and the lane of each of its directions.
 pub(crate) const LANE_OFFSET: f64 = 4.5;
-/// From a body's edge to where lanes begin.
+/// The gap between a node and the start of a lane.
 pub(crate) const LANE_GAP: f64 = 11.0;
 
-/// What a story's servers have in their logs when it begins.
+/// The length of the logs that a story's servers start with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Logs {
-    /// Nothing.
     Empty,
-    /// A few entries.
     Short,
-    /// Too many for each entry to say more than its term.
+    /// So long that entries have room only for their terms.
     Long,
 }
 
 impl Layout {
-    /// The places of so many servers and clients.
+    /// Lays out a cluster for the laboratory.
     #[must_use]
     pub fn new(servers: u8, clients: u8, room: Room) -> Self {
         Self::frame(servers, room.form).with_cluster(servers, clients, room, 0.0)
     }
 
-    /// The places of so many servers and clients in a story, where entries say what they are.
+    /// Lays out a cluster for a story, in which entries show text.
     #[must_use]
     pub fn told(servers: u8, clients: u8, room: Room, logs: Logs) -> Self {
         let frame = Self::frame(servers, room.form);
         let mut frame = Self { told: true, card_width: 172.0, ..frame };
         let is_wide = room.form == Form::Wide;
         if servers > MAX_SAYING {
-            // Up to seven are seen without scrolling on a phone.
+            // Up to seven servers fit a phone without scrolling.
             frame.height = if servers <= 7 { 404.0 } else { frame.height };
             return frame.with_cluster(servers, clients, room, 0.0);
         }
@@ -222,12 +210,12 @@ impl Layout {
         frame.with_cluster(servers, clients, room, key)
     }
 
-    /// Whether an entry of a log has room for more than its term.
+    /// Returns whether a log entry has room for more than its term.
     pub(crate) fn has_wide_entries(&self) -> bool {
         self.entry_pitch >= WIDE_ENTRY_PITCH
     }
 
-    /// A drawing for so many servers on which nothing stands yet.
+    /// Returns an empty layout, sized for this many servers.
     pub(crate) fn frame(servers: u8, form: Form) -> Self {
         match form {
             Form::Wide => Self::wide_frame(servers),
@@ -278,30 +266,28 @@ impl Layout {
         }
     }
 
-    /// Half the width of what stands at a server's place: its disc with the ring, or its log.
+    /// Returns half the width of a server, including its ring and its log.
     pub(crate) fn half_width(&self) -> f64 {
         let log = self.strip_width() / 2.0;
         log.max(self.radius + RING_GAP + 2.0)
     }
 
-    /// How far what stands at a server's place reaches below its centre.
+    /// Returns the distance from a server's centre to the bottom of its log.
     pub(crate) fn depth(&self) -> f64 {
         self.radius + LOG_DROP + self.entry_height
     }
 
-    /// The width of a server's log.
     #[must_use]
     pub fn strip_width(&self) -> f64 {
         self.entry_pitch * real(self.entries as u64)
     }
 
-    /// How many servers there are.
     #[must_use]
     pub const fn server_count(&self) -> usize {
         self.servers.len()
     }
 
-    /// Puts servers and clients in their places, and leaves so much free below them.
+    /// Places the servers and clients, and leaves the height `below` free under them.
     fn with_cluster(mut self, servers: u8, clients: u8, room: Room, below: f64) -> Self {
         match self.form {
             Form::Wide => self.place_side_by_side(servers, clients, room, below),
@@ -361,18 +347,18 @@ impl Layout {
         self.clients = (0..clients).map(place).collect();
     }
 
-    /// Where a node stands. Nodes are numbered as in the kernel: servers, then clients.
+    /// Returns a node's centre. Nodes are numbered as in the kernel: servers, then clients.
     #[must_use]
     pub fn place(&self, node: usize) -> Point {
         self.body(node).centre()
     }
 
-    /// How many discs and cards there are.
+    /// Returns the number of discs and cards.
     pub(crate) const fn bodies(&self) -> usize {
         self.servers.len() + self.clients.len() + self.others.len()
     }
 
-    /// The node that stands at a place, with its ring.
+    /// Returns the node at a point. A server includes its ring.
     #[must_use]
     pub fn node_at(&self, place: Point) -> Option<usize> {
         (0..self.bodies() - self.colocated).find(|node| match self.body(*node) {
@@ -384,7 +370,7 @@ impl Layout {
         })
     }
 
-    /// The upper left corner of a node, which is on the ring of a round one.
+    /// Returns a node's upper left corner, which for a disc is on its ring.
     #[must_use]
     pub fn corner(&self, node: usize) -> Point {
         let (centre, across, along) = match self.body(node) {
@@ -397,7 +383,7 @@ impl Layout {
         Point::new(centre.x - across, centre.y - along)
     }
 
-    /// The card of a node, or the square round its disc.
+    /// Returns a node's card, or the square round its disc.
     #[must_use]
     pub fn card(&self, node: usize) -> Area {
         match self.body(node) {
@@ -423,8 +409,7 @@ impl Layout {
         }
     }
 
-    /// Whether two nodes have something to say to each other: clients have nothing, but to servers
-    /// and to the vault.
+    /// Returns whether two nodes exchange messages. Clients talk only to servers and the vault.
     #[must_use]
     pub const fn talk(&self, one: usize, other: usize) -> bool {
         let (low, high) = if one < other { (one, other) } else { (other, one) };
@@ -453,7 +438,7 @@ impl Layout {
         }
     }
 
-    /// The line between two nodes, as far as it lies outside both.
+    /// Returns the line between the edges of two nodes.
     #[must_use]
     pub fn link(&self, from: usize, to: usize) -> Lane {
         if let Some(own) = self.own_lane(from, to, 0.0) {
@@ -463,7 +448,7 @@ impl Layout {
         Lane::straight(from.edge(to.centre()), to.edge(from.centre()))
     }
 
-    /// Where a message flies.
+    /// Returns a message's lane.
     #[must_use]
     pub fn way(&self, message: &MessageView) -> Lane {
         let usual = || self.lane(message.id.from.index(), message.id.to.index());
@@ -471,8 +456,8 @@ impl Layout {
         own.unwrap_or_else(usual)
     }
 
-    /// Where messages of one direction fly: beside the middle, on the right as one looks ahead, so
-    /// that what goes and what comes do not meet.
+    /// Returns the lane of one direction. It runs to the right of the link, so that opposite
+    /// messages do not collide.
     #[must_use]
     pub fn lane(&self, from: usize, to: usize) -> Lane {
         if let Some(own) = self.own_lane(from, to, 1.0) {
@@ -488,7 +473,7 @@ pub(crate) fn length(x: f64, y: f64) -> f64 {
 
 #[cfg(test)]
 impl Layout {
-    /// What is drawn of all nodes: cards, discs with their rings, and what stands below these.
+    /// Lists the areas of all nodes: cards, discs with their rings, labels and logs.
     pub(crate) fn drawn(&self) -> Vec<Area> {
         let of_node = |node: usize| match self.body(node) {
             Body::Disc { centre, radius } => {

@@ -19,7 +19,7 @@ pub(crate) struct Obstacle {
     pub(crate) area: Area,
     /// Whether it is the circle within its area.
     pub(crate) is_round: bool,
-    /// The distance that an item is rather moved than cover it.
+    /// The cost of covering it, as the distance that an item would move to avoid it.
     pub(crate) cost: f64,
 }
 

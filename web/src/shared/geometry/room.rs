@@ -1,22 +1,21 @@
-//! The room that the page has for the drawing, and how many units of the drawing fill it.
+//! The space that the page has for the drawing, and the drawing's scale in it.
 //!
-//! No text of a drawing is smaller than 12 units. So a unit is a pixel or more wherever the room
-//! allows it: in a low room things move closer together before anything is drawn smaller. What has
-//! no room even so is drawn larger than its room, and scrolls.
+//! The smallest text is 12 units, so a unit is at least a pixel wherever possible. In a low room,
+//! things move closer together before they shrink. A drawing that still does not fit scrolls.
 //!
-//! A pixel here is one at the usual text size: for a reader who asks for text twice as large, the
-//! room is half as wide and half as high.
+//! Pixels here are those of the default text size. If the reader doubles the text size, the room is
+//! half as wide and half as high.
 
 use crate::shared::geometry::{Form, Layout};
 
-/// So many pixels a unit has at least, which makes the smallest text 11 pixels.
+/// The fewest pixels per unit, at which the smallest text is 11 pixels.
 pub(crate) const LEAST_SCALE: f64 = 11.0 / 12.0;
-/// On a phone the whole picture is worth somewhat smaller text.
+/// The fewest pixels per unit on a phone, where seeing the whole picture is worth smaller text.
 const LEAST_NARROW_SCALE: f64 = 0.82;
 
-/// A drawing needs no more height than this: in a higher room all of it is drawn larger.
+/// The most height that a drawing needs. A higher room enlarges it instead.
 const AMPLE_HEIGHT: f64 = 341.0;
-/// Things move no further apart than this, however high a narrow room is.
+/// The greatest height to which a drawing is spread in a high, narrow room.
 const GREATEST_HEIGHT: f64 = 560.0;
 /// The room of a story on a projector of 1280 × 720.
 const USUAL_PX: [u32; 2] = [1_248, 436];
@@ -37,13 +36,13 @@ impl From<Form> for Room {
 }
 
 impl Room {
-    /// Whether it is wider than high, as where a phone lies on its side.
+    /// Returns whether the room is wider than high, as on a phone in landscape.
     #[must_use]
     pub fn is_flat(self) -> bool {
         self.size_px.is_some_and(|[width, height]| width > height)
     }
 
-    /// Whether it is too narrow, and whether it is too low, for all of a drawing to be read.
+    /// Returns whether the room is too narrow, and whether it is too low, for a legible drawing.
     #[must_use]
     pub fn lacks(self, layout: &Layout) -> [bool; 2] {
         let Some([width, height]) = self.size_px else { return [false; 2] };
@@ -53,13 +52,13 @@ impl Room {
         [lacks(width, layout.width), lacks(height, layout.height)]
     }
 
-    /// The width and the height of a wide drawing that fills the room, and needs at least so much.
+    /// Returns the size of a wide drawing that fills the room and has at least the given size.
     #[must_use]
     pub fn filled(self, least_width: f64, least_height: f64) -> (f64, f64) {
         self.units(AMPLE_HEIGHT, least_width, least_height)
     }
 
-    /// The same for a drawing of few things: they are drawn as large as the room allows.
+    /// Works like `filled`, but enlarges a sparse drawing as far as the room allows.
     #[must_use]
     pub fn filled_by_few(self, least_width: f64, least_height: f64) -> (f64, f64) {
         self.units(least_height, least_width, least_height)
@@ -69,7 +68,8 @@ impl Room {
         let [width, height] = self.size_px.unwrap_or(USUAL_PX).map(|px| f64::from(px.max(1)));
         let wanted = (height / ample_height).max(1.0);
         let scale = wanted.min(width / least_width).min(height / least_height);
-        // What has to scroll does so in as few directions as it can.
+        // A drawing that must scroll is drawn at full size, and fills the room in the other
+        // direction.
         let scale = if scale < LEAST_SCALE { 1.0 } else { scale };
         ((width / scale).max(least_width), (height / scale).min(GREATEST_HEIGHT).max(least_height))
     }
@@ -77,8 +77,8 @@ impl Room {
 
 #[cfg(test)]
 impl Room {
-    /// A phone upright and sideways, the laboratory on a projector and on a laptop, a story on a
-    /// projector, and a tablet.
+    /// Lists typical rooms: a phone in both orientations, the laboratory on a projector and on a
+    /// laptop, a story on a projector, and a tablet.
     pub(crate) fn samples() -> impl Iterator<Item = Self> {
         let sizes = [[520, 290], [857, 240], [975, 330], USUAL_PX, [770, 800]];
         let wide = sizes.map(|size| Self { form: Form::Wide, size_px: Some(size) });

@@ -2,23 +2,23 @@
 
 use crate::shared::geometry::{Area, Point};
 
-/// How much of the height the ends of a row give way at most: as in a regular pentagon.
+/// The greatest bow of a row, as a share of the height. It matches a regular pentagon.
 const GREATEST_BOW: f64 = 0.38;
 
-/// How many stand in the longer row.
+/// Returns the length of the longer row.
 pub(crate) const fn in_a_row(count: u8) -> u8 {
     if count == 2 { 2 } else { count.div_ceil(2) }
 }
 
-/// The middles of so many things of one size that fill an area, clockwise. The first stands at the
-/// top, in the middle or just left of it. Two stand side by side.
+/// Returns the centres of equally sized items that fill an area, clockwise. The first is at the
+/// top, in the middle or just left of it. Two items stand side by side.
 pub(crate) fn rows(count: u8, area: Area, (width, height): (f64, f64)) -> Vec<Point> {
     let (across, along) = (area.width - width, area.height - height);
     let pitch = across / f64::from((in_a_row(count) - 1).max(1));
-    // Of an odd number, the upper row has a middle.
+    // With an odd count, the upper row has an item in its middle.
     let upper = if count % 2 == 1 { (count / 2) | 1 } else { (count / 2).max(2) };
     let lower = count - upper;
-    // Rows that stand in each other's gaps may come closer than a thing is high.
+    // Staggered rows may be closer together than an item is high.
     let in_gaps = count % 2 == 1 && pitch >= 2.0 * width;
     let slack = if in_gaps { along } else { (along - height).max(0.0) };
     let bow = (slack / if lower > 2 { 2.0 } else { 1.0 }).min(along * GREATEST_BOW);

@@ -1,33 +1,29 @@
-//! The page inside another page: `?embed` shows stage and timeline only, for slides and courses.
+//! The embedded page: `?embed` shows only the stage and the timeline, for slides and courses.
 //!
-//! The part of the address after `?` says how: `embed`; `controls=` and a list of [`Control`]s,
-//! where others than `Embed::USUAL` are wanted; `play` begins to play at once. The link lives
-//! after `#`, as everywhere. What has no control does not happen by a key, a gesture or a message
-//! either; `window.lockstep`, which only pages of the same host reach, is not narrowed.
+//! The query string has the options. `controls=` lists the [`Control`]s that replace
+//! `Embed::USUAL`, and `play` starts playback at once. The link follows `#` as usual. An action
+//! without a control is also refused from keys, gestures and messages. `window.lockstep` is not
+//! restricted, because only pages of the same origin can reach it.
 
-/// Something that a person can do in an embedded page.
+/// A capability of an embedded page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Control {
-    /// Play and pause.
     Play,
-    /// One event forward or back.
+    /// Stepping one event forward or back.
     Step,
-    /// The speed.
     Speed,
-    /// The branches.
     Branch,
-    /// The interventions.
+    /// Interventions.
     Act,
-    /// Another run, where the page around this one asks for it: there is no button for it.
+    /// Opening another run at the parent page's request. It has no button.
     Open,
 }
 
 impl Control {
-    /// Every control.
     const ALL: [Self; 6] =
         [Self::Play, Self::Step, Self::Speed, Self::Branch, Self::Act, Self::Open];
 
-    /// Its name in an address.
+    /// Returns the name used in the query string.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -41,20 +37,20 @@ impl Control {
     }
 }
 
-/// How the page is embedded.
+/// The options of an embedded page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Embed {
-    /// What can be done, as a set of bits.
+    /// One bit for each enabled control.
     controls: u8,
     /// Whether it plays at once.
     pub plays: bool,
 }
 
 impl Embed {
-    /// What can be done where nothing else is asked for.
+    /// The default controls.
     const USUAL: [Control; 3] = [Control::Play, Control::Step, Control::Speed];
 
-    /// What an address asks for after `?`; `None` where the page is to be whole.
+    /// Parses a query string. Returns `None` if it does not ask for embedding.
     #[must_use]
     pub fn of_query(query: &str) -> Option<Self> {
         let (mut embeds, mut plays, mut controls) = (false, false, None);
@@ -66,7 +62,7 @@ impl Embed {
                 _ => {}
             }
         }
-        // A browser may write a comma by its number.
+        // A browser may percent-encode the commas.
         let named = |list: &str, control: Control| {
             list.replace("%2C", ",").split(',').any(|name| name == control.name())
         };
@@ -79,14 +75,13 @@ impl Embed {
         embeds.then_some(Self { controls, plays })
     }
 
-    /// Whether something can be done.
     #[must_use]
     pub const fn has(self, control: Control) -> bool {
         self.controls & 1 << control as u8 != 0
     }
 }
 
-/// Whether the page, embedded or not, has a control.
+/// Returns whether the page has a control. A page that is not embedded has all.
 #[must_use]
 pub const fn shows(embed: Option<Embed>, control: Control) -> bool {
     match embed {

@@ -1,29 +1,27 @@
-//! What is looked at among all that belongs together: one of the things that lanes can be painted
-//! for, and one transaction.
+//! The reader's focus within a run: the line that the lanes show, and the followed transaction.
 //!
-//! A node may have as many faces as it has lines of memory, say. One of them is the chosen one: it
-//! paints the lanes of the timeline. A transaction can be followed: all that belongs to it stays
-//! lit, and the rest is dimmed.
+//! A node can have several states at once, such as one per cache line. The timeline's lanes show
+//! the chosen one. Following a transaction keeps its messages lit and dims the rest.
 
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
 
-/// What is looked at.
+/// The parts of a run that are chosen or highlighted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
-    /// Which of the things is chosen that lanes can be painted for.
+    /// The line whose states the timeline's lanes show.
     pub line: u8,
-    /// The transaction that is followed.
+    /// The transaction that is highlighted on the stage and the timeline.
     pub followed: Option<Transaction>,
-    /// What is followed through the layers of a stage, where the timeline knows nothing of it.
+    /// The transaction that is traced through the stage's layers, but not on the timeline.
     pub traced: Option<Transaction>,
-    /// The message that is pointed at, on the stage or on the timeline.
+    /// The message under the pointer, on the stage or on the timeline.
     pub lit: Option<MessageId>,
-    /// The transaction that is pointed at.
+    /// The transaction under the pointer.
     pub pointed: Option<Transaction>,
-    /// Whether the second table is shown, where a lab has two, and not the first.
+    /// Whether a lab with two tables shows the second.
     pub second_table: bool,
     /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
     pub log_table: Option<bool>,
@@ -32,6 +30,6 @@ pub struct Focus {
     pub is_detailed: Option<bool>,
     /// The moment of the request that has last chosen `line` on the reader's behalf.
     pub request: Option<Moment>,
-    /// What is looked at in a table.
+    /// The item that is highlighted in a lab's table.
     pub mark: Option<OwnLandmark>,
 }

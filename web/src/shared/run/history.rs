@@ -1,9 +1,9 @@
-//! What the clients saw so far, and whether it is linearizable.
+//! The clients' history so far, and whether it is linearizable.
 //!
-//! The core's judge works in slices, off the frame: [`Watch`] says when there is something to
-//! judge, and keeps what was found. A verdict is about the operations that were completed on one
-//! line of history (a branch, as long as no choice is made on it). It stands for more than its own
-//! moment: what is linearizable was so at every moment before, and what is not never will be again.
+//! The core's checker works in slices between frames. [`Watch`] schedules it and keeps the result.
+//! A verdict covers the completed operations of one branch at one revision. It also settles other
+//! moments: every prefix of a linearizable history is linearizable, and no extension of a violation
+//! is.
 
 use std::rc::Rc;
 
@@ -14,12 +14,12 @@ use lockstep_core::lab::view::OperationView;
 use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::raft::store::Operation;
 
-/// How many steps a slice of the judgement takes: a few milliseconds of work.
+/// The checker's steps per slice, which is a few milliseconds of work.
 const SLICE: u64 = 1_500;
-/// A history of more operations is not judged: copying it would take longer than a frame.
+/// The longest history that is checked. Copying a longer one would take more than a frame.
 const MAX_OPERATIONS: u64 = 20_000;
 
-/// Which history: its line, and how many operations are completed.
+/// The identity of a history: its branch, its revision and its number of completed operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Place {
     branch: usize,
@@ -41,13 +41,13 @@ impl Place {
     }
 }
 
-/// What was found.
+/// The result of checking a history.
 #[derive(Clone, Debug)]
 pub struct Judged {
     place: Place,
-    /// What was judged, in order; nothing in a lock lab, whose history is more than what was asked.
+    /// The checked operations, in order. Empty in the lock lab, whose history has more than
+    /// requests.
     pub operations: Rc<[OperationView]>,
-    /// The verdict.
     pub verdict: Verdict,
     /// Whether local reads explain a violation.
     has_stale_reads: bool,
@@ -56,13 +56,12 @@ pub struct Judged {
 }
 
 impl Judged {
-    /// How many operations were completed.
     #[must_use]
     pub const fn completed(&self) -> u64 {
         self.place.completed
     }
 
-    /// What shows that the history is not linearizable, if it is not.
+    /// Returns the evidence that the history is not linearizable, if there is any.
     #[must_use]
     pub const fn violation(&self) -> Option<&Violation> {
         match &self.verdict {
@@ -77,7 +76,7 @@ impl Judged {
         self.violation().filter(|_| self.unpromised.is_none())
     }
 
-    /// The operations that cannot be ordered.
+    /// Lists the operations that cannot be ordered.
     pub fn unorderable(&self) -> impl Iterator<Item = &OperationView> {
         let places = self.violation().map_or(&[][..], |violation| &violation.unorderable);
         places.iter().filter_map(|place| self.operations.get(*place))
@@ -92,7 +91,7 @@ impl Judged {
         reads.max_by_key(|read| read.invoked_us).filter(|_| self.has_stale_reads)
     }
 
-    /// Whether what was found holds at a place, too.
+    /// Returns whether the verdict also holds for the history at `place`.
     fn settles(&self, place: Place) -> bool {
         let (judged, now) = (self.place.completed, place.completed);
         self.place.same_line(place)
@@ -106,34 +105,34 @@ impl Judged {
 /// An operation, by its client and that client's number for it.
 pub type Picked = (NodeName, u64);
 
-/// Watches over the clients' history.
+/// The background check of the clients' history.
 #[derive(Debug, Default)]
 pub struct Watch {
-    /// What was found last.
+    /// The latest result.
     judged: Option<Judged>,
-    /// What is being judged.
+    /// The check in progress.
     running: Option<(Place, Rc<[OperationView]>, HistoryJudge)>,
-    /// Whether the next slice has been asked for.
+    /// Whether the next slice has been requested.
     is_asked: bool,
-    /// The operation that is looked at.
+    /// The selected operation.
     pub picked: Option<Picked>,
 }
 
 impl Watch {
-    /// What is known of the history at the cursor; `None` while it is being judged.
+    /// Returns the result for the history at the cursor, or `None` while it is unknown.
     #[must_use]
     pub fn judged(&self, session: &Session) -> Option<&Judged> {
         self.judged.as_ref().filter(|judged| judged.settles(Place::of(session)))
     }
 
-    /// What was found last on this line of history, though there may be more by now.
+    /// Returns the latest result on this branch and revision, even if it is out of date.
     #[must_use]
     pub fn last_judged(&self, session: &Session) -> Option<&Judged> {
         let place = Place::of(session);
         self.judged.as_ref().filter(|judged| judged.place.same_line(place))
     }
 
-    /// Whether a judgement is under way.
+    /// Returns whether a check is in progress.
     #[must_use]
     pub const fn is_judging(&self) -> bool {
         self.running.is_some()
@@ -144,7 +143,8 @@ impl Watch {
         self.is_asked
     }
 
-    /// Whether a slice is to be asked for now. True once until [`Self::work`] is called.
+    /// Returns whether to schedule a slice now. It is true only once until [`Self::work`] is
+    /// called.
     pub fn asks(&mut self, session: &Session) -> bool {
         let idle = self.is_asked || session.is_travelling();
         if idle || Place::of(session).completed == 0 || self.judged(session).is_some() {
@@ -154,8 +154,8 @@ impl Watch {
         true
     }
 
-    /// Takes a slice. What is being judged is finished, though the run goes on meanwhile; but where
-    /// the history has become another, it begins anew.
+    /// Runs one slice. A check continues while the run advances, but restarts if its history is no
+    /// longer a prefix of the current one.
     pub fn work(&mut self, session: &Session) {
         self.is_asked = false;
         if session.is_travelling() {

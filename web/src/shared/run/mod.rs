@@ -1,7 +1,7 @@
-//! The run that is shown: what every feature of the page reads, and what many of them change.
+//! The open run, which every feature reads and many change.
 //!
-//! A feature gets the [`Run`] and its own state, never the whole page: so it can be read without
-//! the others. What it asks of them it says in words of its own, and the page does it.
+//! A feature gets the [`Run`] and its own state, never the whole page, so it can be understood
+//! alone. It returns requests for anything that it needs from other features.
 
 pub mod action;
 pub(crate) mod attribution;
@@ -37,46 +37,40 @@ use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::table::Own;
 use crate::shared::words::Language;
 
-/// The run that is shown.
+/// The open run, with its playback state, selection and scene.
 #[derive(Debug)]
 pub struct Run {
     /// The run itself, with its history. It keeps no events: [`Session::events`] replays a few
     /// steps, and [`Session::reader`] reads a long stretch in slices.
     pub session: Session,
-    /// Where it comes from.
     pub origin: Origin,
-    /// How long it is worth watching, in microseconds; playing stops there once.
+    /// The end of the part that is worth watching. Playback stops there once.
     pub until_us: u64,
-    /// What its author says at some moments.
+    /// The author's captions.
     pub captions: Rc<[Caption]>,
-    /// What it is called; empty if nobody has given it a title.
+    /// The title, which may be empty.
     pub title: Wording,
-    /// What it models that has happened.
+    /// The real incident that the run models.
     pub source: Option<Source>,
-    /// Whether the last of it takes something for granted that is not so at the cursor.
+    /// Whether the latest caption has an expectation that is false at the cursor.
     pub is_outdated: bool,
-    /// Whether it is what its link says.
+    /// The result of comparing the run with its link's digest.
     pub replay: Replay,
-    /// What is drawn of it.
     pub scene: Scene,
-    /// How it is played.
     pub player: Player,
-    /// What is inspected.
     pub selection: Option<Selection>,
-    /// What is looked at among all that belongs together.
     pub focus: Focus,
-    /// What is known of the clients' history.
     pub watch: Watch,
-    /// What the window is like that it is shown in.
+    /// The window that the run is shown in.
     pub window: Surroundings,
-    /// Whether what clients asked for is listed.
+    /// Whether the clients' operations are listed.
     pub lists_operations: bool,
     /// The state of its map, which only the viewer chunk understands.
     pub map: Option<Own>,
 }
 
 impl Run {
-    /// Draws the scene anew from where the run is.
+    /// Rebuilds the scene at the cursor.
     pub fn refresh(&mut self) {
         let is_unread = self.player.playing && !self.player.speed.can_be_read();
         let narration = if is_unread { Narration::Silent } else { Narration::LastStep };
@@ -89,14 +83,14 @@ impl Run {
         self.judge();
     }
 
-    /// Draws the scene of another run, or of this one as it stands in a story.
+    /// Builds the scene with a new layout, for a story if `is_told`.
     pub fn draw(&mut self, is_told: bool) {
         let room = self.window.room();
         self.scene = Scene::of(&self.session, room, self.lists_operations, is_told);
         self.judge();
     }
 
-    /// A copy that is drawn as in a story, in this form, with nothing selected or played.
+    /// Returns a copy with a story's layout in this form, without selection or playback.
     #[must_use]
     pub fn copy(&self, form: Form) -> Self {
         Self {
@@ -115,7 +109,7 @@ impl Run {
         }
     }
 
-    /// Puts everything where it stands in a story, or in the laboratory.
+    /// Switches to the layout of a story, or of the laboratory.
     pub fn lay_out(&mut self, is_told: bool) {
         let was_layer = self.scene.layout.lab != self.scene.lab;
         self.scene.layout = layout(&self.session, self.window.room(), is_told).into();
@@ -125,7 +119,7 @@ impl Run {
         }
     }
 
-    /// Moves everything on the stage into a room of another size.
+    /// Lays the stage out for a room of another size.
     pub fn resize(&mut self, size_px: [u32; 2]) {
         self.window.stage_px = Some(size_px);
         self.lay_out_like(&Rc::clone(&self.scene.layout));
@@ -142,40 +136,37 @@ impl Run {
         }
     }
 
-    /// What the lanes are painted for.
+    /// Returns the aspect of the nodes that the timeline's lanes show.
     #[must_use]
     pub fn aspect(&self) -> u8 {
         STAGES.of(self.scene.lab).aspect(&self.scene.layout, self.focus.line)
     }
 
-    /// Whether it is told as a story, and not in the laboratory.
+    /// Returns whether the run is shown as a story, and not in the laboratory.
     #[must_use]
     pub fn is_told(&self) -> bool {
         self.scene.layout.told
     }
 
-    /// What the branches are called in a language.
+    /// Returns the translated names of the branches.
     #[must_use]
     pub fn branch_names(&self, language: Language) -> Vec<&str> {
         self.session.branch_names().iter().map(|name| language.branch(name)).collect()
     }
 }
 
-/// Where a run comes from.
+/// The source from which a run was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// The gallery.
     Gallery(Story),
-    /// A link.
     Link,
-    /// A file.
     File,
-    /// Set up on the page.
+    /// The form for a new run.
     Own,
 }
 
 impl Origin {
-    /// Its name for programs, and in the browser's memory: a story's own, or what it is.
+    /// Returns the name used in the API and in browser storage. A story uses its own name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -186,7 +177,7 @@ impl Origin {
         }
     }
 
-    /// The origin of this name.
+    /// Parses the result of [`Self::name`].
     #[must_use]
     pub fn of_name(name: &str) -> Option<Self> {
         let stories = Story::ALL.into_iter().map(Self::Gallery);
@@ -194,14 +185,14 @@ impl Origin {
     }
 }
 
-/// Whether a run is what its link says.
+/// The state of checking a run against its link's digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Replay {
-    /// Nothing was said about it.
+    /// There is no digest to check.
     Unclaimed,
-    /// It is on its way to where its digest is known; made by this version of the engine, or not.
+    /// The run is replaying to the moment of the digest.
     Underway {
-        /// The digest that its author saw.
+        /// The digest in the link.
         expected: u64,
         /// Whether this version of the engine made it.
         same_engine: bool,
@@ -209,52 +200,44 @@ pub enum Replay {
     /// The digests agree.
     Verified(u64),
     /// The digests differ, though the engine is the same.
-    Differs {
-        /// The author's.
-        expected: u64,
-        /// This page's.
-        found: u64,
-    },
+    Differs { expected: u64, found: u64 },
     /// The digests differ, and another version of the engine made it.
     OtherEngine,
 }
 
-/// How the run is played.
+/// The state of playback.
 #[derive(Clone, Debug, Default)]
 pub struct Player {
-    /// Whether time passes.
     pub playing: bool,
-    /// How fast.
     pub speed: Speed,
-    /// How fast a story is told.
+    /// The speed of a story.
     pub tempo: Tempo,
-    /// The frame before, in milliseconds of the browser's clock; `None` where time stood still.
+    /// The previous frame's time on the browser's clock. `None` after a pause.
     pub last_frame_ms: Option<f64>,
-    /// When the stage was last redrawn while playing, by the same clock.
+    /// The time of the stage's last redraw during playback, on the same clock.
     pub drawn_ms: f64,
-    /// Whether a finger holds the cursor.
+    /// Whether a pointer is holding the cursor.
     pub is_held: bool,
-    /// Whether it has set out for another moment since the last frame.
+    /// Whether that pointer has started a seek since the last frame.
     pub is_led: bool,
-    /// From which time on the cursor looks as if it were under that finger, in microseconds.
+    /// The time from which the cursor is close enough to that pointer.
     pub near_us: Option<u64>,
     /// The time that the cursor was last sent to, if it was sent to a time and not to a step, with
     /// the session's revision then.
     pub sought: Option<(u64, u64)>,
-    /// What is left of the last frame's time: less than a microsecond of the run.
+    /// The fraction of a microsecond that is carried over from the last frame.
     pub remainder_us: f64,
-    /// The limit that the run has come to: the person is to be told.
+    /// The limit that the run has hit, until the user has been told.
     pub limit: Option<Problem>,
     /// The number of choices without effect that have been warned of.
     pub warned: usize,
 }
 
-/// What is inspected.
+/// The item that the inspector shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
-    /// A server or a client.
     Node(NodeId),
-    /// A message, on its way or long gone.
+    /// A message, whether or not it is still in flight.
     Message(MessageId),
     /// An event of the branch that the cursor is on.
     Event(EventId),

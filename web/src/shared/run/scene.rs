@@ -1,7 +1,7 @@
-//! What is drawn of the run: plain values, read from the session once for each picture.
+//! The scene: plain values that are read from the session once per picture.
 //!
-//! Components compare their properties with the ones before; what is shared behind an `Rc` here is
-//! made anew only where it may have changed.
+//! Components compare their properties with the previous ones, so a value behind an `Rc` is rebuilt
+//! only if it may have changed.
 
 use std::rc::Rc;
 
@@ -17,33 +17,34 @@ use crate::shared::words::number::whole;
 
 /// The most messages that a waiting message is drawn behind.
 const MAX_QUEUED: usize = 4;
-/// How many entries of each log the side panel shows.
+/// The number of entries of each log that the side panel shows.
 const LISTED_ENTRIES: u64 = 16;
-/// How many operations the side panel shows.
+/// The number of operations that the side panel shows.
 const LISTED_OPERATIONS: usize = 100;
-/// How many while the run is played: they move down in every frame, and only these are in sight.
+/// The number of operations shown during playback. Rows move in every frame, and only these are
+/// visible.
 const LISTED_IN_PLAY: usize = 14;
 
-/// While the run is played too fast to be read, their list and their picture take turns at being
-/// drawn anew, so often.
+/// The interval at which the list and the picture of operations take turns to update during fast
+/// playback.
 const TURN_MS: f64 = 100.0;
 
-/// What clients asked for, as the side panel has it.
+/// The clients' operations, for the side panel.
 #[derive(Clone, Debug, Default)]
 pub struct Listed {
-    /// The operations of its list, the newest last.
+    /// The operations in the list, the newest last.
     pub rows: Rc<[OperationView]>,
-    /// Those of its picture.
+    /// The operations in the picture.
     pub bars: Rc<[OperationView]>,
-    /// When these were so, in microseconds.
+    /// The time at which `bars` was read.
     pub bars_us: u64,
-    /// The last turn that was taken.
+    /// The number of the last turn: see [`TURN_MS`].
     turn: i64,
 }
 
 impl Listed {
-    /// The operations at a session's cursor, if they are `shown`. `hurried_ms`: the browser's
-    /// clock, while the run is played too fast to be read.
+    /// Reads the last `shown` operations at the cursor. `hurried_ms` is the browser's clock while
+    /// playback is too fast to read.
     pub fn update(&mut self, session: &Session, shown: usize, hurried_ms: Option<f64>) {
         let turn = hurried_ms.filter(|_| !self.rows.is_empty()).map(|ms| whole(ms / TURN_MS));
         if turn == Some(self.turn) {
@@ -60,47 +61,41 @@ impl Listed {
     }
 }
 
-/// What is drawn of the run.
+/// The data for drawing the run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Scene {
-    /// Which lab it is of.
     pub lab: Lab,
-    /// Where everything stands.
     pub layout: Rc<Layout>,
-    /// The cluster.
     pub view: Rc<LabView>,
-    /// Where the cursor is.
     pub moment: Moment,
-    /// The furthest moment that has been seen of this branch.
+    /// The latest moment seen on this branch.
     pub edge: Moment,
     /// The digest up to the cursor.
     pub digest: u64,
-    /// What the checks say.
     pub checks: Rc<[CheckReport]>,
-    /// All branches.
     pub branches: Rc<[BranchInfo]>,
     /// The branch that the cursor is on.
     pub branch: usize,
-    /// What happened, the newest step last; empty while it would go by unread.
+    /// The recent events, the newest last. Empty while playback is too fast to read them.
     pub events: Rc<[Event]>,
-    /// What is drawn of what has happened lately in one lab alone.
+    /// The lab's own data about recent events.
     pub own: Option<Own>,
-    /// What the clients asked for, where that is shown.
+    /// The clients' operations, if they are shown.
     pub operations: Listed,
 }
 
-/// Which events are worth fetching.
+/// The events that a scene fetches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Narration {
-    /// None: they would go by unread.
+    /// None, because playback is too fast to read them.
     Silent,
     /// Those of the last step.
     LastStep,
 }
 
 impl Scene {
-    /// The scene at a session's cursor; `lists`: with what clients asked for; `told`: as a story
-    /// has it.
+    /// Builds the scene at the cursor. `lists` includes the operations, and `told` selects a
+    /// story's layout.
     #[must_use]
     pub fn of(session: &Session, room: Room, lists: bool, told: bool) -> Self {
         let mut operations = Listed::default();
@@ -108,13 +103,13 @@ impl Scene {
         Self::seen(session, Rc::new(layout(session, room, told)), operations, Narration::LastStep)
     }
 
-    /// The scene at a session's cursor, drawn in the layout of the one before, with its operations.
+    /// Builds the scene at the cursor, reusing this scene's layout and operations.
     #[must_use]
     pub fn next(&self, session: &Session, narration: Narration) -> Self {
         Self::seen(session, Rc::clone(&self.layout), self.operations.clone(), narration)
     }
 
-    /// Steps up to the cursor.
+    /// Returns the number of steps up to the cursor.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.view.steps
@@ -162,8 +157,7 @@ fn queue_up(messages: &mut [MessageView]) {
     }
 }
 
-/// How many operations a scene has. `lists`: they are shown. `moving`: the run is played, or
-/// follows a finger.
+/// Returns the number of operations to list. `moving` is true during playback or a seek.
 #[must_use]
 pub const fn listed(lists: bool, moving: bool) -> usize {
     match (lists, moving) {
@@ -173,7 +167,7 @@ pub const fn listed(lists: bool, moving: bool) -> usize {
     }
 }
 
-/// Where everything stands. In a story all of it is large, and little else is there.
+/// Returns the lab's layout for a story, or for the laboratory.
 #[must_use]
 pub fn layout(session: &Session, room: Room, told: bool) -> Layout {
     let page = STAGES.of(session.config().lab());

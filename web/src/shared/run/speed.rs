@@ -1,6 +1,6 @@
-//! How fast a run is played: from a thousandth of real time to a hundred times as fast.
+//! Playback speeds, from a thousandth of real time to a hundred times real time.
 
-/// Thousandths of real time, one for each stop of the slider.
+/// The speed at each stop of the slider, in thousandths of real time.
 const STOPS: [u32; 16] =
     [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
 
@@ -9,38 +9,36 @@ const STOPS: [u32; 16] =
 pub struct Speed(u8);
 
 impl Default for Speed {
-    /// A tenth of real time: an election, which takes some 200 ms, can be watched.
+    /// Returns a tenth of real time, at which an election of about 200 ms can be watched.
     fn default() -> Self {
         Self(6)
     }
 }
 
 impl Speed {
-    /// The last stop.
     pub const LAST: u8 = 15;
 
-    /// A stop of the slider, from 0 to [`Self::LAST`].
+    /// Creates a speed from a stop, which is capped at [`Self::LAST`].
     #[must_use]
     pub fn new(stop: u8) -> Self {
         Self(stop.min(Self::LAST))
     }
 
-    /// The stop.
     #[must_use]
     pub const fn stop(self) -> u8 {
         self.0
     }
 
-    /// So many stops faster, or slower where negative.
+    /// Returns the speed that is `stops` faster, or slower if negative.
     #[must_use]
     pub fn changed(self, stops: i8) -> Self {
         Self::new(self.0.saturating_add_signed(stops))
     }
 
-    /// The stop that is nearest to a factor of real time, by ratio.
+    /// Returns the stop whose ratio to a factor of real time is closest to 1.
     #[must_use]
     pub fn near(factor: f64) -> Self {
-        // Halfway between two stops, by ratio, is the root of their product.
+        // The boundary between two stops is their geometric mean.
         let faster = |stop: &u8| {
             let [low, high] = [*stop, stop + 1].map(|stop| Self(stop).microseconds_a_millisecond());
             factor * 1_000.0 > (low * high).sqrt()
@@ -48,19 +46,19 @@ impl Speed {
         Self::new(u8::try_from((0..Self::LAST).take_while(faster).count()).unwrap_or(0))
     }
 
-    /// Microseconds of the run in one millisecond of the person who watches.
+    /// Returns the simulated microseconds per real millisecond.
     #[must_use]
     pub fn microseconds_a_millisecond(self) -> f64 {
         f64::from(self.thousandths())
     }
 
-    /// Whether single events can be followed at this speed.
+    /// Returns whether single events can be followed at this speed.
     #[must_use]
     pub const fn can_be_read(self) -> bool {
         self.thousandths() <= 100
     }
 
-    /// Whether what matters can be followed by ear: time passes no faster than in life.
+    /// Returns whether a listener can follow the run, which is up to real time.
     #[must_use]
     pub const fn can_be_heard(self) -> bool {
         self.thousandths() <= 1_000
@@ -70,7 +68,7 @@ impl Speed {
         STOPS[self.0 as usize]
     }
 
-    /// As people write it: `0.001×`, `20×`.
+    /// Formats the speed, such as `0.001×` or `20×`.
     #[must_use]
     pub fn text(self) -> String {
         let thousandths = self.thousandths();
@@ -83,20 +81,17 @@ impl Speed {
     }
 }
 
-/// How fast a story is told.
+/// The playback speed of a story.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tempo {
-    /// So that each message can be followed.
+    /// Slow enough to follow each message.
     #[default]
     Usual,
-    /// Half as fast.
     Half,
-    /// Half as fast again.
     Quarter,
 }
 
 impl Tempo {
-    /// The next slower one.
     #[must_use]
     pub const fn slower(self) -> Self {
         match self {
@@ -105,7 +100,6 @@ impl Tempo {
         }
     }
 
-    /// The next faster one.
     #[must_use]
     pub const fn faster(self) -> Self {
         match self {
@@ -114,7 +108,7 @@ impl Tempo {
         }
     }
 
-    /// What part of the usual tempo it is.
+    /// Returns the factor relative to the default tempo.
     #[must_use]
     pub const fn share(self) -> f64 {
         match self {
@@ -124,7 +118,6 @@ impl Tempo {
         }
     }
 
-    /// As people write it.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {

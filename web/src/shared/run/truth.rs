@@ -1,4 +1,4 @@
-//! Whether what an author says is so at this moment.
+//! Finds the current caption, and checks that it is still true at the cursor.
 
 use std::sync::OnceLock;
 
@@ -28,8 +28,7 @@ pub fn install(confirms: Confirms) {
 }
 
 impl Run {
-    /// What its author says on a branch, in order. Up to where the branch grew, that is what is
-    /// said on the one that it grew from.
+    /// Returns a branch's captions in order, including its ancestors' up to each fork.
     #[must_use]
     pub fn told_on(&self, mut branch: usize) -> Vec<&Caption> {
         let (mut told, mut end) = (Vec::new(), None::<Moment>);
@@ -42,18 +41,18 @@ impl Run {
             end = Some(end.map_or(at, |end| end.min(at)));
             branch = parent;
         }
-        // What is said on a branch may be about what was before it grew.
+        // A branch's caption may be dated before its fork.
         arrange(&mut told, |said| (said.at.time_us, said.at.taken.into()));
         told
     }
 
-    /// The last sentence up to here.
+    /// Returns the latest caption up to the cursor.
     fn last_said(&self) -> Option<&Caption> {
         let told = self.told_on(self.scene.branch).into_iter();
         told.take_while(|caption| caption.at <= self.scene.moment).last()
     }
 
-    /// Finds out whether the last sentence takes something for granted that is not so any more.
+    /// Checks the latest caption's expectations, and sets `is_outdated`.
     pub fn judge(&mut self) {
         let expect = self.last_said().map(|caption| caption.expect.as_slice()).unwrap_or_default();
         #[cfg(not(target_family = "wasm"))]
@@ -65,14 +64,14 @@ impl Run {
         self.is_outdated = !expect.iter().all(is_so);
     }
 
-    /// Whether a sentence still says what is so.
+    /// Returns whether a caption is still true.
     #[must_use]
     pub fn is_so(&self, caption: &Caption) -> bool {
         if caption.expect.is_empty() { self.stands(caption.at) } else { !self.is_outdated }
     }
 
-    /// Whether a sentence still stands that was said at a moment, and does not name what it takes
-    /// for granted. It speaks of what was done before it: it is over when somebody acts.
+    /// Returns whether a caption without expectations still applies. It describes the choices
+    /// before it, so a later intervention or fork ends it.
     #[must_use]
     pub fn stands(&self, said_at: Moment) -> bool {
         let Self { session, scene, .. } = self;
@@ -81,14 +80,14 @@ impl Run {
         !is_elsewhere && !session.has_acted(said_at, scene.moment)
     }
 
-    /// The same in words; nothing where a note only marks its moment.
+    /// Returns the current caption's text, or `None` if it is empty and only marks its moment.
     #[must_use]
     pub fn said(&self, language: Language) -> Option<&str> {
         let said = self.caption().map(|said| language.caption(&said.english, &said.indonesian));
         said.filter(|said| !said.is_empty())
     }
 
-    /// What its author says at this moment: the last sentence up to here, if it is so.
+    /// Returns the latest caption up to the cursor, if it is still true.
     #[must_use]
     pub fn caption(&self) -> Option<&Caption> {
         self.last_said().filter(|caption| self.is_so(caption))

@@ -3,45 +3,44 @@
 use crate::shared::geometry::{Form, Room};
 use crate::shared::run::embed::Embed;
 
-/// A narrower column gets the drawing that a phone has.
+/// The column width below which a run gets the narrow drawing.
 const LEAST_WIDE_COLUMN_PX: u32 = 480;
 
-/// What the window is like.
+/// The size of the window and the reader's display preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Surroundings {
     /// The form that the stage has room for.
     pub form: Form,
-    /// The width and height that the page leaves for the drawing, once it is drawn; in pixels at
-    /// the usual text size.
+    /// The drawing's available width and height, once measured, in pixels at the default text size.
     pub stage_px: Option<[u32; 2]>,
-    /// Whether its reader wants all of a drawing, even where that makes it too small to be read.
+    /// Whether the reader wants to see the whole drawing, even if it becomes too small to read.
     pub wants_whole: bool,
     /// Whether the stage is one of several columns, with other runs beside it.
     pub has_columns: bool,
-    /// How wide the timeline is in it, in pixels at the usual text size; 0 until it is measured.
+    /// The timeline's width, in pixels at the default text size. It is 0 until measured.
     pub line_px: u32,
-    /// Whether it is so low that the stage needs some of the timeline's room.
+    /// Whether the window is so low that the stage needs some of the timeline's room.
     pub low: bool,
-    /// Whether it is so broad that a preview has room beside a list.
+    /// Whether the window is wide enough for a preview beside a list.
     pub broad: bool,
-    /// Whether its owner asks for less motion.
+    /// Whether the reader prefers reduced motion.
     pub reduced_motion: bool,
     /// Whether the system's theme is dark.
     pub dark: bool,
-    /// Whether it is being printed.
+    /// Whether the page is being printed.
     pub prints: bool,
-    /// Whether it is shown to a room: large type, few controls.
+    /// Whether the projector mode is on: large type and few controls.
     pub projector: bool,
-    /// How the page is embedded in another, if it is.
+    /// The options of an embedded page. `None` if the page stands alone.
     pub embed: Option<Embed>,
 }
 
 impl Surroundings {
-    /// The room that the drawing has.
+    /// Returns the room for the drawing.
     #[must_use]
     pub const fn room(&self) -> Room {
         match self.stage_px {
-            // Without a size, a low column is not taken for a phone that lies on its side.
+            // Omit the size, or a low column would be taken for a phone in landscape.
             Some([width, _]) if self.has_columns && width < LEAST_WIDE_COLUMN_PX => {
                 Room { form: Form::Narrow, size_px: None }
             }

@@ -1,4 +1,4 @@
-//! What is said of the clients' history and its verdict.
+//! The texts about a run: failed checks, refused actions, and the clients' history.
 
 use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
@@ -28,7 +28,7 @@ impl Run {
 }
 
 impl Language {
-    /// Why something cannot be done now.
+    /// Explains why an action does not apply now.
     #[must_use]
     pub fn reason(self, reason: Reason) -> &'static str {
         match reason {
@@ -89,13 +89,12 @@ impl Language {
         }
     }
 
-    /// The name of the property.
     #[must_use]
     pub fn linearizability(self) -> &'static str {
         tr!(self, "Linearizability")
     }
 
-    /// The verdict in a word, or that it is not known yet.
+    /// Returns the verdict in a word. `None` means that the check is still running.
     #[must_use]
     pub fn linearizability_verdict(self, verdict: Option<&Verdict>) -> &'static str {
         match verdict {
@@ -106,7 +105,7 @@ impl Language {
         }
     }
 
-    /// What the property asks.
+    /// Defines linearizability in one sentence.
     #[must_use]
     pub fn linearizability_meaning(self) -> &'static str {
         tr!(
@@ -115,8 +114,7 @@ impl Language {
         )
     }
 
-    /// What the verdict says of the history up to a moment by which so many operations are
-    /// completed; more of them may have been judged.
+    /// Describes the verdict for the first `completed` operations. The check may have covered more.
     #[must_use]
     pub fn linearizability_finding(self, judged: &Judged, completed: u64) -> String {
         let count = judged.completed().min(completed);
@@ -155,14 +153,14 @@ impl Language {
         )
     }
 
-    /// An operation with what came of it.
+    /// Describes an operation with its outcome.
     #[must_use]
     pub fn operated(self, operation: &OperationView) -> String {
         let outcome = self.outcome(operation);
         format!("{} {} → {outcome}", operation.client, operation.operation)
     }
 
-    /// The sign of an outcome, which tells it without colour.
+    /// Returns an outcome's symbol, so that it does not depend on colour.
     #[must_use]
     pub fn outcome_sign(self, outcome: OutcomeView) -> &'static str {
         match outcome {
@@ -172,7 +170,7 @@ impl Language {
         }
     }
 
-    /// What became of an operation, by the logs.
+    /// Explains an operation's outcome from the servers' logs.
     #[must_use]
     pub fn became(self, operation_outcome: &OperationOutcome, outcome: OutcomeView) -> String {
         let text = match &operation_outcome.state {
@@ -207,7 +205,7 @@ impl Language {
         text.to_owned()
     }
 
-    /// Something that decided what became of an operation.
+    /// Describes an event that decided an operation's outcome.
     #[must_use]
     pub fn turn(self, names: Names, turn: &Turn) -> String {
         match turn {
@@ -240,31 +238,28 @@ impl Language {
         }
     }
 
-    /// The moment at which an operation was called.
     #[must_use]
     pub fn to_call(self) -> &'static str {
         tr!(self, "Go to its call")
     }
 
-    /// The moment at which it was answered.
     #[must_use]
     pub fn to_answer(self) -> &'static str {
         tr!(self, "Go to its answer")
     }
 
-    /// The page with the clients' history.
     #[must_use]
     pub fn see_history(self) -> &'static str {
         tr!(self, "See the history")
     }
 
-    /// What the picture shows.
+    /// Returns the title of the history's picture.
     #[must_use]
     pub fn history(self) -> &'static str {
         tr!(self, "Operations over time")
     }
 
-    /// What the signs mean.
+    /// Returns the legend of the outcome symbols.
     #[must_use]
     pub fn signs(self) -> &'static str {
         tr!(

@@ -1,8 +1,8 @@
-//! Tables in which each lab stands once.
+//! Tables with one entry per lab.
 //!
-//! The ground of the page (words, stage, run) asks the labs, and knows none: a lab's part of the
-//! program puts itself into a table when it has come. So what the ground is made of can be read,
-//! and loaded, without any lab. What only one lab understands is handed on closed, as [`Own`].
+//! The shared code (words, stage and run) calls labs without naming any. Each lab's chunk registers
+//! itself when it loads, so the shared code can be loaded without a lab. Values that only one lab
+//! understands travel as the type-erased [`Own`].
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -14,32 +14,32 @@ use std::sync::OnceLock;
 
 use lockstep_core::lab::Lab;
 
-/// What each lab answers for itself.
+/// One `T` per lab, set when the lab's chunk loads.
 #[derive(Debug)]
 pub struct Table<T: ?Sized + 'static>([OnceLock<&'static T>; Lab::ALL.len()]);
 
 impl<T: ?Sized + Sync> Table<T> {
-    /// A table in which no lab stands yet.
+    /// Creates an empty table.
     #[must_use]
     pub const fn new() -> Self {
         Self([const { OnceLock::new() }; Lab::ALL.len()])
     }
 
-    /// A lab has come.
+    /// Registers a lab's entry. A second call has no effect.
     pub fn put(&self, lab: Lab, own: &'static T) {
         let _ = self.0[lab as usize].set(own);
     }
 
-    /// Whether a lab has come.
+    /// Returns whether a lab has loaded.
     #[must_use]
     pub fn has(&self, lab: Lab) -> bool {
         self.0[lab as usize].get().is_some()
     }
 
-    /// What a lab answers.
+    /// Returns a lab's entry.
     ///
     /// # Panics
-    /// If the lab has not come: whoever shows something of it has seen to that.
+    /// Panics if the lab has not loaded. Callers load a lab before they show it.
     #[must_use]
     pub fn of(&self, lab: Lab) -> &'static T {
         self.get(lab).expect("a lab is loaded before it is shown")
@@ -60,11 +60,11 @@ impl<T: ?Sized + Sync> Default for Table<T> {
     }
 }
 
-/// Something that only one lab understands: it puts it in, and takes it out again.
+/// A type-erased value that only its owner can read.
 #[derive(Clone, Debug)]
 pub struct Own(Rc<dyn Closed>);
 
-/// What can be put into an [`Own`].
+/// A value that can be stored in an [`Own`].
 trait Closed: Any + Debug {
     fn equals(&self, other: &dyn Any) -> bool;
 }
@@ -76,20 +76,19 @@ impl<T: Any + Debug + PartialEq> Closed for T {
 }
 
 impl Own {
-    /// Puts something in.
     #[must_use]
     pub fn new<T: Any + Debug + PartialEq>(own: T) -> Self {
         Self(Rc::new(own))
     }
 
-    /// What is in it, if it is of this kind.
+    /// Returns the value, if it is a `T`.
     #[must_use]
     pub fn get<T: Any>(&self) -> Option<&T> {
         let own: &dyn Any = &*self.0;
         own.downcast_ref()
     }
 
-    /// Changes what is in it, if it is of this kind.
+    /// Replaces the value with a changed copy, if it is a `T`.
     pub fn change<T: Any + Clone + Debug + PartialEq>(&mut self, change: impl FnOnce(&mut T)) {
         if let Some(mut own) = self.get::<T>().cloned() {
             change(&mut own);

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::shared::ui::icons::{icon, paths};
 
-/// The properties of a [`Dropdown`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
     /// The content of the button.

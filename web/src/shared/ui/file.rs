@@ -1,14 +1,14 @@
-//! Reading a file that a person has chosen or dropped.
+//! Reads files that the user has chosen or dropped.
 
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
 use yew::Callback;
 
-/// As much of a file is read as this, in bytes. The core allows less, and says so of a longer one.
+/// The most bytes that are read of a file. The core's limit is lower, so it reports a longer one.
 const MAX_READ: f64 = 5_000_000.0;
 
-/// Reads a file. One that cannot be read is an empty one.
+/// Reads a file. An unreadable file is treated as empty.
 pub(crate) fn read(file: &File, done: Callback<Vec<u8>>) {
     let Ok(start) = file.slice_with_f64_and_f64(0.0, MAX_READ) else { return };
     spawn_local(async move {
@@ -18,7 +18,7 @@ pub(crate) fn read(file: &File, done: Callback<Vec<u8>>) {
     });
 }
 
-/// Lists the files of a list.
+/// Converts a `FileList` to a `Vec`.
 pub(crate) fn listed(files: &FileList) -> Vec<File> {
     (0..files.length()).filter_map(|index| files.get(index)).collect()
 }

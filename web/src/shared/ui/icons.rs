@@ -1,4 +1,4 @@
-//! Small drawings that are used in more than one place.
+//! Icons that several views share.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::MessageKind;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::look;
 
-/// The name of a state in the style sheet.
+/// Returns a state's CSS class.
 #[must_use]
 pub(crate) const fn state_class(state: LaneState) -> &'static str {
     match state {
@@ -42,7 +42,7 @@ pub(crate) const fn state_class(state: LaneState) -> &'static str {
     }
 }
 
-/// A button with a picture. Its label is for who listens, and for who stays on it with the pointer.
+/// Draws a button with an icon. The label serves screen readers and the tooltip.
 pub(crate) fn icon_button<A: Clone + 'static>(
     page: &Page<A>,
     label: &'static str,
@@ -61,7 +61,7 @@ pub(crate) fn icon_button<A: Clone + 'static>(
     }
 }
 
-/// A state as a small shape: told apart without colour.
+/// Draws a state's shape, so that states differ by more than colour.
 pub(crate) fn state_icon(state: LaneState) -> Html {
     let shape = match state {
         LaneState::Leader => html! { <circle r="5.5" /> },
@@ -103,7 +103,7 @@ pub(crate) fn state_icon(state: LaneState) -> Html {
     }
 }
 
-/// A kind of message as a shape, centred. Entries without a count are a tab without one.
+/// Draws a message's shape, centred on the origin. Entries show their count unless it is zero.
 pub(crate) fn message_shape(kind: MessageKind, entries: u64) -> Html {
     let path = |class: &'static str, shape: &'static str| {
         html! { <path key={class} {class} d={["M0 0", shape].concat()} /> }
@@ -115,7 +115,7 @@ pub(crate) fn message_shape(kind: MessageKind, entries: u64) -> Html {
     html! { <g>{ for parts.into_iter().flatten() }</g> }
 }
 
-/// A kind of message as a small picture.
+/// Draws a message's shape as an inline icon.
 pub(crate) fn message_icon(kind: MessageKind, entries: u64) -> Html {
     html! {
         <svg
@@ -128,12 +128,12 @@ pub(crate) fn message_icon(kind: MessageKind, entries: u64) -> Html {
     }
 }
 
-/// A small button's picture.
+/// Draws one of the [`paths`] as an icon.
 pub(crate) fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// The pictures of small buttons.
+/// The SVG paths of button icons.
 pub(crate) mod paths {
     pub(crate) const PLAY: &str = "M6.5 4.2v11.6L16 10z";
     pub(crate) const PAUSE: &str = "M6 4.5h2.6v11H6zM11.4 4.5H14v11h-2.6z";

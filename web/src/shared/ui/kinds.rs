@@ -1,23 +1,21 @@
-//! How each kind of message looks, on the stage and on the timeline.
+//! The look of each kind of message, on the stage and on the timeline.
 //!
-//! Kinds differ by shape, not only by colour. Requests for votes are diamonds (narrow ones before a
-//! real election), heartbeats are small dots, entries are tabs; votes carry a tick, and what
-//! refuses has a bar through it.
+//! Kinds differ by shape as well as colour. Vote requests are diamonds (narrow for a pre-vote),
+//! heartbeats are small dots, and entries are tabs. Votes have a tick, and refusals a bar.
 
 use lockstep_core::lab::view::MessageKind;
 
-/// A group of kinds of messages, as a person thinks of them.
+/// A group of message kinds that the user can show or hide together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Requests for votes, and votes.
     Votes,
-    /// Entries.
     Entries,
-    /// What followers answer to entries.
+    /// Followers' replies to entries.
     Acks,
-    /// What clients ask, and what they are told.
+    /// Client requests and their answers.
     Clients,
-    /// Heartbeats, and what agrees with one.
+    /// Heartbeats and their acknowledgements.
     Beats,
 }
 
@@ -25,13 +23,13 @@ impl Group {
     /// Every group, in the order in which they are listed.
     pub const ALL: [Self; 5] = [Self::Votes, Self::Entries, Self::Acks, Self::Clients, Self::Beats];
 
-    /// The group of a message.
+    /// Returns a message's group. `beat` marks a heartbeat or its acknowledgement.
     #[must_use]
     pub const fn of(kind: MessageKind, beat: bool) -> Self {
         if beat { Self::Beats } else { look(kind).group }
     }
 
-    /// The kind whose shape stands for the group.
+    /// Returns the kind whose shape is the group's icon.
     #[must_use]
     pub const fn emblem(self) -> MessageKind {
         match self {
@@ -44,17 +42,16 @@ impl Group {
     }
 }
 
-/// How messages of a kind look.
+/// The appearance of one kind of message.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Look {
-    /// The group in which they are shown or hidden. A lab without Raft has other groups, and calls
-    /// these otherwise.
+    /// The filter group. A lab without Raft uses the groups differently, under its own names.
     pub group: Group,
-    /// Their name in the style sheet.
+    /// The CSS class.
     pub class: &'static str,
-    /// The body on the stage, as a path round its middle.
+    /// The shape on the stage, as a path around the origin.
     pub body: &'static str,
-    /// What stands on the body.
+    /// The symbol on top of the body.
     pub sign: Option<&'static str>,
     /// The timeline icon where a message arrives: the body's shape, but smaller.
     pub tip: &'static str,
@@ -105,14 +102,13 @@ pub(crate) const KINDS: [MessageKind; 41] = [
     MessageKind::PingRequest,
 ];
 
-/// Whether messages of a kind come all the time and say that all is as it was: where something else
-/// happens, nobody need watch them.
+/// Returns whether a kind is periodic traffic, which can be ignored while something else happens.
 #[must_use]
 pub(crate) const fn is_routine(kind: MessageKind) -> bool {
     matches!(kind, MessageKind::Heartbeat | MessageKind::Accepted | MessageKind::LinkAck)
 }
 
-/// How messages of a kind look.
+/// Returns the appearance of a kind of message.
 #[must_use]
 pub(crate) const fn look(kind: MessageKind) -> &'static Look {
     match kind {

@@ -1,4 +1,4 @@
-//! What a view needs of the page around it.
+//! Shared controls, and the [`Page`] handle through which views send actions.
 
 pub(crate) mod dropdown;
 pub(crate) mod file;
@@ -14,66 +14,65 @@ use yew::prelude::*;
 use crate::shared::run;
 use crate::shared::words::Language;
 
-/// The key that confirms what is put together, as it is printed on buttons.
+/// The key that confirms a form, as it is printed on buttons.
 pub const ENTER: &str = "Enter";
-/// The key that puts it away.
+/// The key that cancels a form.
 pub const ESCAPE: &str = "Esc";
 
-/// The page as a view sees it. `A` is what can happen there: a feature's view sends the feature's
-/// own actions, and knows no others.
+/// A view's handle on the page. `A` is the feature's action type, so a view can send only its own
+/// feature's actions and those on the run.
 #[derive(Clone, Debug)]
 pub struct Page<A> {
-    /// The language.
     pub language: Language,
-    /// Where actions go.
+    /// The receiver of the feature's actions.
     pub dispatch: Callback<A>,
-    /// Where goes what every view may do to the run.
+    /// The receiver of actions on the run.
     pub run: Callback<run::Action>,
     /// Whether the lazy UI chunk has loaded. Views that show more with it are then redrawn.
     pub is_whole: bool,
 }
 
 impl<A> PartialEq for Page<A> {
-    /// Actions have one way to go, and never another.
+    /// Ignores the callbacks, because they always lead to the same place.
     fn eq(&self, other: &Self) -> bool {
         (self.language, self.is_whole) == (other.language, other.is_whole)
     }
 }
 
 impl<A: 'static> Page<A> {
-    /// Makes an action at each click. Unlike [`on`](Self::on) it copies none, so that the first
-    /// program does without the code that copies every action of the page.
+    /// Returns a click handler that creates its action. Unlike [`on`](Self::on) it clones nothing,
+    /// which keeps the `Clone` code of all actions out of the first chunk.
     pub fn click(&self, make: fn() -> A) -> Callback<MouseEvent> {
         self.dispatch.reform(move |_| make())
     }
 }
 
 impl<A: Clone + 'static> Page<A> {
-    /// Does something whenever it is called, whatever it is called with.
+    /// Returns a handler that sends `action` on any event.
     pub fn on<E: 'static>(&self, action: A) -> Callback<E> {
         self.dispatch.reform(move |_| action.clone())
     }
 
-    /// Does something with Enter or Space, where the focus is.
+    /// Returns a handler that sends `action` on Enter or Space.
     pub fn on_key(&self, action: A) -> Callback<KeyboardEvent> {
         keyed(&self.dispatch, action)
     }
 
-    /// The page as a feature sees it: `wrap` makes its actions the page's.
+    /// Returns the handle for a feature, whose actions `wrap` converts to `A`.
     pub fn of<B: 'static>(&self, wrap: fn(B) -> A) -> Page<B> {
         let Self { language, is_whole, .. } = *self;
         Page { language, dispatch: self.dispatch.reform(wrap), run: self.run.clone(), is_whole }
     }
 }
 
-/// What any view may do to the run that is shown.
+/// Handlers for actions on the open run.
 impl<A> Page<A> {
-    /// Does something to the run whenever it is called, whatever it is called with.
+    /// Returns a handler that sends `action` to the run on any event.
     pub fn act<E: 'static>(&self, action: run::Action) -> Callback<E> {
         self.run.reform(move |_| action)
     }
 
-    /// Does something to the run with Enter or Space, where the focus is.
+    /// Returns a handler that sends `action` to the run on Enter or Space.
     pub fn act_on_key(&self, action: run::Action) -> Callback<KeyboardEvent> {
         keyed(&self.run, action)
     }

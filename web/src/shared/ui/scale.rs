@@ -1,16 +1,16 @@
-//! Drawings that grow with the reader's own text size.
+//! Drawings that grow with the reader's text size.
 //!
-//! The timeline is laid out in pixels of the usual size, where an em is 16 of them. It is
-//! given a height in ems and a view box, and the browser enlarges all of it. What the browser
-//! measures on it is divided by [`text_scale`], and so is the room of the stage.
+//! The timeline is laid out in pixels at the default size, 16 to the em. It gets a height in ems
+//! and a view box, so the browser scales all of it. Measurements of it, and of the stage's room,
+//! are divided by [`text_scale`].
 
 use js_sys::{Function, Reflect};
 use wasm_bindgen::JsCast;
 
-/// The size of text where the reader has chosen no other, in pixels.
+/// The browser's default font size.
 const USUAL_PX: f64 = 16.0;
 
-/// How many times larger than usual the reader wants text.
+/// Returns the ratio of the reader's font size to the default.
 #[must_use]
 pub(crate) fn text_scale() -> f64 {
     root_font_px().map_or(1.0, |size_px| size_px / USUAL_PX)
@@ -25,14 +25,13 @@ fn root_font_px() -> Option<f64> {
     Some(js_sys::parse_float(&size.as_string()?))
 }
 
-/// A length in ems, for a drawing whose style sheet gives it a font size of `1rem`.
+/// Formats a length in ems, for a drawing whose font size is `1rem`.
 #[must_use]
 pub(crate) fn ems(usual_px: u32) -> String {
     let ten_thousandths = usual_px * 625;
     format!("{}.{:04}em", ten_thousandths / 10_000, ten_thousandths % 10_000)
 }
 
-/// The view box of a drawing of a size.
 #[must_use]
 pub(crate) fn view_box(width: u32, height: u32) -> String {
     format!("0 0 {width} {height}")

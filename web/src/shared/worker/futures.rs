@@ -17,83 +17,80 @@ use serde::{Deserialize, Serialize};
 
 use super::Piece;
 
-/// How many futures each moment of a curve has at first, and in the end.
+/// The number of futures per point of a curve, in the rough pass and in the final one.
 const FUTURES: [u64; 2] = [30, 100];
-/// How many of its moments lie evenly in time, and how many there are at most.
+/// The number of evenly spaced points that a curve starts with, and the most that it can have.
 const POINTS: (usize, usize) = (4, 40);
-/// How many futures answer a query.
+/// The number of futures that answer a query.
 const ANSWERING: u64 = 150;
-/// How many futures a search tries before it asks whether to go on.
+/// The number of futures that a search tries before it asks whether to continue.
 const SEARCHED: u64 = 1_500;
 /// The number of futures, of a query or a search, between the web worker's progress reports.
 const ROUND: u64 = 30;
 
-/// What is asked of a run, which ends at its cursor. A goal is the text of an [`Outcome`].
+/// A question about a run that ends at its cursor. A goal is the text of an [`Outcome`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Question {
-    /// From when on was it to end so?
+    /// Finds the moment from which the run's outcome was decided.
     FromWhen {
-        /// What comes about, or does not.
+        /// The outcome to track.
         goal: String,
-        /// What befalls the futures; `None`: whatever tells most.
+        /// The way in which futures vary. `None` picks the most informative one.
         kind: Option<Kind>,
     },
-    /// What can happen from a moment on?
+    /// Counts the answers to a query over the futures of a moment.
     CanHappen {
-        /// What the futures are asked at the end.
+        /// The query that is evaluated at the end of each future.
         query: String,
-        /// The moment.
         from: Moment,
     },
-    /// What could go wrong from a moment on?
+    /// Searches the futures of a moment for a failure.
     GoWrong {
-        /// What somebody fears.
+        /// The failure to search for.
         goal: String,
-        /// The moment.
         from: Moment,
-        /// Which faults are allowed.
+        /// The kinds of fault that the search may inject.
         families: Families,
-        /// How many futures were tried before.
+        /// The number of futures that earlier searches have tried.
         tried: u64,
     },
 }
 
-/// What is known of the answer.
+/// The answer so far.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Finding {
-    /// From when on.
+    /// The answer to [`Question::FromWhen`].
     Curve(Course),
-    /// What can happen, with a future for each answer.
+    /// The count of each answer to a query, with an example future for each.
     Tally(Tally, Vec<Future>),
-    /// How many futures were tried, and what could go wrong.
+    /// The number of futures tried, and the failure if one was found.
     Search(u64, Option<Found>),
 }
 
-/// A curve, as far as it is known.
+/// The part of a curve that has been computed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Course {
-    /// What befalls its futures.
+    /// The way in which its futures vary.
     pub kind: Kind,
-    /// Whether other luck was tried before, and changed nothing.
+    /// Whether reseeding alone was tried first, and changed nothing.
     pub is_beyond_luck: bool,
-    /// Whether the goal comes about in the run itself.
+    /// Whether the run itself reaches the goal.
     pub in_the_run: bool,
-    /// Its moments in microseconds, each with the futures from there on.
+    /// Each point's time in microseconds, and the share of its futures that reach the goal.
     pub points: Vec<(u64, Share)>,
-    /// What it shows.
     pub shape: Shape,
 }
 
-/// What a curve shows.
+/// The conclusion from a curve.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Shape {
-    /// Nothing yet.
+    /// Too few futures have been played.
     Unknown,
     /// Every future ends as the run does.
     Flat,
     /// No moment stands out.
     Gradual,
-    /// It was decided in one step.
+    /// One step decided the outcome.
     Jump(Box<Decision>),
 }
 
@@ -103,16 +100,16 @@ pub fn pack(value: &impl Serialize) -> String {
     URL_SAFE_NO_PAD.encode(postcard::to_allocvec(value).expect("plain values can be written"))
 }
 
-/// What was packed.
+/// Decodes the result of [`pack`]. Returns `None` if the text is malformed.
 #[must_use]
 pub fn unpack<T: DeserializeOwned>(text: &str) -> Option<T> {
     postcard::from_bytes(&URL_SAFE_NO_PAD.decode(text).ok()?).ok()
 }
 
-/// Takes a finding, and how much of the work is done, in percent.
+/// A callback for each finding, with the progress in percent.
 type Tell<'a> = &'a mut dyn FnMut(Finding, u64);
 
-/// Answers a question. `None`: it means nothing in this run.
+/// Answers a packed question. Returns `None` if it is not valid for this run.
 pub(super) fn answer(session: &Session, question: &str, give: &mut dyn FnMut(Piece)) -> Option<()> {
     let tell = &mut |finding, percent| give((pack(&finding), percent));
     let outcome = |goal: &str| Outcome::read(goal, session.config().lab(), session.names()).ok();
@@ -141,7 +138,7 @@ pub(super) fn answer(session: &Session, question: &str, give: &mut dyn FnMut(Pie
     Some(())
 }
 
-/// Counts a curve, and says what it shows.
+/// Computes a curve, reporting as it goes, and returns its shape.
 fn draw(
     session: &Session,
     outcome: &Outcome,
@@ -154,7 +151,7 @@ fn draw(
     let mut say = |curve: &Curve, shape: Shape| {
         let points = curve.points().iter().map(|point| (point.moment.time_us, point.share()));
         let points: Vec<_> = points.collect();
-        // Most curves are done with half of the moments that they may have.
+        // Most curves need only half of the allowed points.
         let expected = (POINTS.1 / 2).max(points.len() + 1) as u64 * FUTURES[1];
         let percent = points.iter().map(|(_, share)| share.of).sum::<u64>() * 100 / expected;
         let in_the_run = curve.in_the_run();
@@ -167,7 +164,7 @@ fn draw(
     while !curve.is_sharp() && curve.work(1..FUTURES[0] + 1, count) {
         say(&curve, Shape::Unknown);
     }
-    // A few futures say little about when all of them agree.
+    // A few futures cannot locate the moment from which all futures agree.
     let rough = jump(&curve).filter(|_| !curve.seeks_certainty()).unwrap_or(Shape::Unknown);
     say(&curve, rough.clone());
     while curve.work(1..FUTURES[1] + 1, count) {
@@ -178,7 +175,7 @@ fn draw(
     shape
 }
 
-/// Tries the futures after those that were tried before.
+/// Continues a search after the first `before` futures.
 fn search(fear: &Fear<'_>, before: u64, tell: Tell<'_>) {
     let (mut tried, mut found) = (before, fear.in_the_run());
     while found.is_none() && tried < before + SEARCHED {

@@ -42,7 +42,6 @@ pub enum Job {
     Test {
         /// The packed [`PlainTest`].
         test: String,
-        /// The link.
         link: String,
         /// The number of runs that its code has passed.
         passed: String,
@@ -80,7 +79,6 @@ impl From<&CodeTest> for PlainTest {
 /// A file or folder of hand-ins, without its bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Upload {
-    /// The name.
     pub name: String,
     /// For a folder, the path and size of each file. Their bytes follow one another.
     pub paths: Option<Vec<(String, usize)>>,

@@ -1,14 +1,13 @@
-//! The web worker: the part of the program that reads and writes files, and does long jobs such as
-//! futures, the trial of an exercise, marking, and the reading of logs.
+//! The web worker, which reads and writes files and does long jobs: futures, the trial of an
+//! exercise, marking, and the reading of logs.
 //!
-//! Files of scenarios and exports are JSON and other texts for people and programs; reading and
-//! writing them takes a tenth of all code, and most visits never do it. So it is a second program,
-//! built from the same crates, which the page loads when it first needs it. It runs beside the
-//! page, so that writing a long run down never holds up a frame.
+//! Reading and writing scenarios and exports takes a tenth of all code, and most visits need
+//! neither. So the worker is a second program, built from the same crates and loaded on first use.
+//! It runs on its own thread, so a long export never delays a frame.
 //!
-//! The page and the worker exchange links, which the page can already read and write: a file comes
-//! back from the worker as a link, and is sent to it as one. An [`Errand`] is sent as a list of
-//! strings, plus the bytes of its file, and gets one [`Answer`]. Requests are answered in order.
+//! The page and the worker exchange runs as links, which the page can already read and write. An
+//! [`Errand`] is sent as a list of strings, plus the bytes of its file, and gets one [`Answer`].
+//! Requests are answered in order.
 //!
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 
@@ -31,7 +30,7 @@ use crate::shared::words::Language;
 
 /// The number of steps exported at a time; the web worker reports progress between slices.
 const SLICE: u64 = 2_000;
-/// The most steps that a file tells of: it would be near a gigabyte.
+/// The most steps in an export. Such a file is nearly a gigabyte.
 const MAX_WRITTEN: u64 = 1_000_000;
 
 /// The first text of a request whose language is that of the one before. Otherwise, the first text
@@ -44,39 +43,23 @@ pub enum Errand {
     /// Read a scenario file or a comparison's script; the answer is its link's fragment.
     Read(Vec<u8>),
     /// Compile a translator's catalogue.
-    Catalogue {
-        /// The file's name.
-        name: String,
-        /// Its content.
-        bytes: Vec<u8>,
-    },
+    Catalogue { name: String, bytes: Vec<u8> },
     /// Write a scenario file or a comparison's script; the answer is its text.
-    Write {
-        /// The file's name.
-        name: String,
-        /// The scenario's link.
-        link: String,
-    },
-    /// Write a run down, up to the moment of its link. Its pieces come before the answer, which is
+    Write { name: String, link: String },
+    /// Export a run up to its link's cursor. The file's pieces come before the answer, which is
     /// empty.
     Export {
-        /// The file's name.
         name: String,
-        /// As what.
         format: Format,
-        /// The run's link.
         link: String,
-        /// What the file says of itself, where its format has comments.
+        /// The file's description of itself, if its format has comments.
         intent: String,
     },
-    /// Find out what a lab does by many runs of such a configuration. Its parts come before the
-    /// answer, which is empty.
-    Sweep {
-        /// A run's link.
-        link: String,
-    },
-    /// Play the futures of a run. [What is found](futures::Finding) comes before the answer, which
-    /// is empty.
+    /// Measure a lab over many runs of the link's configuration. The results come in pieces before
+    /// the answer, which is empty.
+    Sweep { link: String },
+    /// Play the futures of a run. The [findings](futures::Finding) come before the answer, which is
+    /// empty.
     Futures {
         /// The run's link; it ends at its cursor.
         link: String,
@@ -85,14 +68,10 @@ pub enum Errand {
     },
     /// Run a comparison of protocols with many seeds. The packed sample of each seed comes before
     /// the answer, which is empty.
-    Figures {
-        /// The comparison's link.
-        link: String,
-    },
+    Figures { link: String },
     /// Search for better settings. A [finding](tuning::Finding) after each setting comes before the
     /// answer, which is empty.
     Tune {
-        /// The scenario's link.
         link: String,
         /// The search's options, packed.
         options: String,
@@ -113,7 +92,7 @@ pub enum Errand {
     },
 }
 
-/// A piece of a file that is being written, and how much of it there is by now, in percent.
+/// A piece of a long answer, and the progress in percent.
 pub type Piece = (String, u64);
 
 /// The web worker's reply: the requested result, or an error message.
@@ -143,7 +122,7 @@ impl Errand {
         }
     }
 
-    /// The bytes of the file that is to be read, as somebody's editor saved it.
+    /// Returns the raw bytes of the file to be read.
     #[must_use]
     pub fn file(&self) -> Option<&[u8]> {
         match self {
@@ -156,7 +135,7 @@ impl Errand {
 
 /// The numeric codes of the web worker's messages.
 pub mod sent {
-    /// What is wrong with an errand, in words.
+    /// An error message.
     pub const FAILED: u8 = 0;
     /// The answer to an errand.
     pub const DONE: u8 = 1;
@@ -164,11 +143,11 @@ pub mod sent {
     pub const PIECE: u8 = 2;
 }
 
-/// Does what the parts of an errand say, with the file that came along, and gives the pieces of a
-/// long answer out as they come.
+/// Executes an errand, given as its parts and its file. `give` takes the pieces of a long answer as
+/// they are produced.
 ///
 /// # Errors
-/// What is wrong, in words of that language.
+/// Returns a message in `language` if the errand fails.
 pub fn carry_out(
     language: Language,
     parts: &[&str],
@@ -235,7 +214,7 @@ fn export(scenario: &Scenario, format: Format, intent: &str, give: &mut dyn FnMu
     }
 }
 
-/// The run, played up to where it is shown.
+/// Opens a scenario and plays it up to its cursor.
 fn at_cursor(scenario: &Scenario) -> Session {
     let mut session = scenario.open();
     session.go(Goal::Moment(scenario.cursor.map_or(Moment::START, |cursor| cursor.at)));

@@ -36,7 +36,6 @@ pub struct Question {
     pub version: u64,
     /// The options with which the files are read.
     pub options: Options,
-    /// The work to do.
     pub job: Job,
 }
 
@@ -58,7 +57,6 @@ pub enum Job {
 /// The result of a job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reply {
-    /// An excerpt.
     Excerpt(Box<Excerpt>),
     /// All pieces of the file have been sent.
     Saved,

@@ -18,13 +18,11 @@ pub struct Job {
     pub test: u64,
     /// The name of the challenge.
     pub challenge: String,
-    /// The code.
     pub source: String,
-    /// The work.
     pub work: Work,
 }
 
-/// The work of a job.
+/// The task of a job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Work {
     /// Make these runs in order, until one fails.
@@ -75,7 +73,6 @@ impl AddAssign for Tally {
 /// A run that fails.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Found {
-    /// The run of the test.
     pub subject: Subject,
     /// The number of its moves, before any shrinking.
     pub moves: usize,

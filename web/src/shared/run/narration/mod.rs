@@ -27,7 +27,6 @@ pub struct Narrated {
     pub sentence: String,
     /// The rule that the node followed.
     pub rule: Option<&'static str>,
-    /// The node.
     pub node: NodeId,
     /// Whether it names only an arrival or a timeout, because the protocol has noted no effect.
     pub is_bare: bool,
@@ -36,7 +35,6 @@ pub struct Narrated {
 /// A rule of any lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// A rule of Raft.
     Raft(RaftRule),
     /// A rule of a declared lab.
     Declared(Lab, &'static declared::Rule),
@@ -75,7 +73,7 @@ impl Rule {
     }
 }
 
-/// How well an event describes its step, from worst to best.
+/// The rank of an event as a description of its step, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Weight {
     Cause,
