@@ -1,4 +1,4 @@
-//! Sweeps: a lab tries many settings, one run after the other, while one watches.
+//! Sweeps: a lab runs with many settings in turn, and shows the results as they come.
 //!
 //! The web worker runs the sweep ([`Errand::Sweep`](crate::shared::worker::Errand)), so that the
 //! page stays responsive and the sweep can be stopped. Only the lab's own page interprets the
@@ -6,27 +6,24 @@
 
 use crate::labs::Request;
 
-/// What has been found out.
+/// The progress and the results of a sweep.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sweep {
-    /// All parts that have come, line by line.
+    /// The lines of results received so far.
     pub text: String,
-    /// How much there is of it, in percent, while more is to come.
+    /// The progress. `None` unless the sweep is running.
     pub percent: Option<u64>,
-    /// Whether it did not come to anything.
     pub has_failed: bool,
 }
 
-/// Something about a sweep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SweepAction {
-    /// It begins anew, with the configuration of this run.
+    /// Starts again, with the open run's configuration.
     Begin,
-    /// It is not wanted any more.
     Stop,
-    /// A part has come, and how much there is by now, in percent.
+    /// Adds results, and the progress in percent.
     Part(String, u64),
-    /// It is done; `false`: it could not be made.
+    /// The sweep has ended. `false` means that it failed.
     Done(bool),
 }
 
@@ -40,7 +37,7 @@ pub(crate) fn update(sweep: &mut Sweep, action: SweepAction) -> Option<Request> 
             sweep.percent = None;
             return Some(Request::StopSweep);
         }
-        // What was stopped may still say something.
+        // A stopped sweep may still have results in transit.
         SweepAction::Part(..) if sweep.percent.is_none() => {}
         SweepAction::Part(text, percent) => {
             sweep.text.push_str(&text);

@@ -34,18 +34,17 @@ use crate::tools::inspect::Tab;
 pub(crate) use crate::labs::brokers::form::FORM;
 pub(crate) use crate::labs::brokers::said::WORDS;
 
-/// The queue lab's part of the page.
 #[derive(Debug)]
 pub struct BrokersPage;
 
-/// What the queue lab adds to the page.
+/// The queue lab's entry in the registry.
 pub static BROKERS: BrokersPage = BrokersPage;
 
 fn own(view: &LabView) -> &QueueView {
     view.queue().expect("it is a queue lab")
 }
 
-/// The message of the queue that has this name, as what belongs together.
+/// Parses the name of a queue message into the transaction that follows it.
 fn named(names: Names, name: &str) -> Option<Transaction> {
     let (producer, number) = name.split_once('-')?;
     let producer: NodeName = producer.parse().ok()?;
@@ -53,7 +52,7 @@ fn named(names: Names, name: &str) -> Option<Transaction> {
     Some(Transaction { requester: names.id(producer)?, number })
 }
 
-/// The message of the queue that a message on its way is about.
+/// Returns the name of the queue message that a network message is about.
 fn about(message: &MessageView) -> Option<&str> {
     let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
     packet.message.as_deref()
@@ -132,8 +131,8 @@ impl LabPage for BrokersPage {
         named(run.session.names(), about(message)?)
     }
 
-    /// There are no logs, and the rules beside the run are Raft's: here are the messages, and what
-    /// the words promise.
+    /// Reuses the tabs of Raft's logs, rules and clients for the messages, a glossary and the
+    /// metrics.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "List", context = "noun"),

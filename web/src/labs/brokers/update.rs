@@ -1,4 +1,4 @@
-//! The queue lab: which message is followed, and what nodes are asked.
+//! The queue lab's actions: following a message, and requests to nodes.
 
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::brokers::protocol::message::Order;
@@ -12,18 +12,18 @@ use crate::labs::{Changed, Request};
 use crate::player::interventions::{Deed, Tool, fire, selected_node};
 use crate::shared::run::{Reason, Run};
 
-/// Something that a person does in the queue lab.
+/// An action in the queue lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Deal {
-    /// A message is followed; once more, and it is no longer.
+    /// Follows a message, or stops following it.
     Follow(Transaction),
-    /// A message is pointed at, or none.
+    /// Highlights the message under the pointer.
     Point(Option<Transaction>),
-    /// What a producer is to put is typed.
+    /// Edits the form for a producer's put.
     Type(PutForm),
-    /// A node is asked for something.
+    /// Sends a request to a node.
     Ask(NodeId, Order),
-    /// A broker's disk is destroyed.
+    /// Destroys a broker's disk.
     Destroy(NodeId),
 }
 
@@ -45,8 +45,7 @@ pub(crate) fn deal(changed: &mut Changed<'_>, deal: Deal) -> Vec<Request> {
     Vec::new()
 }
 
-/// The producer is asked. While something is wrong with it, nothing happens: that is said where it
-/// is typed.
+/// Submits the put. Does nothing while the form is invalid, which the form itself shows.
 pub(crate) fn confirm(tool: &mut Tool) -> Option<Request> {
     let form = tool.own::<PutForm>()?;
     let (node, order) = (form.producer, form.order()?);
@@ -54,8 +53,8 @@ pub(crate) fn confirm(tool: &mut Tool) -> Option<Request> {
     Some(Request::Make(Choice::Operate { node, operation: order.into() }))
 }
 
-/// What is to be asked: of the selected producer, or the first, what it is to put; a consumer
-/// leaves, or comes back.
+/// Makes the selected consumer leave or rejoin. Otherwise opens the put form for the selected
+/// producer, or the first.
 pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     let view = own(&run.scene.view);
     let selected = selected_node(run).ok();
@@ -71,7 +70,8 @@ pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     if chosen.up { Ok(Deed::Ask(Tool::of_lab(form.producer, form))) } else { Err(Reason::IsDown) }
 }
 
-/// The timer that says most runs out: work is done, a timeout is over, a producer puts its next.
+/// Fires the selected node's main running timer: a consumer's work, a broker's duty or a producer's
+/// next put.
 pub(crate) fn time_out(run: &Run) -> Result<Deed, Reason> {
     let node = selected_node(run)?;
     let timers = match run.session.names().name(node) {
@@ -82,7 +82,7 @@ pub(crate) fn time_out(run: &Run) -> Result<Deed, Reason> {
     let running = run.session.timers(node);
     let runs = |timer: &Timer| running.iter().any(|(other, _)| other == timer);
     let timer = timers.into_iter().find(runs);
-    // Whether the node runs at all is said before that none of its timers does.
+    // Report a node that is down or paused before a missing timer.
     let choice = fire(run, node, timer.unwrap_or(Timer::ALL[0]))?;
     if timer.is_some() { Ok(Deed::Make(choice)) } else { Err(Reason::NoTimer) }
 }

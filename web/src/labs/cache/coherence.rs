@@ -1,8 +1,8 @@
-//! What a person looks at in the cache lab: a line, a transaction, a cell of a table.
+//! The reader's focus in the cache lab: a line, a transaction or a cell of a table.
 //!
-//! A cache lab has as many faces as it has lines. One line is the chosen one: its states paint the
-//! lanes of the timeline and stand in the state diagram. One transaction can be followed: all that
-//! belongs to it stays lit, and the rest is dimmed, from the request to the last acknowledgement.
+//! One memory line is chosen at a time. Its states colour the timeline's lanes and appear in the
+//! state diagram. One transaction can be followed: its messages stay lit from the request to the
+//! last acknowledgement, and the rest are dimmed.
 
 use std::rc::Rc;
 
@@ -23,45 +23,39 @@ use lockstep_core::sim::process::NodeId;
 
 use lockstep_core::lab::view::{MessageKind, message_kind};
 
-/// Something that a person does in the cache lab.
+/// An action in the cache lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// A line is chosen.
+    /// Chooses a line.
     Line(u8),
-    /// A transaction about this line is followed; once more, and it is no longer.
+    /// Follows a transaction on this line, or stops following it.
     Follow(Transaction, u8),
-    /// A transaction is pointed at, or none.
+    /// Highlights the transaction under the pointer.
     Point(Option<Transaction>),
-    /// The table and the diagram of caches are shown, or those of directories.
-    Table {
-        /// That of directories.
-        of_directory: bool,
-    },
-    /// The transient states are shown, or only the four stable ones.
+    /// Shows the table and the diagram of caches, or those of directories.
+    Table { of_directory: bool },
+    /// Shows the transient states too, or only the four stable ones.
     Transient(bool),
-    /// A stable state is tapped, which may answer a story's question.
+    /// Picks a stable state, which may answer a story's question.
     State(CacheState),
-    /// A cell is looked at.
+    /// Selects a cell of the table.
     Cell(CellLandmark),
-    /// The story of the gallery is wanted that shows a cell.
+    /// Opens the story that demonstrates a cell.
     Example(CellLandmark),
-    /// What other runs have shown of the tables is to be forgotten.
+    /// Forgets the cells seen in other runs.
     Forget,
-    /// A processor is asked to do something.
+    /// Sends a request to a processor.
     Ask(NodeId, Operation),
 }
 
 /// A state of a line, in a cache or in its directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LineState {
-    /// In a cache.
     Cache(CacheState),
-    /// In the directory.
     Directory(DirectoryState),
 }
 
 impl LineState {
-    /// Its name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -70,7 +64,7 @@ impl LineState {
         }
     }
 
-    /// Whether nothing is under way.
+    /// Returns whether the line has no request in progress.
     #[must_use]
     pub const fn is_stable(self) -> bool {
         match self {
@@ -80,27 +74,23 @@ impl LineState {
     }
 }
 
-/// Something that has happened to a line in a cache, or in its directory.
+/// A transition of a line, in a cache or in its directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// In which step.
     pub step: u64,
-    /// In which cache, or at which home.
+    /// The cache, or the directory's home.
     pub node: NodeId,
-    /// To which line.
     pub line: u8,
-    /// The state before.
     pub from: LineState,
-    /// What happened.
+    /// The name of the event that caused it.
     pub event: &'static str,
-    /// The state after.
     pub to: LineState,
-    /// What the home has said in the name of a cache that is lost, if that is what it came of.
+    /// The message that the home sent on behalf of a lost cache, if that caused the transition.
     pub recovered: Option<&'static str>,
 }
 
 impl Move {
-    /// What an event says of a line, if it does.
+    /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
         let What::Noted(raft::note::Note::Own(Own::Cache(note))) = &event.what else { return None };
@@ -119,7 +109,7 @@ impl Move {
     }
 }
 
-/// The line in which an event carries a cell of a table out, or lets something wait.
+/// Returns the line that an event moves or stalls, if any.
 #[must_use]
 pub const fn line_of(event: &Event) -> Option<u8> {
     let What::Noted(raft::note::Note::Own(Own::Cache(note))) = &event.what else { return None };
@@ -131,7 +121,7 @@ pub const fn line_of(event: &Event) -> Option<u8> {
     }
 }
 
-/// Which tables are the ones to look at.
+/// Returns the variant of the protocol, which selects its tables.
 #[must_use]
 pub const fn variant(view: &VariantView) -> Variant {
     Variant {
@@ -142,7 +132,7 @@ pub const fn variant(view: &VariantView) -> Variant {
     }
 }
 
-/// The states that a line in a cache can come to, in the order of their numbers.
+/// Lists the cache states that a variant can reach, in the order of their numbers.
 #[must_use]
 pub fn states(variant: Variant) -> Vec<CacheState> {
     let mut reached = vec![CacheState::I];
@@ -161,17 +151,16 @@ pub fn states(variant: Variant) -> Vec<CacheState> {
     reached
 }
 
-/// The state of this name.
 #[must_use]
 pub fn state_named(name: &str) -> CacheState {
     CacheState::ALL.into_iter().find(|state| state.name() == name).unwrap_or_default()
 }
 
-/// The last of what happened to each line in each cache.
+/// Returns the latest transition of each line in each cache.
 #[must_use]
 pub fn moves(events: &[Event]) -> Rc<[Move]> {
     let mut moves: Vec<Move> = Vec::new();
-    // What has come that is said in the name of somebody who is lost, and has moved nothing yet.
+    // A delivered message on behalf of a lost cache, until it has caused a transition.
     let mut recovery = None;
     for event in events {
         if let What::Delivered { message, .. } = &event.what {
@@ -184,7 +173,7 @@ pub fn moves(events: &[Event]) -> Rc<[Move]> {
             now.recovered = recovery.take_if(|one| of_now(one)).map(|(_, about)| about.says);
         }
         let of_same = |one: &Move| (one.node, one.line) == (now.node, now.line);
-        // What changes the state tells more than what is done in the new one at once.
+        // Prefer a change of state to a self-loop that follows it in the same step.
         let rests = now.from == now.to;
         if rests
             && moves.iter().any(|one| of_same(one) && one.step == now.step && one.from != one.to)

@@ -14,10 +14,8 @@ use crate::labs::cache::words::cell_name;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{LabWords, Language, say, tr};
 
-/// The cache lab's words.
 pub(crate) struct CacheWords;
 
-/// What is said of this lab.
 pub(crate) static WORDS: CacheWords = CacheWords;
 
 impl LabWords for CacheWords {
@@ -138,7 +136,7 @@ impl LabWords for CacheWords {
 }
 
 impl Language {
-    /// What a rule of the cache is about.
+    /// Names an area of the protocol's rules.
     #[must_use]
     pub fn cache_area(self, area: Area) -> &'static str {
         match area {

@@ -1,41 +1,37 @@
-//! What a person has seen of the transition tables, over all runs.
+//! The cells of the transition tables that the user has seen, across all runs.
 //!
-//! A run shows a few cells of a table, and the next run starts over; a person does not. So the page
-//! keeps, in the browser's memory and nowhere else, which cells it has shown, for each variant of
-//! the tables. In another variant's table they count as well where the very same is done in them.
-//! What only a broken rule has led to does not count: it is no part of the protocol.
+//! One run shows only a few cells, so the page keeps the set in local storage, for each variant of
+//! the tables. A cell also counts in another variant where it does exactly the same. Cells reached
+//! only through a planted bug do not count, because they are not part of the protocol.
 
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Variant, is_same_cell};
 use lockstep_core::labs::cache::view::SeenView;
 
-/// How many variants there are.
 const VARIANTS: usize = 16;
-/// The rows of both tables: caches' states, then directories'.
+/// The number of rows of both tables: the cache states, then the directory states.
 const ROWS: usize = CacheState::ALL.len() + DirectoryState::ALL.len();
 
-/// Which cells were seen: for each variant, by its number, and each row, a bit for each column.
+/// The cells seen: one bit per column, for each row of each variant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seen([[u16; ROWS]; VARIANTS]);
 
 impl Seen {
-    /// More was seen in a run of a variant, as far as nothing was broken. `true`: some of it had
-    /// not been.
+    /// Adds the cells that a run has reached without a bug. Returns whether any was new.
     pub fn add(&mut self, variant: Variant, seen: &SeenView) -> bool {
         let rows = &mut self.0[usize::from(variant.number())];
         let (caches, directories) = rows.split_at_mut(CacheState::ALL.len());
         add(caches, &seen.sound_cache) | add(directories, &seen.sound_directory)
     }
 
-    /// What was seen elsewhere.
+    /// Adds the cells of another set.
     pub fn join(&mut self, other: &Self) {
         let rows = self.0.iter_mut().flatten();
         rows.zip(other.0.iter().flatten()).for_each(|(row, more)| *row |= more);
     }
 
-    /// Whether a cell of a variant's table was seen: in this variant or in one in which the same is
-    /// done there.
+    /// Returns whether a cell was seen, in this variant or in one where it does the same.
     #[must_use]
     pub fn has(&self, variant: Variant, mark: CellLandmark) -> bool {
         let (state, event) = mark.numbers();
@@ -48,7 +44,7 @@ impl Seen {
         })
     }
 
-    /// As the browser keeps it: `2:1f,0,…` for each variant of which something was seen, by spaces.
+    /// Formats the set for storage: `2:1f,0,…` for each non-empty variant, separated by spaces.
     #[must_use]
     pub fn text(&self) -> String {
         let variants = (0..VARIANTS).zip(&self.0).filter(|(_, rows)| **rows != [0; ROWS]);
@@ -59,7 +55,7 @@ impl Seen {
         texts.collect::<Vec<_>>().join(" ")
     }
 
-    /// What a text says, as far as it can be read: it comes from outside.
+    /// Parses a stored text. It is untrusted, so malformed parts are skipped.
     #[must_use]
     pub fn of_text(text: &str) -> Self {
         let mut seen = Self::default();
@@ -68,7 +64,7 @@ impl Seen {
             let number = usize::from_str_radix(number, 16).ok();
             let Some(kept) = number.and_then(|number| seen.0.get_mut(number)) else { continue };
             for (place, row) in rows.split(',').enumerate().take(ROWS) {
-                // Bits of columns that there are not would never be counted.
+                // Drop the bits of columns that do not exist.
                 let columns = if place < CacheState::ALL.len() {
                     CacheEvent::ALL.len()
                 } else {
@@ -82,7 +78,7 @@ impl Seen {
     }
 }
 
-/// Sets the bits of more. `true`: some of them were not.
+/// Sets the bits of `more` in `rows`. Returns whether any was new.
 fn add(rows: &mut [u16], more: &[u32]) -> bool {
     let mut is_new = false;
     for (row, more) in rows.iter_mut().zip(more) {

@@ -1,4 +1,4 @@
-//! The cache lab: which line is chosen, what is followed, what a processor is asked to do.
+//! The cache lab's actions: choosing a line, following a transaction, and requests to processors.
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::cache::cells::CellExample;
@@ -27,7 +27,8 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
         }
         Look::Follow(transaction, line) => {
             focus.followed = Some(transaction);
-            // The diagram and the lanes are about its line, the side panel tells its messages.
+            // Show the transaction's line in the diagram and the lanes, and its messages in the
+            // side panel.
             focus.line = line;
             return vec![Request::Inspect];
         }
@@ -51,7 +52,7 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
     Vec::new()
 }
 
-/// The story that shows a cell, at that moment, with the line and the node that it is about.
+/// Opens the story that demonstrates a cell, at that moment and with its line and node selected.
 fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let cache = run.scene.view.cache()?;
     let example = CellExample::of(variant(&cache.variant), cell)?;
@@ -65,7 +66,7 @@ fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     Some(Request::Open(Box::new(scenario), story, focus, example.node))
 }
 
-/// What this run has shown up to the cursor is remembered.
+/// Stores the cells that this run has reached up to the cursor, if any are new.
 pub(crate) fn remember(labs: &mut Labs, run: &Run) -> Option<Request> {
     let cache = run.scene.view.cache()?;
     let mut seen = Seen::of_text(&labs.seen);
@@ -76,7 +77,7 @@ pub(crate) fn remember(labs: &mut Labs, run: &Run) -> Option<Request> {
     Some(Request::Remember(Lab::Cache, labs.seen.clone()))
 }
 
-/// What is typed for a processor.
+/// Updates the access form, and limits the length of its values.
 pub(crate) fn type_access(tool: &mut Tool, mut form: AccessForm) {
     for text in [&mut form.old, &mut form.value] {
         *text = text.chars().take(LONGEST_VALUE).collect();
@@ -84,8 +85,7 @@ pub(crate) fn type_access(tool: &mut Tool, mut form: AccessForm) {
     *tool = Tool::of_lab(form.cache, form);
 }
 
-/// The processor is asked. While something is wrong with it, nothing happens: that is said where it
-/// is typed.
+/// Submits the access. Does nothing while the form is invalid, which the form itself shows.
 pub(crate) fn confirm(tool: &mut Tool) -> Option<Request> {
     let form = tool.own::<AccessForm>()?;
     let (node, operation) = (form.cache, form.operation()?);

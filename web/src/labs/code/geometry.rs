@@ -12,7 +12,7 @@ pub(super) const LINE: f64 = 16.0;
 pub(super) const LINES: u8 = 3;
 /// The number of lines of the callout, with its title.
 pub(super) const CALLOUT_LINES: u8 = 5;
-/// From a disc's edge to the outside of its halo.
+/// The distance from a disc's edge to the outside of its halo.
 pub(super) const HALO: f64 = RING_GAP + 6.0;
 
 const MARGIN: f64 = 4.0;
@@ -23,7 +23,7 @@ const SERVER_WIDTH: (f64, f64) = (104.0, 168.0);
 /// The height of the ring on a phone.
 const NARROW_RING: f64 = 300.0;
 
-/// The parts of the picture that are no nodes.
+/// The parts of the picture other than nodes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Places {
     /// The room for the callout about the latest event.

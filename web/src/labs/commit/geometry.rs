@@ -42,8 +42,8 @@ pub(super) struct Places {
     has_aisle: bool,
     /// The areas for explanations.
     pub(super) notes: Vec<Area>,
-    /// Both of them right of the coordinator, out of the way of a partition on its left. Empty if
-    /// there is no room.
+    /// Both areas placed right of the coordinator, clear of a partition on its left. Empty if there
+    /// is no room.
     pub(super) notes_aside: Vec<Area>,
     /// The line above the acceptors, if there are any.
     pub(super) choice: Option<Area>,

@@ -100,7 +100,7 @@ impl Drawing for Accounts {
         self.text(shown, message)
     }
 
-    /// Adds what a message says to its kind, where that decides what its receiver does.
+    /// Adds a message's content to its kind, if that decides the receiver's next step.
     fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let (language, kind) = (shown.language, Cards.text(shown, message)?);
         let Some(OwnMessageView::Fields(fields)) = &message.own else { return Some(kind) };

@@ -76,7 +76,7 @@ pub(crate) fn selectable(
     selectable_node(shown, page, node.node, node.up, content)
 }
 
-/// Does the same for any node, such as a client of the store.
+/// Works like [`selectable`] for any node, such as a client of the store.
 pub(crate) fn selectable_node(
     shown: &Shown<'_>,
     page: &Page<Action>,

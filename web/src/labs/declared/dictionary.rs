@@ -110,7 +110,7 @@ impl Entry {
         self
     }
 
-    /// Adds what a story's reader should try next.
+    /// Adds a suggestion for a story's reader to try next.
     #[must_use]
     pub const fn guide(mut self, text: Text) -> Self {
         self.texts[2] = text;
@@ -146,7 +146,7 @@ impl Dictionary {
         Some(entry.texts.map(|text| language.translate(text)))
     }
 
-    /// Returns the same, with the name itself as the label if it has no entry.
+    /// Works like `find`, but falls back to the name itself as the label.
     pub(super) fn texts(&self, language: Language, name: &'static str) -> [&'static str; 3] {
         self.find(language, name).unwrap_or([name, "", ""])
     }

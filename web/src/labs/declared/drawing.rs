@@ -37,7 +37,7 @@ pub trait Drawing: Debug + Sync {
         None
     }
 
-    /// Returns a sentence that says what is going on, and a remark.
+    /// Returns the headline above the stage, and a remark.
     fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
         let states = cards::states_in_words(language, lab, view.declared_nodes());
         (language.lab_subject(lab).to_owned(), states)

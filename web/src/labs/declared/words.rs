@@ -22,9 +22,7 @@ use crate::shared::words::{LabWords, Language, say, tr};
 /// The words, the form and the quiz of a declared lab. The words also load with the lab.
 #[derive(Debug)]
 pub struct DeclaredUi {
-    /// The lab.
     pub lab: Lab,
-    /// Its words.
     pub dictionary: Dictionary,
     /// The sentences that it builds itself, if any.
     pub sentences: Option<&'static dyn Sentences>,
@@ -158,7 +156,7 @@ impl LabWords for DeclaredUi {
         self.explained(language, check.name())
     }
 
-    /// A bug's story takes the bug's words where it has none of its own.
+    /// Returns a story's texts. A bug's story falls back to the bug's texts.
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
         let bug = if let Story::Declared(story) = story { story.bug() } else { None };
         let of_bug = || {
@@ -202,7 +200,7 @@ impl LabWords for DeclaredUi {
         !setting.options().is_empty()
     }
 
-    /// A gauge takes the label of the field that it samples.
+    /// Labels a gauge like the field that it samples.
     fn metric(&self, language: Language, name: &str) -> &'static str {
         let gauge = manifest(self.lab).gauges.iter().find(|(metric, _)| metric.name == name);
         gauge.map_or("", |(_, field)| self.term(language, field))
@@ -256,7 +254,7 @@ impl LabWords for DeclaredUi {
         )
     }
 
-    /// Bugs without an area share the lab's subject.
+    /// Groups the bugs by area. Those without one go under the lab's subject.
     fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
         let mut areas: Vec<(_, Vec<_>)> = Vec::new();
         for bug in manifest(self.lab).all_bugs() {

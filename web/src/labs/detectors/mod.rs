@@ -1,4 +1,4 @@
-//! The page's part of the lab of failure detectors.
+//! The failure detector lab's part of the page.
 
 pub mod form;
 pub(crate) mod geometry;
@@ -36,11 +36,10 @@ use crate::tools::inspect::Tab;
 pub(crate) use crate::labs::detectors::form::FORM;
 pub(crate) use crate::labs::detectors::said::WORDS;
 
-/// The page's part of this lab.
 #[derive(Debug)]
 pub struct DetectorsPage;
 
-/// What this lab adds to the page.
+/// The failure detector lab's entry in the registry.
 pub static DETECTORS: DetectorsPage = DetectorsPage;
 
 fn own(view: &LabView) -> &DetectorsView {
@@ -62,7 +61,7 @@ impl LabStage for DetectorsPage {
         Layout { told: true, ..self.layout(session, room) }
     }
 
-    /// The detector that an event comes from.
+    /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
         let What::Noted(Note::Own(Own::Detector(note))) = &event.what else { return None };
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;
@@ -115,8 +114,8 @@ impl LabPage for DetectorsPage {
         view::label(shown, own(&shown.run.scene.view), message).map(AttrValue::from)
     }
 
-    /// There are no logs and no clients, and the rules beside the run are Raft's: here is who
-    /// thinks what of whom, what the words promise, and what each detector costs.
+    /// Reuses the tabs of Raft's logs, rules and clients for the nodes' opinions, a glossary and
+    /// each detector's costs.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "Opinions"),

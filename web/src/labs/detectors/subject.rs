@@ -1,7 +1,7 @@
-//! What the picture is about: which detectors, and whose silence as who hears it.
+//! Chooses the detectors and the pair of nodes that the picture shows.
 //!
-//! In the laboratory a person chooses. A story chooses by the queries in what it asks and takes for
-//! granted, such as `opinion n1 n2 phi`.
+//! In the laboratory the user chooses. A story chooses through the queries in its questions and
+//! expectations, such as `opinion n1 n2 phi`.
 
 use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::labs::detectors::DetectorsView;
@@ -19,7 +19,7 @@ fn queries(caption: &Caption) -> impl Iterator<Item = &str> {
     caption.ask.iter().filter_map(Question::query).map(AsRef::as_ref).chain(expected)
 }
 
-/// The detectors that some steps of a story name, in their usual order.
+/// Lists the detectors that these captions name, in their usual order.
 fn named(captions: &[Caption]) -> Vec<Detector> {
     let is_named = |by: &Detector| {
         let mut all = captions.iter().flat_map(queries);
@@ -28,19 +28,19 @@ fn named(captions: &[Caption]) -> Vec<Detector> {
     Detector::ALL.into_iter().filter(is_named).collect()
 }
 
-/// The detector that is chosen in the laboratory; nothing while it is all of them.
+/// Returns the detector chosen in the laboratory, or `None` if all are shown.
 pub(super) fn chosen(shown: &Shown<'_>) -> Option<Detector> {
     let place = usize::from(shown.run.focus.line).checked_sub(1)?;
     Detector::ALL.get(place).copied()
 }
 
-/// The detectors that are looked at throughout the run.
+/// Lists the detectors that are shown throughout the run.
 pub(super) fn of_run(shown: &Shown<'_>) -> Vec<Detector> {
     let some = match shown.run.is_told() {
         true => named(&shown.run.captions),
         false => chosen(shown).into_iter().collect(),
     };
-    // A broken connection is no verdict of its own.
+    // A broken connection is not a verdict of its own, so the default leaves it out.
     let all = || Detector::ALL.into_iter().filter(|by| *by != Detector::Connection).collect();
     if some.is_empty() { all() } else { some }
 }
@@ -90,14 +90,14 @@ pub(super) fn shows_penalty(shown: &Shown<'_>) -> bool {
     !shown.run.is_told() || all.any(|query| query.starts_with("score "))
 }
 
-/// The two nodes of a query about what one makes of the other.
+/// Parses the observer and the observed node from a query.
 fn pair(query: &str) -> Option<(NodeName, NodeName)> {
     let mut names = query.split(' ').skip(1).map(str::parse);
     Some((names.next()?.ok()?, names.next()?.ok()?))
 }
 
-/// Who listens, and what it thinks of the one to whom it listens: the node that is selected, else
-/// the two of whom the story speaks, else those between whom there was the longest silence lately.
+/// Picks an observer and its opinion of one peer. It prefers the selected node, then the pair that
+/// the story names, then the pair with the longest recent silence.
 pub(super) fn listener<'a>(
     shown: &Shown<'_>,
     view: &'a DetectorsView,
@@ -105,13 +105,13 @@ pub(super) fn listener<'a>(
     let captions = shown.step.into_iter().chain(shown.run.captions.iter());
     let told = captions.flat_map(queries).find_map(pair);
     let all = view.nodes.iter().flat_map(|node| node.thinks.iter().map(move |one| (node, one)));
-    // Of several that rank alike the last is taken, so the order is turned round.
+    // `max_by_key` returns the last of equals, so reverse the order to get the first.
     all.rev().max_by_key(|(node, thought)| {
         let is_selected = shown.run.selection == Some(Selection::Node(node.node));
         let gaps =
             thought.trace.windows(2).map(|two| two[1].came_us.saturating_sub(two[0].came_us));
         let longest_us = gaps.fold(thought.silent_us, u64::max);
-        // In whole heartbeats that did not come, so that jitter does not change the choice.
+        // Count whole missed heartbeats, so that jitter does not change the choice.
         let missed = (longest_us * 2 / view.features.beat_us.max(1)).saturating_sub(1) / 2;
         (is_selected, told == Some((node.name, thought.about)), missed)
     })

@@ -1,4 +1,4 @@
-//! What a person does in the lab of failure detectors.
+//! The failure detector lab's actions.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::labs::detectors::protocol::message::Order;
@@ -11,12 +11,12 @@ use crate::labs::detectors::own;
 use crate::player::interventions::{Deed, fire, selected_node};
 use crate::shared::run::{Reason, Run};
 
-/// Something that a person does in this lab.
+/// An action in the failure detector lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Regard {
-    /// One detector is looked at, or all: cards, table and lanes show what it thinks.
+    /// Shows one detector's opinions in the cards, the table and the lanes. `None` shows all.
     By(Option<Detector>),
-    /// A node is told something.
+    /// Sends a request to a node.
     Tell(NodeId, Order),
 }
 
@@ -33,7 +33,7 @@ pub(crate) fn deal(run: &mut Run, deal: Regard) -> Option<Request> {
     }
 }
 
-/// The work of the selected node stands still, or goes on.
+/// Stalls or resumes the selected node's work.
 pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     let selected = selected_node(run)?;
     let view = own(&run.scene.view);
@@ -45,13 +45,13 @@ pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     Ok(Deed::Make(Choice::Operate { node: selected, operation }))
 }
 
-/// The next heartbeat is sent, or the next probe.
+/// Makes the selected node send its next heartbeat or probe now.
 pub(crate) fn time_out(run: &Run) -> Result<Deed, Reason> {
     let node = selected_node(run)?;
     let running = run.session.timers(node);
     let runs = |timer: &Timer| running.iter().any(|(other, _)| other == timer);
     let timer = [Timer::Heartbeat, Timer::Probe, Timer::OtherProbe].into_iter().find(runs);
-    // Whether the node runs at all is said before that none of its timers does.
+    // Report a node that is down or paused before a missing timer.
     let choice = fire(run, node, timer.unwrap_or(Timer::ALL[0]))?;
     if timer.is_some() { Ok(Deed::Make(choice)) } else { Err(Reason::NoTimer) }
 }

@@ -32,18 +32,17 @@ use crate::tools::inspect::Tab;
 pub(crate) use crate::labs::generals::form::FORM;
 pub(crate) use crate::labs::generals::words::WORDS;
 
-/// The page's part of this lab.
 #[derive(Debug)]
 pub struct GeneralsPage;
 
-/// What this lab adds to the page.
+/// The generals lab's entry in the registry.
 pub static GENERALS: GeneralsPage = GeneralsPage;
 
 /// The width and height of a general's card.
 const CARD: (f64, f64) = (230.0, 100.0);
 /// Half the width of the widest message, with a gap.
 const HALF_MESSAGE: f64 = 72.0;
-/// How many steps are searched for a lost message. A run has about a dozen.
+/// The number of steps searched for a lost message. A run has about a dozen.
 const STEPS_SEARCHED: u64 = 100;
 
 fn own(view: &LabView) -> &[GeneralView] {
@@ -55,7 +54,7 @@ impl LabStage for GeneralsPage {
         Lab::Generals
     }
 
-    /// The generals stand left and right; on a phone, one above the other.
+    /// Places the generals left and right, or one above the other on a phone.
     fn layout(&self, _: &Session, room: Room) -> Layout {
         let (width, height) = match room.form {
             Form::Wide => room.filled_by_few(780.0, LOWEST),
@@ -133,12 +132,12 @@ impl LabPage for GeneralsPage {
         Some(shown.language.generals_message(number).into())
     }
 
-    /// There is only the plan and what confirms it.
+    /// Offers no filter, because the only messages are the plan and its confirmations.
     fn groups(&self) -> &'static [Group] {
         &[]
     }
 
-    /// There are neither logs nor clients, and the rules beside the run are Raft's.
+    /// Hides the tabs of logs, clients and Raft's rules.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         match tab {
             Tab::Logs | Tab::Clients | Tab::Rules => None,
@@ -151,7 +150,7 @@ impl LabPage for GeneralsPage {
         Some(view::inspected(shown, page, general))
     }
 
-    /// The only timer of a general runs out at the hour.
+    /// Makes "Time out" fire a general's only timer, which is the time of the attack.
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
         let time_out = || {
             let node = selected_node(run)?;

@@ -34,18 +34,16 @@ use crate::tools::inspect::Tab;
 pub(crate) use crate::labs::locks::form::FORM;
 pub(crate) use crate::labs::locks::said::WORDS;
 
-/// The lock lab's part of the page.
 #[derive(Debug)]
 pub struct LocksPage;
 
-/// What the lock lab adds to the page.
+/// The lock lab's entry in the registry.
 pub static LOCKS: LocksPage = LocksPage;
 
 fn own(view: &LabView) -> &LocksView {
     view.locks().expect("it is a lock lab")
 }
 
-/// Who and what takes part.
 fn cast(session: &Session) -> Cast {
     let (names, config) = (session.names(), session.config().locks());
     let resources = config.map_or(0, |locks| locks.resources.len());
@@ -123,7 +121,7 @@ impl LabPage for LocksPage {
         view::script::bar(shown, page, shown.run.session.names(), form)
     }
 
-    /// A client of the lock manager is given a script.
+    /// Renames "Operate", because a client of the lock manager takes a script.
     fn command(&self, language: Language, command: Command) -> Option<&'static str> {
         (command == Command::Operate).then(|| language.script())
     }
@@ -137,7 +135,7 @@ impl LabPage for LocksPage {
     }
 }
 
-/// The selected client, or the first, is to be given a script.
+/// Opens the script form for the selected client, or the first.
 fn give_script(run: &Run) -> Result<Deed, Reason> {
     let clients = &own(&run.scene.view).clients;
     let selected = selected_node(run).ok();

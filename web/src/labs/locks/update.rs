@@ -1,4 +1,4 @@
-//! What a client of the lock manager is told to do.
+//! The lock lab's actions: editing, running and stopping a client's script.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::protocol::payload::Order;
@@ -9,14 +9,14 @@ use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm};
 use crate::player::interventions::Tool;
 use crate::shared::run::{Reason, Run};
 
-/// Something that a person does about a script.
+/// An action on a client's script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ordered {
-    /// The script is another.
+    /// Edits the script.
     Typed(ScriptForm),
-    /// It is to be run when what is under way is done.
+    /// Queues the script after the client's current one.
     RunAfter,
-    /// What the client has under way is to be given up.
+    /// Abandons the client's current script.
     Stop(NodeId),
 }
 
@@ -35,8 +35,8 @@ pub(crate) fn ordered(run: &Run, tool: &mut Tool, ordered: Ordered) -> Vec<Reque
     }
 }
 
-/// The script that is typed is run: at once, so that what is under way is given up, or afterwards.
-/// While something is wrong with it, nothing happens: that is said where it is typed.
+/// Runs the typed script: `at_once` abandons the current one, and otherwise it is queued. Does
+/// nothing while the script is invalid, which the form itself shows.
 pub(crate) fn start(run: &Run, tool: &mut Tool, at_once: bool) -> Vec<Request> {
     let Some(form) = tool.own::<ScriptForm>() else { return Vec::new() };
     let Ok(script) = form.script() else { return Vec::new() };
@@ -53,14 +53,14 @@ pub(crate) fn start(run: &Run, tool: &mut Tool, at_once: bool) -> Vec<Request> {
     stop.into_iter().chain([order(client, Order::Run(script))]).collect()
 }
 
-/// Whether a client of the lock manager has something under way.
+/// Returns whether a client is running a script.
 #[must_use]
 pub(crate) fn is_busy(run: &Run, client: NodeId) -> bool {
     let lockers = run.scene.view.locks().into_iter().flat_map(|locks| &locks.clients);
     lockers.into_iter().any(|locker| locker.node == client && !locker.script.is_empty())
 }
 
-/// A client of the lock manager is told to do something.
+/// Returns the request that gives a client an order.
 fn order(node: NodeId, order: Order) -> Request {
     Request::Make(Choice::Operate { node, operation: order.into() })
 }

@@ -67,7 +67,8 @@ impl Scene<'_> {
         if self.is_wide() { 0.0 } else { CAPTION }
     }
 
-    /// Places the latest ballots that fit. Those that first chose a value go last.
+    /// Places the latest ballots that fit. Those that first chose a value are the last to be
+    /// dropped.
     fn rows(&self) -> Vec<(&BallotRow, Area)> {
         let (all, caption) = (self.grid.ballots, self.caption_height());
         let Decree { ballots, chosen, .. } = self.decree;

@@ -150,7 +150,7 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
     }
 }
 
-/// Draws what a replica has achieved, or how it alters its messages.
+/// Draws a replica's progress, or the way in which it alters its messages.
 fn outcome(
     situation: Situation<'_>,
     card: &ReplicaCard,

@@ -1,4 +1,4 @@
-//! How each lab is presented on the first page and in the lab chooser.
+//! The labs' names and emblems on the first page and in the lab chooser.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, Story, SystemStory};

@@ -1,6 +1,6 @@
 //! The page's registry: every list that has one entry per lab.
 //!
-//! What is of one lab alone is handed on as one of these sums, or asked of the lab by
+//! A lab's own values travel as variants of the enums here. Shared code calls a lab through
 //! [`LabPage`](crate::labs::LabPage), [`LabWords`] and [`LabForm`].
 
 pub(crate) mod doors;
@@ -156,7 +156,7 @@ const fn declared_index(lab: Lab) -> usize {
     lab as usize - (Lab::ALL.len() - DECLARED_NAMES.len())
 }
 
-/// All labs come at once.
+/// Installs all labs at once, for native tests.
 #[cfg(test)]
 pub(crate) fn come() {
     for own in ALL {
@@ -171,7 +171,7 @@ pub(crate) fn come() {
 }
 
 impl Language {
-    /// The name of a lab.
+    /// Returns a lab's name.
     #[must_use]
     pub fn lab(self, lab: Lab) -> &'static str {
         match lab {
@@ -187,7 +187,8 @@ impl Language {
         }
     }
 
-    /// Whose a timer is, on a node that several protocols share. Nothing for the node's own.
+    /// Names the layer that owns a timer on a shared node. Returns `None` for the node's own
+    /// timers.
     #[must_use]
     pub fn layer(self, layer: usize) -> Option<&'static str> {
         match layer {
@@ -199,7 +200,7 @@ impl Language {
         }
     }
 
-    /// What a lab is about.
+    /// Returns a lab's subject.
     #[must_use]
     pub fn lab_subject(self, lab: Lab) -> &'static str {
         match lab {
@@ -218,32 +219,29 @@ impl Language {
     }
 }
 
-/// Something that a person does in a lab's part of the page.
+/// An action in a lab's part of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Raft's logs are to be drawn as a table, or below the servers.
+    /// Shows Raft's logs as a table, or below the servers.
     ShowLogTable(bool),
-    /// Something about a script.
+    /// Edits, runs or stops a lock client's script.
     Script(Ordered),
-    /// What a processor is to do is put together otherwise.
+    /// Edits the form for a processor's access.
     Access(AccessForm),
-    /// Something in the cache is looked at.
+    /// An action of the cache lab.
     Look(Look),
-    /// Something in the queue lab.
+    /// An action of the queue lab.
     Queue(Deal),
-    /// Something in the lab of failure detectors.
+    /// An action of the failure detector lab.
     Detectors(Regard),
-    /// The whole system is looked at otherwise.
+    /// Changes the view of the whole system.
     System(Sight),
-    /// A request to a node of a declared lab is edited.
+    /// Edits a request to a node of a declared lab.
     Request(RequestForm),
-    /// Something about a sweep.
     Sweep(SweepAction),
-    /// Something is looked for.
     Search(search::Action),
-    /// Something is done to the run.
     Interventions(interventions::Action),
-    /// The lab's table is to be shown in large.
+    /// Shows the lab's table at full size.
     ShowTable,
 }
 

@@ -1,4 +1,4 @@
-//! What belongs to which layer.
+//! Assigns the whole system's messages and lanes to its layers.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
@@ -15,7 +15,7 @@ use crate::shared::ui::kinds::{Group, look};
 /// The rows of the table, from the top.
 pub(super) const ROWS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];
 
-/// The layer whose protocol a message speaks.
+/// Returns the layer that a message belongs to.
 pub(super) const fn of(message: &MessageView) -> Lab {
     match (&message.own, message.from, message.to) {
         (Some(OwnMessageView::Coherence(_)), ..) => Lab::Cache,
@@ -34,26 +34,26 @@ pub(super) const fn of(message: &MessageView) -> Lab {
     }
 }
 
-/// The message of the queue that a message on its way is about.
+/// Returns the name of the queue message that a network message is about.
 pub(super) fn carried(message: &MessageView) -> Option<&str> {
     let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
     packet.message.as_deref()
 }
 
-/// The order that a message of the queue stands for; its own name if it stands for none.
+/// Returns the order that a queue message carries, or else the message's own name.
 pub(super) fn order_in<'a>(queue: &'a QueueView, name: &'a str) -> &'a str {
     let first = queue.message(name).and_then(|message| message.body.split(' ').next());
     first.filter(|word| word.contains('-')).unwrap_or(name)
 }
 
-/// Whether a message takes an order further.
+/// Returns whether a message advances an order.
 pub(super) fn is_of_order(message: &MessageView) -> bool {
     let is_of_shop =
         [message.from, message.to].iter().any(|end| matches!(end, NodeName::Client(_)));
     carried(message).is_some() || is_of_shop && look(message.kind).group != Group::Beats
 }
 
-/// What the lanes are painted for: the layer that is open, or alone.
+/// Returns the aspect for the timeline's lanes: that of the open row, or of the layer shown alone.
 pub(super) fn aspect(layout: &Layout, line: u8) -> u8 {
     match geometry::open(layout).unwrap_or(layout.lab) {
         Lab::Cache => lanes::LINES + line,
@@ -63,9 +63,9 @@ pub(super) fn aspect(layout: &Layout, line: u8) -> u8 {
     }
 }
 
-/// Leaves in a view what the lab on the stage would see of it.
+/// Reduces a view to the parts that the layer on the stage has.
 pub(super) fn stage(layout: &Layout, view: &mut LabView) {
-    // What a cache says to the home on its own machine never enters the network.
+    // A cache's messages to the home on its own machine never enter the network.
     view.messages.retain(|message| message.id.from != message.id.to);
     let lab = layout.lab;
     if lab == Lab::System {

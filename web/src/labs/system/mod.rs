@@ -1,8 +1,7 @@
-//! The page's part of the whole system: a table of machines and layers.
+//! The whole system's part of the page: a table of machines and layers.
 //!
-//! What is of one layer is handed on to that layer's lab, through the tables of labs, so that none
-//! of its code lies in this part. A layer can also have the stage alone: then the layout is that
-//! lab's, and the page asks that lab what to draw.
+//! Each layer is delegated to its own lab through the tables of labs, so this chunk has none of
+//! their code. A layer can also be shown alone, with that lab's layout and picture.
 
 pub(crate) mod form;
 pub(crate) mod geometry;
@@ -42,18 +41,17 @@ use crate::tools::inspect::Tab;
 pub(crate) use crate::labs::system::form::FORM;
 pub(crate) use crate::labs::system::said::WORDS;
 
-/// The page's part of this lab.
 #[derive(Debug)]
 pub struct SystemPage;
 
-/// What this lab adds to the page.
+/// The whole system's entry in the registry.
 pub static SYSTEM: SystemPage = SystemPage;
 
 fn own(view: &LabView) -> &SystemView {
     view.system().expect("it is the whole system")
 }
 
-/// The pages of the layers. Each ignores actions and forms that are not its own.
+/// Lists the pages of the layers. Each ignores actions and forms that are not its own.
 fn pages() -> impl Iterator<Item = &'static dyn LabPage> {
     Lab::System.layers().iter().copied().map(labs::page)
 }
@@ -103,7 +101,7 @@ impl LabPage for SystemPage {
         (language.headline(&view.situation), language.shop_remark(&own(view).shop))
     }
 
-    /// The cards say it in words.
+    /// Draws no legend, because the cards have their own labels.
     fn legend(&self, _: &Run, _: &Page<Action>) -> Html {
         Html::default()
     }
@@ -132,7 +130,7 @@ impl LabPage for SystemPage {
         view::table::table(shown, page)
     }
 
-    /// An order has its name on its way into the queue, and out of it.
+    /// Labels the messages that put an order into the queue or deliver it with the order's name.
     fn says(
         &self,
         shown: &Shown<'_>,

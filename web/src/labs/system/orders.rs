@@ -1,4 +1,4 @@
-//! Which order a message belongs to, so that one order can be followed through all layers.
+//! Maps messages to orders, so that one order can be followed through all layers.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::MessageView;
@@ -9,13 +9,13 @@ use crate::labs::Shown;
 use crate::labs::system::{layers, own};
 use crate::shared::run::{Run, Selection};
 
-/// An order as something that can be followed: it is a transaction of its shop.
+/// Returns the transaction that identifies an order: its shop and its number.
 pub(super) fn id(run: &Run, order: &OrderView) -> Option<Transaction> {
     let requester = run.session.names().id(order.shop)?;
     Some(Transaction { requester, number: order.number.try_into().ok()? })
 }
 
-/// The order that is followed, while it is among the last ones of its shop.
+/// Returns the followed order, while it is among its shop's latest.
 pub(super) fn followed(run: &Run) -> Option<&OrderView> {
     let followed = run.focus.traced?;
     own(&run.scene.view).shop.orders.iter().find(|order| id(run, order) == Some(followed))
@@ -42,8 +42,8 @@ pub(super) fn featured<'a>(shown: &Shown<'a>) -> Option<&'a OrderView> {
         .or_else(|| last.clone().max_by_key(|order| order.timing.since_us))
 }
 
-/// The order that a message takes further. A message of the queue names it; any other belongs to
-/// the order that its shop had begun last when it was sent.
+/// Returns the order that a message advances. A queue message names it. Any other belongs to its
+/// shop's latest order at the time of sending.
 pub(super) fn of(run: &Run, message: &MessageView) -> Option<Transaction> {
     let system = own(&run.scene.view);
     // Newest first.

@@ -11,10 +11,8 @@ use lockstep_core::scenario::gallery::Story;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{LabWords, Language, tr, words};
 
-/// The words of the whole system.
 pub(crate) struct SystemWords;
 
-/// What is said of this lab.
 pub(crate) static WORDS: SystemWords = SystemWords;
 
 impl LabWords for SystemWords {

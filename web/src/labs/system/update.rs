@@ -1,4 +1,4 @@
-//! What a person does in the whole system alone.
+//! The whole system's actions: choosing a view, and delegating commands to layers.
 
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::raft::participant::Timer;
@@ -11,18 +11,18 @@ use crate::player::interventions::{Command, Deed, Tool, fire, selected_node};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::{Reason, Run, Selection};
 
-/// How the system is looked at.
+/// A view of the whole system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sight {
-    /// As a table, with this row open.
+    /// The table, with this row open.
     Table(Option<Lab>),
     /// One layer, as in its own lab.
     Alone(Lab),
-    /// With this order followed through the table; once more, and it is no longer.
+    /// The table with this order followed. Choosing it again stops following it.
     Order(Transaction),
 }
 
-/// The same moment is looked at otherwise.
+/// Switches to another view of the same moment.
 pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
     let (room, told) = (run.window.room(), run.is_told());
     let layout = match sight {
@@ -44,7 +44,7 @@ pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
     None
 }
 
-/// What an intervention comes to: it is meant for the layer that has the stage.
+/// Returns a command's effect on the layer that is shown.
 pub(super) fn deed(run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
     let lab = run.scene.layout.lab;
     match (command, lab) {
@@ -57,7 +57,7 @@ pub(super) fn deed(run: &Run, command: Command) -> Option<Result<Deed, Reason>> 
     }
 }
 
-/// The selected shop or worker, or the first shop, is to be given a script.
+/// Opens the script form for the selected shop or worker, or else the first shop.
 fn give_script(run: &Run) -> Result<Deed, Reason> {
     let clients = || own(&run.scene.view).locks.clients.iter();
     let selected = clients().find(|client| selected_node(run) == Ok(client.node));
