@@ -1,35 +1,34 @@
-//! The user's work on each challenge, and its place in the browser's storage.
+//! The user's drafts for each challenge, and their storage in the browser.
 //!
-//! A challenge has three keys, so that a keystroke writes only the draft. A draft that is replaced
-//! becomes an earlier version. That list is written first: if the storage is full, the old draft
-//! stays in its place.
+//! A challenge has three keys, so that a keystroke writes only the draft. A replaced draft becomes
+//! an earlier version. The earlier versions are written first, so a full storage never loses the
+//! old draft.
 
 use lockstep_core::labs::code::Challenge;
 
-/// The start of all keys.
+/// The prefix of all storage keys.
 pub const PREFIX: &str = "code:";
-/// The ends of a challenge's keys, in the order in which they are written.
+/// The suffixes of a challenge's keys, in write order.
 const PARTS: [&str; 3] = [":earlier", "", ":failures"];
-/// The most earlier versions of one challenge.
 const MAX_VERSIONS: usize = 12;
-/// The most failed runs of one challenge that a test tries first.
+/// The maximum number of failed runs that are kept per challenge. A test replays them first.
 const MAX_FAILURES: usize = 5;
 
 /// The user's work on one challenge.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
-    /// The code, once it has been edited.
+    /// The code, or `None` if the starter code was never edited.
     pub(super) draft: Option<String>,
     /// The earlier versions, the newest first.
     pub(super) earlier: Vec<String>,
     /// The links of failed runs without their code, the newest first.
     pub(super) failures: Vec<String>,
-    /// Whether the browser has refused to store it.
+    /// Whether the browser refused the last write.
     pub(super) is_unsaved: bool,
 }
 
 impl Record {
-    /// Adds an earlier version.
+    /// Adds `text` to the earlier versions, unless it is blank.
     pub(super) fn keep(&mut self, text: String) {
         if !text.trim().is_empty() {
             put_first(&mut self.earlier, text, MAX_VERSIONS);
@@ -48,7 +47,7 @@ impl Record {
         put_first(&mut self.failures, link, MAX_FAILURES);
     }
 
-    /// Adds the versions of `other` that it lacks.
+    /// Adds the versions in `other` that this record lacks.
     pub(super) fn merge_versions(&mut self, other: Vec<String>) {
         for text in other.into_iter().rev() {
             if !self.earlier.contains(&text) {
@@ -78,7 +77,7 @@ fn joined(texts: &[String]) -> Option<String> {
     (!texts.is_empty()).then(|| parts.collect())
 }
 
-/// Splits what was [`joined`], as far as it is intact.
+/// Reverses [`joined`]. Stops at the first damaged entry.
 fn split(stored: Option<String>) -> Vec<String> {
     let mut rest = stored.as_deref().unwrap_or_default();
     let next = || {
@@ -93,16 +92,15 @@ fn split(stored: Option<String>) -> Vec<String> {
 /// The stored texts of a record, in the order of [`PARTS`].
 type Parts = [Option<String>; 3];
 
-/// A store of texts that all tabs share.
+/// A key-value store that all tabs share.
 pub trait Store {
-    /// Reads a text.
     fn get(&self, key: &str) -> Option<String>;
 
-    /// Writes a text. Returns `false` if the store is full or forbidden.
+    /// Writes a text. Returns `false` if the store is full or blocked.
     fn set(&mut self, key: &str, text: &str) -> bool;
 }
 
-/// One tab's access to the records. It notices what another tab has written in the meantime.
+/// One tab's access to the stored records, which detects writes by other tabs.
 #[derive(Debug, Default)]
 pub struct Shelf {
     /// The texts that this tab has last read or written.
@@ -120,7 +118,7 @@ impl Shelf {
         self.seen.iter().cloned().map(Record::of_parts).collect()
     }
 
-    /// Writes a record. Returns it with the versions that only another tab had.
+    /// Writes a record, and returns it merged with any versions that another tab has stored since.
     pub fn write(&mut self, store: &mut dyn Store, challenge: Challenge, own: Record) -> Record {
         let (keys, seen, mut record) = (keys(challenge), &mut self.seen[challenge as usize], own);
         let stored = [0, 1, 2].map(|part| store.get(&keys[part]));

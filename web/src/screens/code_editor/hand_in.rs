@@ -1,6 +1,6 @@
-//! The form with which a student hands the editor's code in, and a lecturer's way to marking.
+//! The form that hands in a student's code, and the lecturer's button that opens marking.
 //!
-//! The file that it saves holds the link, so that it carries the number and the explanation too.
+//! The saved file holds the link, so it includes the student number and the explanation.
 
 use lockstep_core::exercise::student_key;
 use lockstep_core::marking::code_hand_in;
@@ -13,22 +13,15 @@ use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::words::tr;
 
-/// An input to the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The student number has changed.
     Student(String),
-    /// The explanation has changed.
     Reason(String),
-    /// The hand-in's link is copied.
     Copy,
-    /// The link is saved as a file.
     Save,
-    /// Marking opens for this challenge.
     Mark,
 }
 
-/// Applies an action.
 pub(super) fn update(writing: &mut Writing, action: Action) -> Option<Request> {
     let limited = |text: String, max_chars| text.chars().take(max_chars).collect();
     match action {

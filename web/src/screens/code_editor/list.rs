@@ -1,4 +1,4 @@
-//! The challenges as the rest of the page names them: their titles, addresses and cards.
+//! The titles, addresses and cards of the challenges, for use by the rest of the page.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
@@ -7,14 +7,14 @@ use yew::prelude::*;
 use crate::screens::exercise::list::tick;
 use crate::shared::words::{Language, Text, text, tr, words};
 
-/// The fragment of the editor's address. A challenge's own adds `=` and its name.
+/// The fragment of the editor's address. A challenge's address appends `=` and its name.
 pub(crate) const ADDRESS: &str = "write";
 
 /// A pair of angle brackets with a slash.
 pub(crate) const ICON: &str = "M5.6 5 .6 10l5 5 1.2-1.2L3 10l3.8-3.8zM14.4 5l-1.2 1.2L17 10\
                                l-3.8 3.8 1.2 1.2 5-5zM10.9 3 7.5 16.6l1.6.4 3.4-13.6z";
 
-/// The words by which a search finds the editor.
+/// The search terms that find the editor.
 pub(crate) const TERMS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
     text!(
@@ -23,7 +23,7 @@ pub(crate) const TERMS: Text =
         context = "search terms"
     );
 
-/// The words that a search may have besides.
+/// Further terms that a search for the editor may contain.
 pub(crate) const SUBJECTS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
     text!(
@@ -44,22 +44,21 @@ pub(crate) fn name_in(link: &str) -> Option<&str> {
     if rest.is_empty() { Some(rest) } else { rest.strip_prefix('=') }
 }
 
-/// Tells whether a file's name is that of a program.
+/// Tells whether a file name has a JavaScript extension.
 pub(crate) fn is_program(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| ["js", "mjs", "JS"].contains(&ending))
 }
 
-/// Returns the name under which the reader's progress records a pass.
+/// Returns the key under which the user's progress records a pass.
 pub(crate) fn record(challenge: Challenge) -> String {
     format!("{ADDRESS}-{}", challenge.name())
 }
 
-/// Returns the name of the feature, and a line about it.
+/// Returns the feature's title and subtitle.
 pub(crate) fn door(language: Language) -> [&'static str; 2] {
     [tr!(language, "Write your own"), tr!(language, "Code it, then test it")]
 }
 
-/// Returns the title of a challenge.
 pub(crate) fn title(challenge: Challenge, language: Language) -> &'static str {
     match challenge {
         Challenge::Blank => {

@@ -1,4 +1,4 @@
-//! Finds the lines of the editor that the run is about.
+//! The editor's line markers, which link the code to the run.
 
 use lockstep_core::labs::code::{Finding, LINE_FIELD, Picture, ServerPicture};
 use lockstep_core::sim::process::NodeId;
@@ -7,19 +7,19 @@ use crate::player::timeline::Timeline;
 use crate::screens::code_editor::Writing;
 use crate::shared::run::{Run, Selection};
 
-/// The marked lines, counted from 1.
+/// The marked lines, numbered from 1.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Marks {
     pub(super) handler: Option<Handler>,
-    /// The lines at which that handler sent messages.
+    /// The lines at which `handler` sent messages.
     pub(super) sent: Vec<u32>,
     /// The line that sent the selected message.
     pub(super) selected: Option<u32>,
-    /// The line at which a node has stopped, with the finding.
+    /// The line at which a node halted, and the reason.
     pub(super) error: Option<(u32, Finding)>,
 }
 
-/// The handler that the selected node, or else any node, has run last.
+/// The last handler that ran on the selected node, or on any node if none is selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Handler {
     pub(super) node: NodeId,
@@ -29,7 +29,7 @@ pub(super) struct Handler {
 }
 
 impl Marks {
-    /// Finds the marks. The lines of a run with other code would be the wrong ones.
+    /// Finds the lines to mark. Ignores a run of other code, whose line numbers would not match.
     pub(super) fn of(writing: &Writing, run: &Run, timeline: &Timeline) -> Self {
         let picture = run.scene.view.picture::<Picture>().filter(|_| writing.is_text_of(run));
         let Some(picture) = picture else {

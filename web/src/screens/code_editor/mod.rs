@@ -1,14 +1,14 @@
 //! "Write your own": the editor beside a run of the user's code, and the test of that code.
 //!
-//! The editor's text and the run's program are two things. Typing changes only the text; Run and
-//! Test open a run of it. The code of somebody's link is shown in place of the draft, and becomes
-//! the draft only when it is edited.
+//! The editor's text is separate from the run's program. Typing changes only the text; Run and Test
+//! open a run of it. The code of somebody's link is shown in place of the draft, and becomes the
+//! draft only when it is edited.
 //!
 //! - `drafts`: the drafts with their earlier versions, and their place in the browser's storage;
 //! - `hand_in`: the form that hands the code in;
-//! - `list`: the challenges' names and addresses, for the doors that lead here;
-//! - `marks`: the lines that the run is about;
-//! - `test`: the dealing of a test's runs to web workers;
+//! - `list`: the challenges' names and addresses, for the links that open the editor;
+//! - `marks`: the line markers that link the code to the run;
+//! - `test`: the distribution of a test's runs among web workers;
 //! - `update`, `view`, `words`: as in every feature. `web/editor` has the editor itself.
 
 pub mod drafts;
@@ -34,26 +34,25 @@ use crate::shared::run::Run;
 use crate::shared::worker::Answer;
 use crate::shared::worker::test::{Job, Subject, Tally};
 
-/// The state of the editor. It stays when a run of another lab is opened.
+/// The state of the editor. It is kept when a run of another lab opens.
 #[derive(Debug)]
 pub struct Writing {
     /// The challenge of the open run.
     pub challenge: Challenge,
-    /// The user's work on each challenge.
     records: [Record; Challenge::ALL.len()],
     storage: Storage,
-    /// The actions that wait for the storage to be read.
+    /// The actions that are deferred until the storage has been read.
     waiting: Vec<Action>,
     /// The code of a link or a file, while it is shown in place of the draft.
     foreign: Option<String>,
-    /// A number that grows whenever the text is replaced other than by typing.
+    /// A counter that is incremented when the text is replaced other than by typing.
     edition: u64,
-    /// The finding with which the text stops as its nodes start.
+    /// The error that halts a node at startup with the current text.
     start_failure: Option<Finding>,
-    /// The facts about the open run. `None` until it has been looked at.
+    /// Derived data about the open run. `None` until `keep_up` has seen the run.
     opened: Option<Opened>,
     test: Option<Test>,
-    /// The number of tests so far. It tells a late reply from a current one.
+    /// The number of tests started so far, which identifies replies to an earlier test.
     tests: u64,
     problem: Option<Problem>,
     drawer: Option<Drawer>,
@@ -61,11 +60,11 @@ pub struct Writing {
     console: Option<NodeId>,
     /// The student number and the explanation for a hand-in. They are not stored.
     hand_in: HandIn,
-    /// Whether a phone shows the run, and not the code.
+    /// Whether a phone shows the run instead of the code.
     pub shows_run: bool,
 }
 
-/// The state of the browser's storage.
+/// The progress of the first read of the browser's storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Storage {
     Unread,
@@ -73,14 +72,14 @@ enum Storage {
     Read,
 }
 
-/// The facts about the open run.
+/// Derived data about the open run.
 #[derive(Clone, Debug, Default)]
 struct Opened {
-    /// The session's revision and branch, for which the other fields hold.
+    /// The session's revision and branch for which the other fields are valid.
     version: (u64, usize),
-    /// The result of the test that opened it.
+    /// The result of the test that opened the run.
     outcome: Option<Outcome>,
-    /// Its first failure, once the cursor has reached that.
+    /// The run's first failure, once the cursor has reached it.
     failure: Option<Failure>,
 }
 
@@ -94,138 +93,113 @@ struct Failure {
 /// The result of a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// No run has failed.
     Passed(Tally),
-    /// A run has failed.
     Failed {
-        /// The run.
         subject: Subject,
-        /// The number of its moves before it was shrunk.
+        /// The number of the run's moves before shrinking.
         moves: usize,
     },
 }
 
-/// Something that went wrong, and is said above the editor.
+/// An error that is shown above the editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Problem {
-    /// The editor's script could not be loaded.
     NoEditor,
-    /// A web worker could not be started, or has failed.
+    /// A web worker has failed, or could not be started.
     NoWorker,
-    /// A file has more bytes than a program may have.
+    /// A file of this many bytes exceeds the size limit for programs.
     LongFile(usize),
-    /// A file is not UTF-8.
+    /// A file is not valid UTF-8.
     NotText,
 }
 
 /// A panel below the editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Drawer {
-    /// The challenge's task.
     Task,
-    /// The node API and its limits.
     Api,
-    /// The nodes' consoles.
     Console,
 }
 
-/// An input to the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A challenge is opened with its draft.
     Choose(Challenge),
-    /// The user has edited the text.
     Edit(String),
     /// The user has stopped typing.
     Rest,
-    /// A file's bytes replace the draft.
+    /// Replaces the draft with a file's contents.
     Load(Vec<u8>),
-    /// The starter code replaces the draft.
     Reset,
-    /// The earlier version with this index replaces the draft.
+    /// Replaces the draft with the earlier version at this index.
     Restore(usize),
-    /// The editor shows the code of the open run, and not the draft.
+    /// Shows the code of the open run instead of the draft.
     ShowRunCode,
-    /// The editor shows the draft again.
     ShowDraft,
-    /// The text is saved as a file.
     Save,
-    /// A link to a run of the text is copied.
     CopyLink,
-    /// Something about handing the text in.
     HandIn(hand_in::Action),
-    /// A fault-free run of the text is opened and played.
+    /// Opens and plays a fault-free run of the text.
     Run,
-    /// A test begins.
     Test,
-    /// A test that has passed goes on with further seeds.
+    /// Continues a passed test with further seeds.
     TestMore,
-    /// The test ends.
     Stop,
-    /// A web worker has done a job.
+    /// A web worker has finished a job.
     Done(Box<Job>, Answer),
-    /// The cursor goes to a step.
+    /// Pauses, and moves the cursor to this step.
     GoTo(u64),
-    /// The run plays from its start.
     Replay,
-    /// A drawer opens, or closes if it is open.
+    /// Opens a drawer, or closes it if it is open.
     Toggle(Drawer),
-    /// The console shows one node, or all.
+    /// Filters the console by node. `None` shows all nodes.
     Console(Option<NodeId>),
-    /// A phone shows the run, or the code.
+    /// Switches a phone between the run and the code.
     ShowRun(bool),
     /// Another tab has written to the storage.
     ChangedElsewhere,
-    /// The storage has been read: at first, and after another tab has written to it.
+    /// The storage has been read, at startup or after a write by another tab.
     Recalled(Vec<Record>),
-    /// The drafts have been written, as far as the browser allowed.
+    /// A write has finished. The record says whether the browser accepted it.
     Stored(Challenge, Record),
-    /// The drafts that have just been read replace the starter code in the open run.
+    /// Reopens the run with the stored draft, if it was opened before the storage was read.
     Reopen,
-    /// The editor's script could not be loaded.
     EditorMissed,
-    /// The editor's script is requested again.
     LoadEditor,
 }
 
-/// Work for the browser.
+/// An effect for the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Task {
-    /// Load the editor's script.
     LoadEditor,
-    /// Read all records, and report from now on when another tab writes one.
+    /// Read all records, and watch for writes by other tabs.
     Recall,
-    /// Write a record.
     Store(Challenge, Record),
-    /// Send [`Action::Rest`] after a while, unless this is asked for again.
+    /// Send [`Action::Rest`] after a delay. Each request restarts the delay.
     AwaitRest,
-    /// Give a job to a web worker.
     Work(Box<Job>),
-    /// End the web workers that are busy.
+    /// Terminate the busy web workers.
     StopWork,
 }
 
-/// Work for the rest of the page.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     Browser(Task),
-    /// Open a run.
     Open(Box<Scenario>),
-    /// Open a run in place of the open one, also in the browser's history.
+    /// Open a run, replacing the current entry of the browser's history.
     Replace(Box<Scenario>),
     /// Open the run of a link, and show a test's result with it.
     Report(String, Outcome),
     Play,
     Share,
-    /// Offer a text as a file of this name.
+    /// Download a file, given its name and contents.
     Download(String, String),
     /// Record that a challenge has been passed.
     Tick(Challenge),
-    /// Copy the address of a hand-in's link.
+    /// Copy the address of this hand-in link.
     CopyHandIn(String),
-    /// Offer a file of this name, with the address of a hand-in's link.
+    /// Download a file with this name that holds the address of this hand-in link.
     SaveHandIn(String, String),
-    /// Open marking for a challenge.
     Mark(Challenge),
 }
 
@@ -252,7 +226,7 @@ impl Default for Writing {
 }
 
 impl Writing {
-    /// Returns the editor's text.
+    /// Returns the text in the editor: a link's code if one is shown, or else the draft.
     #[must_use]
     pub fn text(&self) -> &str {
         self.foreign.as_deref().unwrap_or_else(|| self.draft())
@@ -264,7 +238,7 @@ impl Writing {
         Some(Program::new(self.text())).filter(|program| program.check().is_ok())
     }
 
-    /// Forgets the open run, because another takes its place.
+    /// Discards the data derived from the open run. Called when another run opens.
     pub(crate) fn forget_run(&mut self) {
         self.opened = None;
     }
@@ -287,7 +261,6 @@ impl Writing {
     }
 }
 
-/// Returns the code of a run.
 fn source_of(run: &Run) -> &str {
     run.session.config().program().map_or("", |program| &program.source)
 }

@@ -1,8 +1,8 @@
-//! Deals the runs of a test to web workers.
+//! Distributes the runs of a test among web workers.
 //!
-//! The earlier failures come first, and then the seeds in small batches. Replies come in any order,
-//! so a failure counts only once all lower seeds have passed. The result is then the same on every
-//! machine, and on the command line.
+//! Earlier failures are tried first, then the seeds in small batches. Replies arrive in any order,
+//! so a failure counts only once all lower seeds have passed. This makes the result the same on
+//! every machine and on the command line.
 
 use std::ops::Range;
 
@@ -12,7 +12,7 @@ use crate::shared::worker::test::{Found, Job, Reply, Subject, Tally, Work};
 
 /// The number of seeds in one job.
 const BATCH: u64 = 3;
-/// The most jobs at a time. Each of four web workers has one to do and one waiting.
+/// The maximum number of outstanding jobs: one running and one queued for each of four workers.
 const MAX_JOBS: usize = 8;
 
 /// A test in progress.
@@ -21,11 +21,11 @@ pub(super) struct Test {
     number: u64,
     pub(super) challenge: Challenge,
     pub(super) source: String,
-    /// The seeds that have not been dealt.
+    /// The seeds that are not yet assigned to a job.
     seeds: Range<u64>,
-    /// The work that has been dealt and is not done.
+    /// The work of the outstanding jobs.
     open: Vec<Work>,
-    /// The runs that have passed.
+    /// The totals of the runs that have passed.
     pub(super) tally: Tally,
     /// The failure with the lowest seed so far.
     pub(super) found: Option<Found>,
@@ -34,7 +34,7 @@ pub(super) struct Test {
 /// The state of a test after a reply.
 #[derive(Debug)]
 pub(super) enum Progress {
-    /// It goes on, with these new jobs.
+    /// The test continues, with these new jobs.
     Going(Vec<Job>),
     Passed,
     /// The failure has been shrunk to this run.
@@ -62,22 +62,21 @@ impl Test {
         vec![self.job(Work::Try(failures.iter().cloned().map(Subject::Earlier).collect()))]
     }
 
-    /// Returns the number of seeds at the end of the test.
+    /// Returns the total number of seeds that the test will have tried.
     pub(super) const fn all_seeds(&self) -> u64 {
         self.seeds.end
     }
 
-    /// Tells whether it waits for a job.
+    /// Tells whether `job` is one of this test's outstanding jobs.
     pub(super) fn awaits(&self, job: &Job) -> bool {
         job.test == self.number && self.open.contains(&job.work)
     }
 
-    /// Tells whether its failure is being shrunk.
     pub(super) fn is_shrinking(&self) -> bool {
         matches!(self.open[..], [Work::Shrink(_)])
     }
 
-    /// Records the reply to a job that it [awaits](Self::awaits).
+    /// Records the reply to an [outstanding](Self::awaits) job.
     pub(super) fn record(&mut self, work: &Work, Reply { tally, found }: Reply) -> Progress {
         self.open.retain(|other| other != work);
         if let (Work::Shrink(_), Some(found)) = (work, &found) {
@@ -97,7 +96,7 @@ impl Test {
     }
 
     fn deal(&mut self) -> Vec<Job> {
-        // Most code fails at once, so one batch comes before the others.
+        // Most code fails at once, so the first batch runs alone.
         let max_jobs = if self.tally.seeds == 0 { 1 } else { MAX_JOBS };
         let mut jobs = Vec::new();
         while self.open.len() < max_jobs && !self.seeds.is_empty() {

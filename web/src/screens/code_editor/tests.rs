@@ -24,7 +24,7 @@ use crate::shared::worker::{Errand, carry_out};
 #[derive(Clone, Default)]
 struct Memory {
     texts: BTreeMap<String, String>,
-    /// The longest text that it still takes.
+    /// The size above which a write is refused, to simulate a full storage.
     room_bytes: Option<usize>,
 }
 
@@ -174,7 +174,7 @@ fn the_lowest_failing_seed_is_shrunk_whichever_reply_comes_first() {
     assert!(!test.awaits(&jobs[3]));
 }
 
-/// Lets every job pass. Returns the seeds that were dealt.
+/// Answers every job with a pass. Returns the seeds of those jobs.
 fn pass_all(tab: &mut Tab) -> Vec<u64> {
     let mut seeds = Vec::new();
     while let Some(job) = tab.jobs.pop() {

@@ -1,4 +1,4 @@
-//! Applies the editor's actions, and follows the open run.
+//! Applies the editor's actions, and keeps its state in sync with the open run.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::Session;
@@ -20,13 +20,12 @@ use crate::shared::worker::Answer;
 use crate::shared::worker::futures::unpack;
 use crate::shared::worker::test::{Found, Job, Subject, Tally};
 
-/// The number of further runs that a pass offers.
+/// The number of additional runs that are offered after a pass.
 pub(super) const MORE_RUNS: u64 = 1_000;
 
-/// An edit that removes this many bytes at once keeps the draft as an earlier version.
+/// The size of a deletion from which the draft is first kept as an earlier version.
 const LARGE_CUT_BYTES: usize = 400;
 
-/// Applies an action.
 pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Vec<Request> {
     match action {
         Action::Load(_) if writing.storage != Storage::Read => writing.waiting.push(action),
@@ -40,7 +39,7 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
             return version.map(|text| replace(writing, text)).unwrap_or_default();
         }
         Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
-        // The user's own run stays open, since it may be a failure that is being studied.
+        // Keep the user's own run open: it may be a failure that they are studying.
         Action::ShowDraft if run.origin == Origin::Own => show(writing, None),
         Action::ShowDraft => return choose(writing, writing.challenge),
         Action::Save => {
@@ -55,7 +54,7 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
         }
         Action::Test => return begin_test(writing, Tally::default(), DEFAULT_RUNS),
         Action::TestMore => {
-            // The tally is that of the run's code.
+            // The tally is valid only for the code of the open run.
             return match writing.opened.as_ref().and_then(|opened| opened.outcome.as_ref()) {
                 Some(&Outcome::Passed(tally)) if writing.is_text_of(run) => {
                     begin_test(writing, tally, MORE_RUNS)
@@ -101,7 +100,7 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
     Vec::new()
 }
 
-/// Follows the open run, which is one of `challenge`, after every action.
+/// Syncs the editor with the open run, which belongs to `challenge`. Called after every action.
 pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) -> Vec<Request> {
     let mut requests = Vec::new();
     if writing.storage == Storage::Unread {
@@ -110,7 +109,7 @@ pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) ->
     }
     if writing.opened.is_none() {
         requests.extend(enter(writing, challenge));
-        // The page's own runs have the draft, or an earlier version of it.
+        // A run from a link or a file brings its own code. Other runs use a version of the draft.
         if run.origin != Origin::Own {
             requests.extend(stop_test(writing));
             show(writing, Some(source_of(run).to_owned()));
@@ -126,14 +125,13 @@ pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) ->
     requests
 }
 
-/// Shows the result of a test with the run that has just been opened for it.
+/// Attaches a test's result to the run that has just been opened for it.
 pub(crate) fn show_outcome(writing: &mut Writing, run: &Run, outcome: Outcome) {
     let version = (run.session.revision(), run.session.current_branch());
     writing.opened = Some(Opened { version, outcome: Some(outcome), failure: None });
     writing.shows_run = true;
 }
 
-/// Ends the test, if one is in progress.
 pub(crate) fn stop_test(writing: &mut Writing) -> Vec<Request> {
     writing.test.take().map(|_| Request::Browser(Task::StopWork)).into_iter().collect()
 }
@@ -148,7 +146,7 @@ fn first_failure(run: &Run) -> Option<Failure> {
     })
 }
 
-/// Starts the nodes with the editor's text. Returns the error or the limit that stops one.
+/// Starts the nodes with the editor's text, and returns the first error or limit that halts one.
 fn start_failure(writing: &Writing) -> Option<Finding> {
     let session = Session::open(&writing.challenge.config(writing.program()?), 0, Vec::new());
     let view = session.view(0);
@@ -156,7 +154,7 @@ fn start_failure(writing: &Writing) -> Option<Finding> {
     findings.find(|finding| matches!(finding, Finding::Halted { .. })).cloned()
 }
 
-/// Turns to a challenge, unless it is the current one.
+/// Switches to `challenge`, unless it is the current one.
 fn enter(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
     if std::mem::replace(&mut writing.challenge, challenge) == challenge {
         return Vec::new();
@@ -181,7 +179,7 @@ fn choose(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
     requests
 }
 
-/// Shows `foreign` code in place of the draft, or with `None` the draft.
+/// Shows `foreign` code instead of the draft. `None` shows the draft.
 fn show(writing: &mut Writing, foreign: Option<String>) {
     let old = writing.text().to_owned();
     writing.foreign = foreign.filter(|text| text != writing.draft());
@@ -190,7 +188,7 @@ fn show(writing: &mut Writing, foreign: Option<String>) {
     }
 }
 
-/// Makes the editor take the text again.
+/// Makes the editor element reload the text, and clears the errors of the old text.
 fn renew(writing: &mut Writing) {
     writing.edition += 1;
     writing.start_failure = None;
@@ -236,7 +234,7 @@ fn load(writing: &mut Writing, bytes: Vec<u8>) -> Vec<Request> {
     Vec::new()
 }
 
-/// Takes over the stored records. Work that the browser has refused to store stays as it is.
+/// Adopts the stored records. A record with unsaved work only gains the stored versions.
 fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Request> {
     let old = writing.text().to_owned();
     for (own, stored) in writing.records.iter_mut().zip(records) {
@@ -247,7 +245,7 @@ fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Req
         }
     }
     let is_first = std::mem::replace(&mut writing.storage, Storage::Read) != Storage::Read;
-    // A link with the starter code has seemed to be the draft until now.
+    // Before the first read, a link with the starter code was indistinguishable from the draft.
     let is_foreign = is_first && run.origin != Origin::Own;
     let foreign = if is_foreign { Some(old.clone()) } else { writing.foreign.take() };
     writing.foreign = foreign.filter(|text| text != writing.draft());
@@ -278,7 +276,7 @@ fn work(jobs: Vec<Job>) -> impl Iterator<Item = Request> {
     jobs.into_iter().map(|job| Request::Browser(Task::Work(Box::new(job))))
 }
 
-/// Begins a test of `runs` seeds after those of `tally`.
+/// Starts a test of `runs` seeds, continuing after those counted in `tally`.
 fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
     let mut requests = stop_test(writing);
     let Some(program) = writing.program() else { return requests };
@@ -314,7 +312,7 @@ fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
 fn pass(writing: &mut Writing, Test { challenge, source, tally, .. }: Test) -> Vec<Request> {
     let link = scenario(challenge, Program::new(&source)).encode();
     let mut requests = vec![Request::Report(link, Outcome::Passed(tally))];
-    // Somebody else's solution is not the user's.
+    // Passing with the code of somebody else's link does not count as the user's solution.
     if writing.foreign.is_none() {
         writing.record_mut().keep(source);
         requests.extend([store(writing), Request::Tick(challenge)]);
@@ -322,7 +320,7 @@ fn pass(writing: &mut Writing, Test { challenge, source, tally, .. }: Test) -> V
     requests
 }
 
-/// Opens a failed run, and keeps it for the next test.
+/// Opens a failed run, and stores it so that the next test tries it first.
 fn report(writing: &mut Writing, found: Found) -> Vec<Request> {
     let Found { subject, moves, link, bare_link } = found;
     let record = writing.record_mut();

@@ -1,11 +1,11 @@
-//! The time that a comparison shows, and its motion.
+//! The cursor of a comparison, and its animation.
 
 use crate::shared::words::number::{microseconds, real};
 
 /// The longest time that one frame may cover, so that a hidden tab does not skip ahead.
 const MAX_FRAME_MS: f64 = 250.0;
 
-/// The cursor of all runs.
+/// The cursor that all runs share.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Cursor {
     pub(super) time_us: u64,
@@ -17,14 +17,14 @@ pub(super) struct Cursor {
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Motion {
     to_us: u64,
-    /// The simulated time that passes in one millisecond.
+    /// The simulated time per real millisecond.
     pace_us: u64,
     /// The browser's clock at the last frame.
     last_frame_ms: Option<f64>,
 }
 
 impl Cursor {
-    /// Creates a resting cursor that hides everything after `time_us`.
+    /// Creates a stopped cursor that hides everything after `time_us`.
     pub(super) const fn at(time_us: u64) -> Self {
         Self { time_us, known_us: time_us, motion: None }
     }
@@ -39,12 +39,12 @@ impl Cursor {
         *self = Self { time_us, known_us: self.known_us.max(time_us), motion: None };
     }
 
-    /// Begins to move towards `to_us`, by `pace_us` in each millisecond.
+    /// Starts moving towards `to_us`, at `pace_us` per real millisecond.
     pub(super) const fn start(&mut self, to_us: u64, pace_us: u64) {
         self.motion = Some(Motion { to_us, pace_us, last_frame_ms: None });
     }
 
-    /// Moves on by the time since the last frame.
+    /// Advances by the time elapsed since the last frame.
     pub(super) fn advance(&mut self, now_ms: f64) {
         let Some(motion) = self.motion else { return };
         let elapsed_ms = (now_ms - motion.last_frame_ms.unwrap_or(now_ms)).min(MAX_FRAME_MS);

@@ -1,5 +1,5 @@
-//! A script as it is typed in the editor. Rows stay in the order in which they were added, and
-//! half-typed numbers stay as they are.
+//! The script in the editor, before validation. Rows keep the order in which they were added, and
+//! numbers are kept as typed.
 
 use lockstep_core::comparison::{
     Comparison, DURATION_US, Fault, MAX_FAULTS, SLOWDOWN_US, Script, Target,
@@ -9,10 +9,10 @@ use lockstep_core::scenario::text::{scaled, unscaled};
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 
-/// The decimals of a time in seconds, and of one in milliseconds.
+/// The number of decimals that gives a microsecond's precision, in seconds and in milliseconds.
 const SECONDS: u32 = 6;
 const MILLISECONDS: u32 = 3;
-/// The time between the last fault and a new one, and between that and the end.
+/// The gap before a newly added fault, and between that fault and the end of the run.
 const SPACING_US: u64 = 2 * SECOND_US;
 const DEFAULT_SLOWDOWN_US: u64 = 100 * MILLISECOND_US;
 
@@ -33,26 +33,22 @@ pub enum Kind {
     StopLying,
 }
 
-/// A change in the editor. Rows are named by their index.
+/// A change in the editor. The first `usize` of a variant is the index of a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// Set the number of machines.
     Machines(u8),
-    /// Type the duration, in seconds.
+    /// Set the duration, in seconds.
     Duration(String),
-    /// Add a row.
     Add,
-    /// Remove a row.
     Remove(usize),
-    /// Type a row's time, in seconds.
+    /// Set a row's time, in seconds.
     At(usize, String),
-    /// Choose a row's kind.
     Kind(usize, Kind),
     /// Choose a row's first or second target.
     Target(usize, usize, Target),
     /// Add a target to a group of a row's partition, or remove it.
     Toggle(usize, usize, Target),
-    /// Type a row's slowdown, in milliseconds.
+    /// Set a row's slowdown, in milliseconds.
     By(usize, String),
 }
 
@@ -66,10 +62,10 @@ pub(super) struct Draft {
     pub(super) mistake: Option<Mistake>,
 }
 
-/// One fault.
+/// One fault in the editor.
 #[derive(Clone, Debug)]
 pub(super) struct Row {
-    /// A number that no other row has.
+    /// A unique key for Yew.
     pub(super) key: usize,
     pub(super) at: String,
     pub(super) kind: Kind,
@@ -78,11 +74,11 @@ pub(super) struct Row {
     pub(super) by: String,
 }
 
-/// The first thing that is wrong with a draft.
+/// The first error in a draft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Mistake {
     Duration,
-    /// A row's time is no number, or does not lie before this end.
+    /// A row's time is not a number, or is not before the given end of the run.
     At(usize, u64),
     By(usize),
     /// The core refuses a row, or the whole script.
@@ -120,7 +116,7 @@ impl Kind {
         }
     }
 
-    /// Tells whether it ends a fault.
+    /// Tells whether this kind ends a fault.
     pub(super) const fn is_repair(self) -> bool {
         matches!(self, Self::Restart | Self::Resume | Self::Heal | Self::StopLying)
     }
@@ -208,7 +204,7 @@ impl Draft {
         }
     }
 
-    /// Applies a change. Returns `None` if it names a row or a target that is gone.
+    /// Applies a change. Returns `None` if its row or target no longer exists.
     pub(super) fn edit(&mut self, edit: Edit) -> Option<()> {
         match edit {
             Edit::Machines(machines) => self.machines = machines,
@@ -253,7 +249,7 @@ impl Draft {
         self.rows.push(Row::of(key, at_us, &Fault::Crash(Target::Follower)));
     }
 
-    /// Lists the rows' indexes in the order of the script's faults.
+    /// Lists the row indexes in the order of the script's faults, which is by time.
     pub(super) fn order(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.rows.len()).collect();
         order.sort_unstable_by_key(|row| (self.rows[*row].at_us(), *row));
@@ -279,7 +275,7 @@ impl Draft {
         {
             return Ok(None);
         }
-        // The question and the captions were about other faults.
+        // Drop the question and the captions, which describe the old faults.
         let script = Script { machines, duration_us, seed, faults, ..Script::default() };
         script.run().map(Some).map_err(|problem| {
             let is_named = |fault: &usize| problem.place.starts_with(&format!("faults[{fault}]"));
@@ -289,7 +285,7 @@ impl Draft {
 }
 
 impl Mistake {
-    /// Returns the index of the row that is wrong.
+    /// Returns the index of the row with the error, if the error is in a row.
     pub(super) const fn row(&self) -> Option<usize> {
         match *self {
             Self::Duration => None,

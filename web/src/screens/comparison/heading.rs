@@ -7,8 +7,8 @@ use lockstep_core::sim::process::NodeId;
 use crate::screens::comparison::{Kind, words};
 use crate::shared::words::{Language, capitalised, plural, say, tr};
 
-/// Heads a phase with the faults that are in force, as precisely as is true of all runs. Where
-/// there are none, or the runs differ, it names the events that begin the phase.
+/// Returns a phase's heading: the most precise description of its active faults that holds for all
+/// runs. If there are no faults, or the runs differ, it names the events that begin the phase.
 pub(super) fn heading(language: Language, comparison: &Comparison, phase: usize) -> String {
     let common = |with_roles| {
         let mut states = comparison.runs.iter().map(|run| {
@@ -45,7 +45,7 @@ fn leader_crashes(comparison: &Comparison, run: &Run, phase: usize) -> bool {
     })
 }
 
-/// Lists the faults that are in force. `with_roles`: it says whether they affect the leader.
+/// Describes the active faults. With `with_roles`, it also says whether they affect the leader.
 fn faults(
     language: Language,
     machines: &[Machine],
@@ -98,12 +98,12 @@ fn number_word(language: Language, count: usize) -> &'static str {
     }
 }
 
-/// Returns the servers that pass a test.
+/// Returns the servers that satisfy `test`.
 pub(super) fn servers(machines: &[Machine], test: impl Fn(&Machine) -> bool) -> NodeSet {
     (0..).zip(machines).filter(|(_, machine)| test(machine)).map(|(id, _)| NodeId(id)).collect()
 }
 
-/// Gives the sizes of a partition's groups, or says that links are cut.
+/// Describes the cut links: by group sizes if they form a partition, and in general otherwise.
 fn cuts(language: Language, machines: &[Machine]) -> Option<String> {
     machines.iter().find(|machine| !machine.cut_from.is_empty())?;
     let (all, mut groups) = (servers(machines, |_| true), Vec::new());
@@ -121,7 +121,7 @@ fn cuts(language: Language, machines: &[Machine]) -> Option<String> {
     Some(say!(language, "split {sizes}"))
 }
 
-/// Names the slow server if there is just one, or says that links are slow.
+/// Describes the slow links: by the server's role if one server is slow, and in general otherwise.
 fn slowdowns(language: Language, machines: &[Machine], with_roles: bool) -> Option<&'static str> {
     let down = servers(machines, |machine| machine.power == Power::Down);
     let living = || machines.iter().filter(|machine| machine.power != Power::Down);

@@ -29,13 +29,13 @@ use crate::screens::comparison::draft::Draft;
 pub use crate::screens::comparison::draft::{Edit, Kind};
 use crate::shared::worker::Answer;
 
-/// The part of an address that precedes the number of a caption, from 1.
+/// The address parameter for the caption's number, counted from 1.
 const STEP: &str = "&step=";
 
-/// A comparison, and the user's view of it.
+/// A comparison and its view state.
 #[derive(Debug)]
 pub struct Board {
-    /// The fragment that the address bar has been given.
+    /// The fragment that was last written to the address bar.
     pub(crate) address: String,
     /// The fragment of the script's link, without a step.
     link: String,
@@ -51,7 +51,7 @@ pub struct Board {
     counting: Counting,
 }
 
-/// The progress of the figures over many seeds.
+/// The progress of computing the figures over many seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Counting {
     /// The web worker has not been asked yet.
@@ -62,47 +62,39 @@ enum Counting {
     Failed(String),
 }
 
-/// An input to the comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Go to the next caption, or from the last one to the next story.
     Next,
     /// Go to the caption with this index.
     Step(usize),
-    /// Start or stop the cursor.
     TogglePlay,
     /// Move the cursor to this time, in microseconds.
     Seek(u64),
     /// Open the run with this index in its lab.
     OpenRun(usize),
-    /// Open or close the editor.
     ToggleEditor,
-    /// Change the script.
     Edit(Edit),
-    /// Copy the link.
     Share,
-    /// Save the script as a file.
     Save,
-    /// Open a file with these bytes.
+    /// Open a script file with these contents.
     Read(Vec<u8>),
     /// Print the picture and the figures.
     Print,
-    /// Save the picture as a file.
     SavePicture,
     /// Add the packed results of one seed to the figures.
     Sample(String),
-    /// Note that the web worker has ended the figures.
+    /// The web worker has finished the figures.
     Counted(Answer),
-    /// Compute the figures again.
     Recount,
 }
 
-/// Work for the rest of the page.
+/// A request to the rest of the page.
 #[derive(Debug)]
 pub(crate) enum Request {
-    /// Call again at the next frame.
+    /// Schedule an animation frame.
     Frame,
-    /// Call again with a frame in so many milliseconds.
+    /// Schedule a frame after this many milliseconds.
     Wait(u32),
     /// Compute the figures of the script with this link.
     Count(String),
@@ -114,13 +106,10 @@ pub(crate) enum Request {
     Copy(String),
     /// Save the script with this link as a file.
     Save(String),
-    /// Open a file with these bytes.
+    /// Open a file with these contents.
     Read(Vec<u8>),
-    /// Print the page.
     Print,
-    /// Offer the picture as a file.
     SavePicture,
-    /// Put the focus on the element with this id.
     Focus(&'static str),
 }
 
@@ -129,7 +118,7 @@ impl Board {
     pub(crate) fn open(address: &str) -> Result<Self, Problem> {
         let (link, step) = address.split_once(STEP).unwrap_or((address, ""));
         let mut board = match Address::read(link).transpose()? {
-            // The bare address `compare`.
+            // The address is just `compare`.
             None => return Ok(Self::first()),
             Some(Address::Story(story)) => Self::of(story.short_link(), story.in_english().run()?),
             Some(Address::Script(script, digests)) => {
@@ -153,7 +142,7 @@ impl Board {
         board
     }
 
-    /// Shows the whole of a comparison.
+    /// Creates a board with the cursor at the end of the comparison.
     fn of(link: String, comparison: Comparison) -> Self {
         Self {
             address: String::new(),
@@ -168,7 +157,6 @@ impl Board {
         }
     }
 
-    /// Tells whether the editor is open.
     pub(crate) const fn is_editing(&self) -> bool {
         self.draft.is_some()
     }
@@ -181,7 +169,7 @@ impl Board {
         self.script().captions.get(self.step)
     }
 
-    /// Jumps to a caption, or to the last one if there are fewer, and hides all that follows it.
+    /// Jumps to a caption, clamped to the last one, and hides everything after its time.
     fn show_step(&mut self, step: usize) {
         self.step = step.min(self.script().captions.len().saturating_sub(1));
         self.cursor = Cursor::at(self.caption().map_or(self.script().duration_us, |it| it.at_us));

@@ -6,7 +6,7 @@ use lockstep_core::sim::time::Window;
 
 use crate::shared::words::number::{fraction, microseconds, real};
 
-/// The least weight of a phase, relative to a phase of average duration.
+/// The minimum weight of a phase, relative to a phase of average duration.
 const MIN_WEIGHT: f64 = 0.7;
 
 /// The phases, each with its width in percent.

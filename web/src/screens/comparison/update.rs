@@ -1,4 +1,4 @@
-//! The effect of each action on a comparison.
+//! Applies actions to a comparison.
 
 use lockstep_core::comparison::Figures;
 use lockstep_core::sim::time::MILLISECOND_US;
@@ -10,10 +10,9 @@ use crate::shared::worker::futures::unpack;
 
 /// The time that the cursor takes from one caption to the next.
 const STEP_MS: u64 = 1_200;
-/// The wait before the figures are computed, so that typing starts few web workers.
+/// The delay before the figures are computed, so that typing does not start a worker per key.
 const COUNT_AFTER_MS: u32 = 500;
 
-/// Applies an action.
 pub(crate) fn update(board: &mut Board, action: Action, reduced_motion: bool) -> Option<Request> {
     let is_counting = board.counting == Counting::Running;
     match action {
@@ -48,21 +47,21 @@ pub(crate) fn update(board: &mut Board, action: Action, reduced_motion: bool) ->
         Action::Counted(answer) if is_counting => {
             board.counting = answer.map_or_else(Counting::Failed, |_| Counting::Done);
         }
-        // These are about an earlier script.
+        // Ignore late replies about an earlier script.
         Action::Sample(_) | Action::Counted(_) => {}
         Action::Recount => (board.figures, board.counting) = (Figures::default(), Counting::Due),
     }
     None
 }
 
-/// Moves the cursor, lets caption and address follow it, and starts the figures. It is called after
-/// every action; `frame_ms` is the browser's clock if that was a frame.
+/// Advances the cursor, updates the caption and the address, and starts computing the figures.
+/// Called after every action. `frame_ms` is the browser's clock if the action was a frame.
 pub(crate) fn keep_up(board: &mut Board, frame_ms: Option<f64>) -> Option<Request> {
     if let Some(now_ms) = frame_ms {
         board.cursor.advance(now_ms);
     }
     let captions = &board.comparison.script.captions;
-    // Of several captions at one time, only the first is reached by moving.
+    // If several captions share a time, the moving cursor reaches only the first.
     if let Some(last) = captions.iter().rfind(|caption| caption.at_us <= board.cursor.known_us) {
         board.step = board.step.max(captions.partition_point(|it| it.at_us < last.at_us));
     }
@@ -88,7 +87,7 @@ fn next_step(board: &mut Board, reduced_motion: bool) {
     }
 }
 
-/// Stops the cursor, or plays in real time. From the end it starts over.
+/// Stops the cursor, or plays in real time. At the end of the run, it restarts from the beginning.
 fn toggle_play(board: &mut Board) {
     let (end_us, cursor) = (board.comparison.script.duration_us, &mut board.cursor);
     if cursor.destination_us().is_some() {
@@ -101,7 +100,7 @@ fn toggle_play(board: &mut Board) {
 
 /// Edits the draft, and shows its runs if it is valid.
 fn change(board: &mut Board, edit: Edit) -> Option<Request> {
-    // The button that removes a row goes with it.
+    // The focused button is removed with its row, so the focus needs a new place.
     let focus = matches!(edit, Edit::Remove(_)).then_some(Request::Focus(ADD));
     let draft = board.draft.as_mut()?;
     draft.edit(edit)?;

@@ -13,7 +13,6 @@ use crate::screens::comparison::Kind;
 use crate::screens::comparison::draft::Mistake;
 use crate::shared::words::{Language, plural, say, sentences, tr};
 
-/// Names a verdict.
 pub(super) fn verdict(language: Language, kind: VerdictKind) -> &'static str {
     match kind {
         VerdictKind::KeepsGoing => tr!(language, "keeps going"),
@@ -33,7 +32,7 @@ pub(super) fn verdict(language: Language, kind: VerdictKind) -> &'static str {
     }
 }
 
-/// Sums up each protocol by its worst verdict.
+/// Summarises each protocol by its worst verdict.
 pub(super) fn summary(language: Language, comparison: &Comparison) -> String {
     let verdicts = comparison.runs.iter().map(|run| {
         let kinds = run.phases.iter().map(|phase| phase.verdict.kind());
@@ -72,7 +71,7 @@ pub(super) fn title(language: Language, script: &Script) -> String {
     }
 }
 
-/// Warns that the runs are not those of the link's author.
+/// Returns a warning if the runs differ from those that the link's author saw.
 pub(super) fn replay(language: Language, replay: Replay) -> Option<&'static str> {
     Some(match replay {
         Replay::Verified => return None,
@@ -86,7 +85,6 @@ pub(super) fn replay(language: Language, replay: Replay) -> Option<&'static str>
     })
 }
 
-/// Names a kind of fault.
 pub(super) fn kind(language: Language, kind: Kind) -> &'static str {
     match kind {
         Kind::Crash => tr!(language, "Crash", context = "kind of fault"),
@@ -103,7 +101,6 @@ pub(super) fn kind(language: Language, kind: Kind) -> &'static str {
     }
 }
 
-/// Names a target.
 pub(super) fn target(language: Language, target: Target) -> String {
     match target {
         Target::All => tr!(language, "all").to_owned(),
@@ -111,7 +108,6 @@ pub(super) fn target(language: Language, target: Target) -> String {
     }
 }
 
-/// Lists the names of some nodes.
 pub(super) fn nodes(language: Language, names: Names, nodes: NodeSet) -> String {
     language.enumerated(nodes.iter().map(|node| names.name(node).to_string()))
 }
@@ -150,19 +146,19 @@ pub(super) fn machines_of_all(language: Language, comparison: &Comparison, phase
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Gives the times of a phase.
+/// Formats the start and end of a phase.
 pub(super) fn window(language: Language, window: Window) -> String {
     format!("{}–{} s", language.brief(window.from_us), language.brief(window.to_us))
 }
 
-/// Writes a duration that is not broken across lines. Like the command line, it rounds to the
-/// nearest millisecond.
+/// Formats a duration with a no-break space. Like the command line, it rounds to the nearest
+/// millisecond.
 pub(super) fn duration(language: Language, time_us: u64) -> String {
     let rounded_us = (time_us + MILLISECOND_US / 2) / MILLISECOND_US * MILLISECOND_US;
     language.duration(rounded_us).replace(' ', "\u{a0}")
 }
 
-/// Gives the messages and the latency of a write.
+/// Formats the message count and the latency of a write.
 pub(super) fn cost(language: Language, cost: Cost) -> String {
     let (messages, latency) = (cost.messages, duration(language, cost.latency_us));
     plural!(language, messages, "{messages} message, {latency}", "{messages} messages, {latency}")
@@ -172,12 +168,11 @@ pub(super) fn cost(language: Language, cost: Cost) -> String {
 pub(super) fn command(applied: &Applied) -> String {
     match &applied.operation {
         Some(Operation::Put(key, value)) => format!("{key} = {value}"),
-        // The clients only write.
+        // The clients only write, so anything else is a no-op.
         _ => "no-op".to_owned(),
     }
 }
 
-/// Explains a mistake in the editor.
 pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
     match mistake {
         Mistake::Duration => {

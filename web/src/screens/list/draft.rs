@@ -4,15 +4,15 @@ use lockstep_core::list::{List, MAX_NAME_CHARS, Refusal, Target};
 
 use crate::screens::list::view::{ADD_LINK, DOWN, LINK_FIELD, NAME, UNDO, UP};
 
-/// The most changes that can be undone.
+/// The depth of the undo stack.
 const MAX_UNDONE: usize = 60;
 
 /// "My list", and the state of its panel.
 #[derive(Debug, Default)]
 pub(super) struct Draft {
     pub(super) list: List,
-    /// The lists before the last removals and replacements, the newest last. Any other change
-    /// empties it, so that Undo never takes that change back unannounced.
+    /// The undo stack: the list before each removal or replacement, newest last. Any other change
+    /// clears the stack, so that Undo never silently reverts that change.
     pub(super) earlier: Vec<(Loss, List)>,
     /// Whether the panel is shown even without items.
     pub(super) is_wanted: bool,
@@ -22,17 +22,17 @@ pub(super) struct Draft {
     pub(super) chosen: Option<usize>,
     /// The index of the item that is being dragged.
     pub(super) dragged: Option<usize>,
-    /// The text in the field for a link, while that is open.
+    /// The text in the link field, or `None` if the field is closed.
     pub(super) typed_link: Option<String>,
     /// The reason why the last addition was refused.
     pub(super) refusal: Option<Refusal>,
-    /// The link that was copied, until the list changes.
+    /// The last copied link. Cleared when the list changes.
     pub(super) copied: Option<String>,
     /// Whether the browser has refused to store the list.
     pub(super) is_unsaved: bool,
 }
 
-/// A change that Undo takes back.
+/// A change that can be undone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Loss {
     /// The item with this index was removed.
@@ -46,31 +46,26 @@ pub(super) enum Loss {
 pub enum Edit {
     /// Adds an item, or removes it if it is there.
     Toggle(Target),
-    /// Appends those of the items that are missing.
+    /// Appends the items that are not yet in the list.
     AddAll(Vec<Target>),
-    /// Replaces the list by one with this name and these items. Without any, shows the panel.
+    /// Replaces the list with this name and these items. Without items, it only shows the panel.
     Start(String, Vec<Target>),
-    /// Removes the item with this index.
     Remove(usize),
     /// Removes all items and the name.
     Clear,
-    /// Takes back the last removal or replacement.
     Undo,
-    /// Names the list.
     Name(String),
-    /// Names the item with this index.
     NameItem(usize, String),
-    /// Shows the tools of the item with this index, or hides them.
+    /// Toggles the tools of the item at this index.
     Choose(usize),
-    /// Moves the item with the first index to the second.
+    /// Moves an item from the first index to the second.
     Move(usize, usize),
-    /// Picks up the item with this index, or puts it down.
+    /// Starts dragging the item at this index. `None` drops it.
     Drag(Option<usize>),
-    /// Opens, changes or closes the field for a link.
+    /// Sets the text of the link field. `None` closes the field.
     TypeLink(Option<String>),
-    /// Adds the link in that field.
+    /// Adds the link that is in the link field.
     AddLink,
-    /// Unfolds or folds a phone's bar.
     ToggleFold,
 }
 
@@ -119,7 +114,7 @@ impl Draft {
                 items.insert(to, item);
                 self.chosen = (self.chosen == Some(from)).then_some(to);
                 self.dragged = self.dragged.map(|_| to);
-                // The browser drops the focus of an element that is moved.
+                // An element loses the focus when it is moved in the DOM, so focus it again.
                 return self.dragged.is_none().then_some(if to < from { UP } else { DOWN });
             }
             Edit::Drag(index) => self.dragged = index,
@@ -148,7 +143,7 @@ impl Draft {
         None
     }
 
-    /// Replaces the list. This is a step of Undo, unless there is nothing to go back to.
+    /// Replaces the list. The change can be undone, unless there is nothing to restore.
     pub(super) fn replace(&mut self, list: List) {
         if (self.list.items.is_empty() && self.earlier.is_empty()) || self.list == list {
             self.list = list;
@@ -157,7 +152,7 @@ impl Draft {
         }
     }
 
-    /// Takes the list that the browser has stored, at first or after another tab has changed it.
+    /// Adopts the stored list, at startup or after another tab has changed it.
     pub(super) fn recall(&mut self, link: &str) {
         if let Some(Ok(list)) = List::read(link) {
             *self.change() = list;
@@ -165,12 +160,11 @@ impl Draft {
         }
     }
 
-    /// Tells whether the panel is shown.
     pub(super) fn is_shown(&self) -> bool {
         self.is_wanted || !self.list.items.is_empty() || !self.earlier.is_empty()
     }
 
-    /// Returns the list for a change that cannot be undone.
+    /// Clears the undo stack, and returns the list for a change that cannot be undone.
     fn change(&mut self) -> &mut List {
         self.earlier.clear();
         &mut self.list
@@ -199,7 +193,7 @@ impl Draft {
     }
 }
 
-/// Adds the targets that a list lacks, as far as it takes them. Returns the last refusal.
+/// Adds the targets that `list` lacks. Returns the last refusal other than a duplicate.
 fn add_missing(list: &mut List, targets: Vec<Target>) -> Option<Refusal> {
     let mut refusal = None;
     for target in targets {

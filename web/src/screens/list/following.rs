@@ -1,11 +1,11 @@
-//! The list that is played, and the place in it.
+//! The list that a student follows, and the position in it.
 
 use lockstep_core::list::{List, Target};
 use lockstep_core::sim::digest::Digest;
 
 use crate::screens::list::work::Gathering;
 
-/// A list that this tab plays.
+/// The list that this tab follows.
 #[derive(Debug)]
 pub(crate) struct Following {
     pub(crate) list: List,
@@ -15,12 +15,12 @@ pub(crate) struct Following {
     pub(crate) fragments: Vec<String>,
     /// The index of the item that was opened last.
     pub(super) place: Option<usize>,
-    /// The index of the item that the page shows, if it shows one.
+    /// The index of the item that the page shows, if any.
     pub(crate) open: Option<usize>,
-    /// Whether `open` has been worked out for the run that is shown.
+    /// Whether `open` is up to date for the current run.
     pub(crate) is_located: bool,
     pub(crate) gathering: Gathering,
-    /// Whether the hand-in's link is shown, to be copied by hand.
+    /// Whether the hand-in link is displayed for manual copying.
     pub(super) shows_hand_in: bool,
 }
 
@@ -38,7 +38,7 @@ impl Following {
         }
     }
 
-    /// Reads a [stored place](Self::stored).
+    /// Parses the text that [`Self::stored`] wrote.
     pub(super) fn recalled(text: &str) -> Option<Self> {
         let (place, link) = text.split_once(' ')?;
         let list = List::read(link)?.ok()?;
@@ -52,15 +52,15 @@ impl Following {
         format!("{place} {}", self.link)
     }
 
-    /// Finds the item that the page shows. Of several that fit, the one opened last wins. Returns
-    /// whether the place has changed.
+    /// Finds the item that the page shows, preferring the one opened last. Returns whether `place`
+    /// has changed.
     pub(crate) fn locate(&mut self, is_shown: &dyn Fn(&Target, &str) -> bool) -> bool {
         let mut indices = self.place.into_iter().chain(0..self.list.items.len());
         self.open = indices.find(|&it| is_shown(&self.list.items[it].target, &self.fragments[it]));
         self.open.is_some() && std::mem::replace(&mut self.place, self.open) != self.open
     }
 
-    /// Has the student's work read again before it is handed in.
+    /// Marks the student's work as stale, so that it is read again before it is handed in.
     pub(crate) fn forget_work(&mut self) {
         (self.gathering, self.shows_hand_in) = (Gathering::Stale, false);
     }
@@ -77,14 +77,14 @@ impl Following {
         self.open.is_some_and(|open| self.playable(open + 1).next().is_none())
     }
 
-    /// Returns the name under which the reader's progress records an item that has no other.
+    /// Returns the progress key for an item that has no name of its own.
     pub(crate) fn record(&self, index: usize) -> String {
         let mut digest = Digest::new();
         digest.text(&self.fragments[index]);
         format!("item-{}", digest.value())
     }
 
-    /// Returns the student number, if the list stands for that student's hand-in.
+    /// Returns the student number if this list is a student's hand-in.
     pub(super) fn handed_in_by(&self) -> Option<&str> {
         let Target::Scenario(first) = &self.list.items.first()?.target else { return None };
         Some(&first.hand_in.as_ref()?.student)

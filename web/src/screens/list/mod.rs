@@ -14,7 +14,7 @@
 //! as a bar of 56 px, for which the catalogue leaves room.
 //!
 //! - `draft`: the lecturer's list, and the changes to it;
-//! - `following`: the list that is played, and the place in it;
+//! - `following`: the list that a student follows, and the position in it;
 //! - `work`: a student's stored work, and the link that hands it in;
 //! - `update`, `view`, `words`: as in every feature.
 
@@ -35,15 +35,15 @@ pub use crate::screens::list::draft::Edit;
 pub(crate) use crate::screens::list::following::Following;
 pub(crate) use crate::screens::list::words::title;
 
-/// The state of both lists.
+/// The state of the lecturer's list and of the followed list.
 #[derive(Debug, Default)]
 pub struct Lists {
     draft: Draft,
-    /// The list that this tab plays.
+    /// The list that this tab follows.
     pub(crate) following: Option<Box<Following>>,
-    /// The student number for every list; empty until it is given.
+    /// The student number, shared by all lists. Empty until the student enters it.
     pub(crate) student: String,
-    /// The text in the field for the number, while it is being changed.
+    /// The text in the student number field, while it is being edited.
     typed_number: Option<String>,
 }
 
@@ -52,16 +52,14 @@ pub struct Lists {
 pub enum Stored {
     /// The link of "My list".
     Draft,
-    /// The student number.
     Student,
-    /// This tab's place: an item's index, a space, and the list's link.
+    /// This tab's position: an item's index, a space, and the list's link.
     Place,
 }
 
-/// An input of a lecturer, a student, or the browser's storage.
+/// An input from the user or from the browser's storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Changes "My list" or its panel.
     Edit(Edit),
     /// Copies the link of "My list".
     CopyLink,
@@ -73,17 +71,16 @@ pub enum Action {
     Next,
     /// Stops following the list.
     Leave,
-    /// Makes the followed list "My list".
+    /// Copies the followed list to "My list", and stops following it.
     Adopt,
-    /// Changes the text in the field for the student number.
+    /// Sets the text of the student number field.
     TypeNumber(String),
-    /// Takes that text as the student number.
+    /// Adopts the typed student number.
     UseNumber,
     /// Copies the link that hands in the student's work.
     CopyHandIn,
-    /// Saves that link as a file.
+    /// Saves the hand-in link as a file.
     SaveHandIn,
-    /// Delivers a stored text.
     Recalled(Stored, String),
     /// Delivers the stored work for each task.
     RecalledWork(Vec<String>),
@@ -93,20 +90,18 @@ pub enum Action {
     Refused,
 }
 
-/// Work that lists need from the rest of the page.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
-    /// Store a text.
     Store(Stored, String),
     /// Copy the address with this fragment.
     Copy(String),
-    /// Offer a file of this name, which holds the address with this fragment.
+    /// Download a file with this name that holds the address with this fragment.
     Save(String, String),
     /// Go to the address with this fragment.
     GoTo(String),
     /// Open marking for the list with this link.
     Mark(String),
-    /// Put the focus on the element with this id.
     Focus(&'static str),
 }
 

@@ -21,7 +21,7 @@ use crate::screens::exercise;
 use crate::screens::story;
 use crate::shared::run::Origin;
 
-/// A page with its browser.
+/// A page with a simulated browser.
 struct Tab {
     model: Model,
     storage: BTreeMap<String, String>,

@@ -1,4 +1,4 @@
-//! Action handling for both lists.
+//! Applies actions to the lecturer's list and the followed list.
 
 use lockstep_core::exercise::{plain_number, student_key};
 use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
@@ -49,7 +49,7 @@ fn apply(lists: &mut Lists, action: Action) -> Option<Vec<Request>> {
         }
         Action::TypeNumber(text) => {
             let before = lists.typed_number.replace(text.chars().take(MAX_STUDENT_CHARS).collect());
-            // The field has taken the place of the button that opens it.
+            // The field replaces the focused button that opened it.
             let is_opened = before.is_none() && !lists.student.is_empty();
             return is_opened.then(|| vec![Request::Focus(NUMBER)]);
         }
@@ -72,7 +72,7 @@ fn apply(lists: &mut Lists, action: Action) -> Option<Vec<Request>> {
         Action::Recalled(Stored::Student, number) => _ = use_number(lists, &number),
         Action::Recalled(Stored::Place, text) => {
             let recalled = Following::recalled(&text)?;
-            // A list in the page's address comes first.
+            // A different list in the page's address takes precedence over the stored one.
             if following.is_none_or(|following| following.link == recalled.link) {
                 lists.following = Some(Box::new(recalled));
             }
@@ -87,7 +87,7 @@ fn apply(lists: &mut Lists, action: Action) -> Option<Vec<Request>> {
     None
 }
 
-/// Takes a student number for all lists, unless it has no letter or digit.
+/// Sets the student number for all lists. Ignores a number without a letter or digit.
 pub(crate) fn use_number(lists: &mut Lists, number: &str) -> Option<Request> {
     if student_key(number).is_empty() {
         return None;

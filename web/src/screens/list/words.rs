@@ -17,7 +17,7 @@ pub(super) fn leave(language: Language) -> &'static str {
     tr!(language, "Leave the list")
 }
 
-/// Returns a list's name, or a word in its place.
+/// Returns a list's name, or a placeholder if it is blank.
 pub(crate) fn name(language: Language, name: &str) -> &str {
     if name.trim().is_empty() { tr!(language, "List") } else { name }
 }
@@ -55,7 +55,7 @@ pub(crate) fn title(language: Language, target: &Target) -> String {
     if title.is_empty() { say!(language, "Untitled") } else { title }
 }
 
-/// Names a target's lab and kind, or says why it does not open.
+/// Names a target's lab and kind, or explains why this version cannot open it.
 pub(super) fn kind(language: Language, target: &Target) -> String {
     let exercise = tr!(language, "exercise");
     let story = tr!(language, "story");
@@ -85,7 +85,7 @@ fn unknown(language: Language, problem: &Problem) -> String {
     }
 }
 
-/// Says why something is not added.
+/// Explains why an item was not added.
 pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
     match refusal {
         Refusal::NoLockstepLink => say!(
@@ -121,7 +121,7 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
     }
 }
 
-/// Warns of a link that some programs would cut.
+/// Returns a warning if `link` is so long that some programs would truncate it.
 pub(super) fn length_warning(language: Language, link: &str) -> Option<String> {
     let count = link.len();
     (count > LONGEST_LINK).then(|| {

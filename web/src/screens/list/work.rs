@@ -1,7 +1,7 @@
 //! A student's stored work on a list's tasks, and the link that hands it in.
 //!
 //! The list keeps no work of its own. It reads what the exercises and the editor have stored, so
-//! work that was done outside the list counts too. This code is in the classroom chunk.
+//! work done outside the list counts too. This code is in the classroom chunk.
 
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::declared::Program;
@@ -15,11 +15,11 @@ use crate::screens::exercise::kept;
 /// The state of reading a student's work.
 #[derive(Debug)]
 pub(crate) enum Gathering {
-    /// It has to be read.
+    /// The work must be read again.
     Stale,
-    /// The browser has been asked for it.
+    /// The read has been requested from the browser.
     Asked,
-    /// The stored text of each task has come.
+    /// The stored text of each task has arrived, but is not yet judged.
     Read(Vec<String>),
     Ready(Gathered),
 }
@@ -27,9 +27,9 @@ pub(crate) enum Gathering {
 /// A student's work on all tasks.
 #[derive(Debug)]
 pub(crate) struct Gathered {
-    /// The work on each task, after its item's index.
+    /// The item index and the work of each task.
     pub(super) works: Vec<(usize, Work)>,
-    /// The link that hands it in; `None` if there is no work.
+    /// The hand-in link, or `None` if there is no work.
     pub(super) link: Option<Result<String, Problem>>,
 }
 
@@ -48,7 +48,7 @@ pub(super) enum Work {
     LongCode,
 }
 
-/// The place of a task's work in the browser's storage.
+/// The storage key of a task's work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Key {
     /// The record of attempts with this name.
@@ -57,7 +57,7 @@ pub enum Key {
     Code(&'static str),
 }
 
-/// Returns a student's variant of an exercise. Its lab is loaded.
+/// Returns a student's variant of an exercise. The exercise's lab must be loaded.
 fn variant(target: &Target, student: &str) -> Option<Assignment> {
     Some(Assignment::new(&target.untranslated_exercise()?).ok()?.for_student(student))
 }
@@ -74,7 +74,7 @@ pub(crate) fn keys(list: &List, student: &str) -> Vec<Key> {
     list.tasks().map(|(_, item)| key(&item.target)).collect()
 }
 
-/// Judges the stored text of each task, and makes the link. The history checkers are loaded.
+/// Judges the stored text of each task, and builds the link. The history checkers must be loaded.
 pub(crate) fn gather(list: &List, student: &str, texts: &[String]) -> Gathered {
     let (mut works, mut parts) = (Vec::new(), Vec::new());
     for ((index, item), text) in list.tasks().zip(texts) {

@@ -1,4 +1,4 @@
-//! Reading of the files and folders that a lecturer chooses or drops.
+//! Reads the files and folders that a lecturer chooses or drops.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use lockstep_core::marking::read::{MAX_ENTRIES, MAX_FILE_BYTES};
@@ -11,16 +11,16 @@ use crate::screens::marking::Action;
 use crate::shared::ui::file::listed;
 use crate::shared::words::number::real;
 
-/// The files of a folder, each after its path inside it.
+/// The files of a folder, with their relative paths.
 type Listing = Vec<(String, File)>;
 
-/// Adds dropped files and folders as hand-ins if marking is shown. Returns whether it is.
+/// Adds dropped files and folders as hand-ins. Returns `false` if marking is not shown.
 pub(crate) fn take_dropped(dropped: &DataTransfer, dispatch: Callback<Action>) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     if !document.is_some_and(|it| matches!(it.query_selector(".marking"), Ok(Some(_)))) {
         return false;
     }
-    // The browser gives out the entries only while the event lasts.
+    // The entries are accessible only during the drop event, so collect them first.
     let items = Array::from(&field(dropped, "items"));
     let entries = items.iter().filter_map(|item| {
         let file: File = call(&item, "getAsFile", &Array::new())?.dyn_into().ok()?;
@@ -82,12 +82,12 @@ async fn read_folder(name: String, listing: Listing) -> Action {
     Action::AddFolder(name, paths, all)
 }
 
-/// Lists a dropped folder at any depth, but no further than decides whether it has too many files.
+/// Lists a dropped folder recursively. Stops once the listing exceeds `MAX_ENTRIES`.
 async fn list_folder(folder: JsValue) -> Option<Listing> {
     let (mut listing, mut pending) = (Listing::new(), vec![(String::new(), folder)]);
     while let Some((start, folder)) = pending.pop() {
         let reader = call(&folder, "createReader", &Array::new())?;
-        // A reader gives its entries in batches, and then an empty one.
+        // `readEntries` returns batches, and ends with an empty one.
         while listing.len() <= MAX_ENTRIES {
             let batch = Array::from(&wait(&reader, "readEntries").await?);
             if batch.length() == 0 {
@@ -106,7 +106,7 @@ async fn list_folder(folder: JsValue) -> Option<Listing> {
     Some(listing)
 }
 
-/// Reads as much of a file as decides whether it is too large.
+/// Reads a file, up to one byte beyond the size limit, which suffices to refuse it.
 async fn bytes(file: &File) -> Option<Vec<u8>> {
     let start = file.slice_with_f64_and_f64(0.0, real(MAX_FILE_BYTES as u64 + 1)).ok()?;
     let buffer = JsFuture::from(start.array_buffer()).await.ok()?;
@@ -125,7 +125,7 @@ fn call(object: &JsValue, method: &str, arguments: &Array) -> Option<JsValue> {
     field(object, method).dyn_ref::<Function>()?.apply(object, arguments).ok()
 }
 
-/// Calls a method that takes a callback for its result and one for its failure.
+/// Calls a method that takes success and error callbacks, and awaits its result.
 async fn wait(object: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |done, fail| {
         if call(object, method, &Array::of2(&done, &fail)).is_none() {

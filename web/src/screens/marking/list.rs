@@ -6,7 +6,7 @@ use lockstep_core::marking::{self, Class, CodeTest, Column, Homework, ListRefusa
 
 use crate::screens::marking::{Exercise, Task};
 
-/// The chosen list. The labs of its exercises are loaded.
+/// The chosen list. The labs of its exercises must be loaded.
 #[derive(Debug)]
 pub(super) struct Listed {
     /// The link that is handed out, without `#`.
@@ -15,7 +15,7 @@ pub(super) struct Listed {
     pub(super) table: ListTable,
     /// The index of the column that is shown alone.
     pub(super) column: Option<usize>,
-    /// Whether the first seed for its challenges is still to be drawn.
+    /// Whether the first seed for the list's challenges has yet to be drawn.
     pub(super) awaits_seed: bool,
 }
 
@@ -32,7 +32,7 @@ impl Listed {
         self.homework.columns.iter().find_map(Column::test)
     }
 
-    /// Gives all challenges the seeds of `test`. Results with other seeds are void.
+    /// Applies the seeds of `test` to all challenges, and discards results that used other seeds.
     pub(super) fn use_seeds(&mut self, test: CodeTest, class: &mut Class) {
         if self.test() != Some(&test) {
             class.judgements.retain(|_, judgement| judgement.code.is_none());
@@ -45,7 +45,6 @@ impl Listed {
         self.awaits_seed = false;
     }
 
-    /// Returns the task of the column with this index.
     pub(super) fn task(&self, index: usize) -> Task {
         match &self.homework.columns[index].task {
             marking::Task::Exercise(it) => Task::Exercise(Box::new(Exercise::new(*it.clone()))),

@@ -50,13 +50,13 @@ pub struct Marking {
     list: Option<Listed>,
     /// The text in the field for the exercise's link.
     exercise_text: String,
-    /// The reason why the last choice of an exercise was not taken.
+    /// The reason why the last chosen exercise was rejected.
     rejection: Option<Rejection>,
-    /// The task that the hand-ins match, while none is chosen.
+    /// The built-in task that the hand-ins match, offered while no task is chosen.
     proposal: Option<Proposal>,
     /// The text in the field for a challenge's first seed.
     seed_text: String,
-    /// The text in the field for its number of runs.
+    /// The text in the field for a challenge's number of runs.
     runs_text: String,
     /// The link whose code is being tested, and the number of runs that it has passed.
     tested: Option<(String, u64)>,
@@ -68,9 +68,9 @@ pub struct Marking {
     class: Class,
     /// The table of `class`; empty while no task is chosen.
     table: Table,
-    /// Whether the web worker has a batch of links.
+    /// Whether a batch of links is outstanding at the web worker.
     is_judging: bool,
-    /// Whether the task or its seeds have changed since that batch was sent.
+    /// Whether the task or its seeds have changed since the outstanding batch was sent.
     is_batch_void: bool,
     is_stopped: bool,
     /// Whether the web worker's last job has failed.
@@ -80,11 +80,11 @@ pub struct Marking {
     unfolded: Vec<Group>,
     /// The source of the row that was watched last.
     watched: Option<String>,
-    /// Whether another view is shown.
+    /// Whether another screen is shown instead of marking.
     is_away: bool,
 }
 
-/// The thing that hand-ins are marked against.
+/// The exercise or code test that hand-ins are marked against.
 #[derive(Debug)]
 enum Task {
     Exercise(Box<Exercise>),
@@ -98,7 +98,7 @@ enum Proposal {
     Challenge(Challenge),
 }
 
-/// The chosen exercise. Its lab is loaded.
+/// The chosen exercise. Its lab must be loaded.
 #[derive(Debug)]
 struct Exercise {
     assignment: Assignment,
@@ -106,12 +106,12 @@ struct Exercise {
     link: String,
 }
 
-/// The reason why a link or file is not taken as the exercise.
+/// The reason why a link or file was rejected as the exercise.
 #[derive(Debug, PartialEq, Eq)]
 enum Rejection {
     Refused(Refusal),
     List(ListRefusal),
-    /// The file is no scenario. The web worker has put the reason into words.
+    /// The file is not a scenario. Holds the web worker's error message.
     BadFile(String),
 }
 
@@ -123,10 +123,10 @@ struct Input {
     kept: Option<Kept>,
 }
 
-/// An input with tables. It is kept so that it can be read again with other columns.
+/// An input that has tables, kept so that it can be reread with other columns.
 #[derive(Debug, PartialEq, Eq)]
 struct Kept {
-    /// Its number among the class's files.
+    /// The input's index among the class's files.
     file: usize,
     upload: Upload,
     bytes: Vec<u8>,
@@ -138,97 +138,86 @@ struct Kept {
 enum Status {
     /// The web worker has not answered yet.
     Reading,
-    /// It holds this many entries.
+    /// The input holds this many entries.
     Read(usize),
     /// The same file was added before.
     Repeated,
-    /// It is an exercise's file, with this link.
+    /// The input is an exercise file. Holds the exercise's link.
     Exercise(String),
     Refused(ReadError),
-    /// The browser or the web worker could not read it.
+    /// The browser or the web worker could not read the input.
     Failed,
 }
 
-/// An input of marking.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Shows marking for an exercise, given by its link or built-in name, for a list's link, or for
-    /// a [challenge](challenge_text). The hand-ins of another task are put away.
+    /// Shows marking for an exercise's link or built-in name, a list's link, or a
+    /// [challenge](challenge_text). Removes the hand-ins of a previous task.
     Open(String),
-    /// The text in the field for the exercise's link has changed.
     TypeExercise(String),
-    /// An exercise is chosen, by its link or built-in name; or a list, or a
-    /// [challenge](challenge_text).
+    /// Chooses the task, given as for [`Action::Open`], and keeps the hand-ins.
     Choose(String),
-    /// An exercise is chosen by the bytes of its file.
+    /// Chooses the exercise in a file with these contents.
     ChooseFile(Vec<u8>),
     /// The first seed for a chosen challenge has been drawn.
     Drawn(Challenge, u64),
-    /// The text in the field for the first seed has changed.
     TypeSeed(String),
-    /// The text in the field for the number of runs has changed.
     TypeRuns(String),
-    /// The code is tested again, with the numbers in these two fields.
+    /// Tests the code again, with the typed seed and number of runs.
     UseSeeds,
-    /// Another exercise is to be chosen. The hand-ins stay.
+    /// Returns to the choice of an exercise, and keeps the hand-ins.
     ChangeExercise,
-    /// The text in the field for hand-ins has changed.
     TypeHandIns(String),
-    /// The text in that field is added.
+    /// Adds the pasted text as an input.
     AddPasted,
-    /// A file is added: its name, and its bytes unless the browser cannot read it.
+    /// Adds a file by name and contents. `None` means that the browser could not read it.
     AddFile(String, Option<Vec<u8>>),
-    /// A folder is added: its name, the path and size of each file, and their bytes in that order.
+    /// Adds a folder: its name, the path and size of each file, and their concatenated contents.
     AddFolder(String, Vec<(String, usize)>, Vec<u8>),
-    /// The folder with this name is too large to be added.
+    /// Reports that the folder with this name is too large.
     RefuseFolder(String),
-    /// A table's column is chosen.
+    /// Overrides the column that a table uses for a role.
     Correct {
-        /// The number of the table's file among the class's.
+        /// The index of the table's file among the class's files.
         file: usize,
-        /// The table's source.
         table: String,
-        /// The thing that the column holds.
+        /// The kind of data that the column holds.
         role: Role,
-        /// The column; `None` leaves the choice to the reader.
+        /// The column, or `None` to detect it automatically.
         pick: Option<Pick>,
     },
-    /// The form for more hand-ins opens or closes.
+    /// Opens or closes the form for more hand-ins.
     ToggleAdding,
-    /// All hand-ins are removed.
+    /// Removes all hand-ins.
     Clear,
-    /// Marking stops, or continues.
     ToggleStop,
-    /// A group shows all its rows, or only the first few.
+    /// Switches a group between all its rows and the first few.
     ToggleFold(Group),
-    /// A list's column with this index is shown alone, or all are shown.
+    /// Shows only the list's column at this index. `None` shows all columns.
     ShowColumn(Option<usize>),
-    /// The link of the row with this source is followed.
+    /// Records that the lecturer has opened the run of the row with this source.
     Watch(String),
-    /// The table is saved as CSV.
     Save,
-    /// The table is printed.
     Print,
     /// The web worker has answered a job.
     Done(Box<Job>, Answer),
 }
 
-/// Work that marking needs from the rest of the page.
+/// A request to the rest of the page.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     /// Show marking in place of the run.
     Show,
-    /// Send a job to the web worker.
     Work(Job),
     /// Apply [`Action::Choose`] to this link, once its lab is loaded.
     Choose(String),
     /// Draw a seed for [`Action::Drawn`].
     DrawSeed(Challenge),
-    /// Offer a text as a file.
-    Save { name: String, text: String },
-    /// Print the page.
+    Save {
+        name: String,
+        text: String,
+    },
     Print,
-    /// Put the focus on the element with this id.
     Focus(&'static str),
 }
 
@@ -249,7 +238,7 @@ impl Task {
 }
 
 impl Action {
-    /// Lists the labs that must be loaded before this action: a goal cannot be parsed without one.
+    /// Lists the labs that must be loaded before this action, because parsing a goal needs its lab.
     pub(crate) fn labs(&self) -> Vec<Lab> {
         let (Self::Open(text) | Self::Choose(text)) = self else { return Vec::new() };
         let exercises = match List::read(text) {
@@ -297,7 +286,7 @@ impl Marking {
         self.list.as_ref().map_or(self.table.rows.len(), |listed| listed.table.rows.len())
     }
 
-    /// Counts the results that are still to come, and all results. A list has one for each cell.
+    /// Returns the number of pending results and the total. A list has one result per cell.
     fn progress(&self) -> (usize, usize) {
         let Some(listed) = &self.list else {
             return (self.table.group(Group::NotMarked).len(), self.table.rows.len());

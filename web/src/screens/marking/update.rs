@@ -1,5 +1,5 @@
-//! Action handling. Links go to the web worker in small batches, one batch at a time. Code
-//! takes longer, so a batch is a few runs of one link.
+//! Applies marking's actions. Links go to the web worker in small batches, one batch at a time.
+//! Code takes longer, so its batch is a few runs of one link.
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::labs::code::Challenge;
@@ -20,15 +20,14 @@ use crate::shared::worker::Answer;
 use crate::shared::worker::futures::{pack, unpack};
 use crate::shared::worker::marking::{Contents, Job, PlainTest, Progress, Upload};
 
-/// The fewest links in one job.
+/// The minimum number of links per batch.
 const MIN_BATCH: usize = 10;
-/// The most jobs for one class. The table is built again after each, so a larger class gets larger
-/// jobs.
+/// The maximum number of batches per class. The table is rebuilt after each, so a larger class gets
+/// larger batches.
 const MAX_BATCHES: usize = 30;
-/// The number of links from which a built-in exercise is proposed.
+/// The number of links that are sampled to propose a built-in exercise.
 const SAMPLE: usize = 5;
 
-/// Applies an action.
 pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) -> Vec<Request> {
     match action {
         Action::Open(text) if let Some(challenge) = challenge_in(&text) => {
@@ -158,8 +157,8 @@ pub(crate) fn focus_on_return(marking: &mut Marking, is_shown: bool) -> Option<&
     (is_shown && was_away && marking.watched.is_some()).then_some(WATCHED)
 }
 
-/// Takes the exercise or the list of a link or name, or notes why not. Returns whether the choice
-/// has changed.
+/// Chooses the exercise or list that `text` links to or names, or records the rejection. Returns
+/// whether the choice has changed.
 fn choose(marking: &mut Marking, text: &str) -> bool {
     let chosen = match List::read(text) {
         Some(Ok(list)) => choose_list(marking, &list),
@@ -204,7 +203,8 @@ fn forget_choice(marking: &mut Marking) {
     marking.is_batch_void = true;
 }
 
-/// Takes a test of code as the task, or its seeds for a list. The results of any other are void.
+/// Chooses a code test as the task, or applies its seeds to the chosen list. Discards the results
+/// of any other test.
 fn choose_test(marking: &mut Marking, test: CodeTest) {
     if let Some(listed) = &mut marking.list {
         listed.use_seeds(test, &mut marking.class);
@@ -217,7 +217,7 @@ fn choose_test(marking: &mut Marking, test: CodeTest) {
     (marking.rejection, marking.is_stopped) = (None, false);
 }
 
-/// Returns the chosen test with the numbers in its fields, if they are valid.
+/// Returns the chosen test with the typed seed and number of runs, if both are valid.
 fn typed_test(marking: &Marking) -> Option<CodeTest> {
     let runs = marking.runs_text.parse().ok().filter(|runs| *runs > 0)?;
     let test = marking.list.as_ref().map_or(marking.test(), Listed::test)?;
@@ -227,7 +227,7 @@ fn typed_test(marking: &Marking) -> Option<CodeTest> {
 /// Starts marking after a task has been chosen.
 fn begin(marking: &mut Marking) -> Vec<Request> {
     let next = advance(marking);
-    // The table takes the place of the control that has the focus.
+    // The table replaces the focused control.
     let focus = (marking.student_count() > 0).then_some(Request::Focus(BODY));
     focus.into_iter().chain(next).collect()
 }
@@ -241,7 +241,8 @@ fn clear(marking: &mut Marking) {
     marking.unfolded.clear();
 }
 
-/// Lists an input, and has it read. Without bytes, `bytes` holds the reason.
+/// Records an input, and asks the web worker to read it. `bytes` is an error if the input has
+/// already been refused.
 fn add(
     marking: &mut Marking,
     name: String,
@@ -276,7 +277,7 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
         Job::Read(upload, bytes) => {
             let file =
                 marking.inputs.iter().filter(|it| matches!(it.status, Status::Read(_))).count();
-            // Jobs are answered in order.
+            // Jobs are answered in order, so the answer belongs to the first pending input.
             let input = marking.inputs.iter_mut().find(|it| it.status == Status::Reading)?;
             input.status = match answer.ok().and_then(|packed| unpack(&packed)) {
                 Some(Contents::Entries(entries, layouts)) => {
@@ -342,7 +343,7 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
     }
 }
 
-/// Builds the table again, and returns the web worker's next job.
+/// Rebuilds the table, and returns the next request, if any.
 fn advance(marking: &mut Marking) -> Option<Request> {
     build_table(marking);
     if let Some(listed) = marking.list.as_ref().filter(|listed| listed.awaits_seed) {
@@ -391,7 +392,7 @@ fn build_table(marking: &mut Marking) {
     };
 }
 
-/// Returns the CSV's name, such as `marks-the-vanishing-entry.csv`.
+/// Returns the name of the CSV file, such as `marks-the-vanishing-entry.csv`.
 fn file_name(title: &str) -> String {
     let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
     let words = ["marks"].into_iter().chain(words.filter(|word| !word.is_empty()));

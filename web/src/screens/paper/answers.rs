@@ -1,5 +1,5 @@
-//! The answers of a handout that need many futures. The web worker counts them, one question at a
-//! time, before the handout is printed.
+//! The answers of a handout that require sampling futures. The web worker computes them one
+//! question at a time, before the handout is printed.
 
 use lockstep_core::scenario::{Answer, Caption, Question};
 use lockstep_core::sim::run::Goal;
@@ -10,35 +10,33 @@ use crate::shared::words::Language;
 use crate::tools::futures::update::{actions_for, update};
 use crate::tools::futures::{Action, Asked, Futures, Progress, Request};
 
-/// What futures have answered of a story's questions.
+/// The results of sampling futures for a story's questions.
 #[derive(Debug, Default)]
 pub struct Answers {
-    /// Each with the step that asks, and the digest of the run up to there.
+    /// Each result, keyed by the step that asks and by the run's digest at that step.
     known: Vec<(Caption, u64, Asked)>,
     counting: Option<Box<Counting>>,
 }
 
-/// A question that the web worker is counting.
+/// The question whose futures the web worker is sampling.
 #[derive(Debug)]
 struct Counting {
     step: Caption,
-    /// A copy of the run, at that step.
+    /// A copy of the run, positioned at `step`.
     run: Run,
     futures: Futures,
 }
 
 impl Answers {
-    /// Tells whether the web worker is counting.
     pub(crate) const fn is_counting(&self) -> bool {
         self.counting.is_some()
     }
 
-    /// Stops waiting for the web worker.
     pub(crate) fn give_up(&mut self) {
         self.counting = None;
     }
 
-    /// What is known of a step's question; the run is at that step.
+    /// Looks up the result for `step`. `run` must be positioned at that step.
     fn of(&self, step: &Caption, run: &Run) -> Option<&Asked> {
         let is_it = |(other, digest, asked): &&(Caption, u64, Asked)| {
             other == step && *digest == run.scene.digest && asked.is_here(run)
@@ -46,7 +44,7 @@ impl Answers {
         self.known.iter().find(is_it).map(|(.., asked)| asked)
     }
 
-    /// The same in words.
+    /// Returns the answer for `step` as a sentence, if its sampling has finished.
     pub(crate) fn said(&self, step: &Caption, run: &Run, language: Language) -> Option<String> {
         let asked = self.of(step, run).filter(|asked| asked.progress == Progress::Over)?;
         let found = || language.finding_of_futures(&run.session, asked);

@@ -1,4 +1,4 @@
-//! A link as a QR code (ISO/IEC 18004), for a handout or a wall.
+//! Draws a link as a QR code (ISO/IEC 18004), for a handout or a projector.
 
 use std::fmt::Write as _;
 
@@ -9,10 +9,10 @@ use crate::screens::paper::words::NO_CODE_FOR_LOCAL;
 use crate::shared::words::{Language, tr};
 use crate::tools::saved::link::is_local;
 
-/// The longest link, in bytes. The code of a longer one has over 120 squares a side, which are too
-/// small for a phone's camera on a handout or across a room.
+/// The maximum length of a link, in bytes. Its code has about 120 squares a side. Smaller squares
+/// are too small for a phone's camera, on a handout or across a room.
 pub(super) const LONGEST: usize = 1_200;
-/// The white margin that the standard asks for, in squares.
+/// The white margin that the standard requires, in squares.
 const MARGIN: i32 = 4;
 
 /// Draws the code, black on white in every theme. Returns `None` if a phone could not use it: the
@@ -21,12 +21,12 @@ pub(crate) fn picture(language: Language, link: &str) -> Option<Html> {
     if link.len() > LONGEST || is_local(link) {
         return None;
     }
-    // The least correction gives the largest squares. More is added where the same size has room.
+    // Low error correction gives the largest squares. The encoder raises it if the size allows.
     let code = QrCode::encode_binary(link.as_bytes(), QrCodeEcc::Low).ok()?;
     let mut path = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
-            // Writing into a string does not fail.
+            // Writing to a `String` cannot fail.
             let _ = write!(path, "M{} {}h1v1h-1z", x + MARGIN, y + MARGIN);
         }
     }
@@ -44,7 +44,7 @@ pub(crate) fn picture(language: Language, link: &str) -> Option<Html> {
     })
 }
 
-/// The code as large as the window, between what it leads to and its address.
+/// Draws the code at the size of the window, with its title above and its link below.
 pub(crate) fn wall(language: Language, title: String, link: &str) -> Html {
     let Some(code) = picture(language, link) else {
         let reason = if is_local(link) {

@@ -1,5 +1,5 @@
-//! The steps of a story, one after the other: first those of the branch that is told, then what is
-//! said on each other branch.
+//! Collects the steps of a story for printing: first those of the main branch, then those of each
+//! other branch.
 
 use lockstep_core::lab::query::{Answers, NOBODY};
 use lockstep_core::scenario::{Answer, Caption, Words};
@@ -11,46 +11,41 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
 
-/// A step as it is printed. `P` is its picture.
+/// A printed step. `P` is the type of its picture.
 #[derive(Debug)]
 pub(crate) struct Step<P> {
-    /// The name of the branch that begins with it.
+    /// The branch's name, if this is the first step of a further branch.
     pub(crate) branch: Option<String>,
-    /// When it is, in microseconds.
     pub(crate) time_us: u64,
-    /// What is said.
     pub(crate) sentence: String,
-    /// What is asked.
     pub(crate) question: Option<Asked>,
-    /// The run at its moment.
     pub(crate) picture: P,
 }
 
-/// A question as it is printed.
 #[derive(Debug)]
 pub(crate) struct Asked {
-    /// Its words, unless the step's sentence asks.
+    /// The question's text, or `None` if the step's sentence is the question.
     pub(crate) words: Option<String>,
-    /// What can be ticked; nothing where the answer is written in.
+    /// The options to tick. Empty if the answer is written in.
     pub(crate) choices: Vec<String>,
-    /// The answer, for the last page.
+    /// The answer, which is printed on the last page.
     pub(crate) answer: String,
 }
 
-/// What the rest of the page does for a handout. Each is given the run at a step.
+/// The callbacks and data that the rest of the page supplies to a handout.
 pub(crate) struct Hands<'a, P> {
-    /// Draws it.
+    /// Draws the run at a step.
     pub(crate) draw: &'a dyn Fn(&Run, &Caption) -> P,
-    /// What is said there, and what is asked in a line of its own.
+    /// Returns the texts of the step at which the run stands.
     pub(crate) say: &'a dyn Fn(&Run, &Telling) -> Said,
-    /// What futures have answered.
+    /// The answers that come from sampling futures.
     pub(crate) counted: &'a Counted,
 }
 
-/// A sentence, and a question in a line of its own.
+/// A step's sentence, and its question if that has a separate line.
 type Said = (String, Option<String>);
 
-/// All steps. The run that is shown stays where it is: a copy of it goes through them.
+/// Collects all steps. Works on a copy of the run, so that the displayed run does not move.
 pub(crate) fn steps<P>(
     shown: &Run,
     told_branch: usize,
@@ -64,7 +59,7 @@ pub(crate) fn steps<P>(
         let is_first = branch == told_branch;
         let mut name = (!is_first).then(|| shown.branch_names(language)[branch].to_owned());
         let printed = shown.told_on(told_branch);
-        // What a branch shares with the first one is printed once.
+        // Steps that a branch shares with the main branch are printed only once.
         let is_new =
             |caption: &&Caption| is_first || caption.branch == branch && !printed.contains(caption);
         for caption in shown.told_on(branch).into_iter().filter(is_new) {
@@ -88,8 +83,8 @@ pub(crate) fn steps<P>(
     steps
 }
 
-/// What is asked where the run is. To answer, the run may go on to the next step. `counted`: what
-/// futures have answered.
+/// Builds the question at the run's current step. May advance `run` to the next step to find the
+/// answer. `counted` is the answer from sampling futures, if there is one.
 fn asked(
     run: &mut Run,
     telling: &Telling,
@@ -126,7 +121,7 @@ fn asked(
     Some(Asked { words, choices, answer })
 }
 
-/// What the run can answer.
+/// Lists the possible answers to the current step's query.
 fn choices(run: &Run, telling: &Telling, language: Language) -> Vec<String> {
     let nodes = run.session.names().nodes();
     let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));

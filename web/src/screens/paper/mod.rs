@@ -1,11 +1,8 @@
-//! What is taken along without the page: a story as a handout, and a link as a QR code.
+//! Printable output: a story as a handout, and a link as a QR code.
 //!
-//! A handout is made from the run whenever the browser prints it.
-//!
-//! - `handout`: the steps of a story, each with the run at its moment, and their answers;
-//! - `answers`: those that take many futures;
-//! - `view`: how they stand on paper;
-//! - `code`: the QR code.
+//! The handout is built from the run whenever the browser prints. `handout` collects its steps and
+//! answers, `answers` computes the answers that need futures, and `view` lays them out. `code`
+//! draws the QR code.
 
 pub mod answers;
 pub(crate) mod code;

@@ -1,4 +1,4 @@
-//! Handouts and codes, without a browser.
+//! Tests of handouts and QR codes, without a browser.
 
 use lockstep_core::scenario::gallery::Story;
 
@@ -20,7 +20,7 @@ fn told(link: &str) -> Model {
     model
 }
 
-/// The steps, with the run's branch and time in place of a picture.
+/// Returns the handout's steps, with the run's branch and time in place of a picture.
 fn printed(model: &Model) -> Vec<Step<(usize, u64)>> {
     let language = Language::ENGLISH;
     let hands = Hands {

@@ -1,5 +1,5 @@
-//! A handout on paper: a head with the way to the story, a row for each step, and a last page with
-//! the answers.
+//! The layout of a handout: a header with the story's link, a row for each step, and a last page
+//! with the answers.
 
 use yew::prelude::*;
 
@@ -9,20 +9,18 @@ use crate::screens::paper::words::NO_CODE_FOR_LOCAL;
 use crate::shared::words::{Language, say, tr};
 use crate::tools::saved::link::is_local;
 
-/// What stands above the steps.
+/// The header above the steps.
 pub(crate) struct Head<'a> {
-    /// What the story is called, or what it is about.
     pub(crate) title: String,
-    /// What the signs in its pictures mean.
+    /// The legend for the symbols in the pictures.
     pub(crate) signs: &'a str,
-    /// The link that plays it, if a link can hold it.
+    /// The story's link, or `None` if the story does not fit in a link.
     pub(crate) link: Option<String>,
 }
 
-/// The longest link that somebody would type, in characters.
+/// The maximum length of a link that is also printed as text to be typed.
 const TYPED: usize = 120;
 
-/// The whole handout.
 pub(crate) fn handout(language: Language, head: Head<'_>, steps: &[Step<Html>]) -> Html {
     let Head { title, signs, link } = head;
     let code = link.as_deref().and_then(|link| code::picture(language, link));
@@ -79,7 +77,7 @@ fn step(language: Language, nth: usize, step: &Step<Html>) -> Html {
                     { for step.question.as_ref().map(question) }
                 </div>
             </div>
-            // As on the screen, a picture does not show what is asked.
+            // As on screen, the picture must not reveal the answer.
             <div class={classes!("told", step.question.is_some().then_some("asking"))}>
                 { step.picture.clone() }
             </div>

@@ -1,4 +1,4 @@
-//! What is said on a handout, and of a QR code.
+//! The messages that explain why a link has no QR code.
 
 use crate::screens::paper::code::LONGEST;
 use crate::shared::words::{Language, Text, say, text};
@@ -9,7 +9,7 @@ pub(crate) const NO_CODE_FOR_LOCAL: Text = text!(
 );
 
 impl Language {
-    /// Why a link has no code.
+    /// Explains that a link of `length` characters is too long for a QR code.
     pub(super) fn too_long_for_code(self, length: usize) -> String {
         say!(
             self,

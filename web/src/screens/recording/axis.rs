@@ -1,4 +1,4 @@
-//! The times below a recording's lanes.
+//! The time axis below a recording's lanes.
 
 use lockstep_core::recording::time::{POSITION_US, Scale};
 use lockstep_core::sim::time::SECOND_US;
@@ -8,7 +8,7 @@ use crate::player::timeline::ruler::{label_length, tick_us};
 use crate::shared::words::Language;
 use crate::shared::words::number::whole;
 
-/// The distances of ticks that suit a clock better than round numbers of seconds.
+/// The tick intervals for times of day. They divide a minute or an hour, unlike decimal intervals.
 const CLOCK_STEPS_S: [u64; 7] = [10, 15, 30, 60, 120, 300, 600];
 
 /// Lists the ticks of a frame, each with its label. A label is empty if it has no room.
@@ -26,7 +26,7 @@ pub(super) fn ticks(frame: &Frame, scale: Scale, language: Language) -> Vec<(u64
     let unit = if scale == Scale::Seconds { " s" } else { "" };
     let label = |time_us| language.decimal(&scale.number(time_us, decimals)) + unit;
     let apart_px = whole(frame.x(frame.from_us + step_us)).unsigned_abs().max(1);
-    // The first label and the last stand beside their ticks, the others are centred.
+    // The first and last labels are aligned to one side, so each needs half a label more room.
     let every =
         (label_length(&label(frame.to_us)).unsigned_abs() * 3 / 2).div_ceil(apart_px).max(1);
     let tick = |tick: u64| {

@@ -11,12 +11,11 @@ use lockstep_core::recording::{Excerpt, Span};
 use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::{KINDS, look};
 
-/// The most states, and the most kinds, that are told apart. All later ones look like the last.
+/// The maximum number of distinct looks for states, and for kinds. Any further ones share the last.
 const MAX_LOOKS: usize = 24;
-/// The classes of plain looks.
 const PLAIN: [&str; 5] = ["plain-0", "plain-1", "plain-2", "plain-3", "plain-4"];
-/// The kinds that lend their shapes to plain looks. Their number has no factor in common with that
-/// of the colours, so each pair of shape and colour is used once.
+/// The kinds whose shapes the plain looks reuse. Their count is coprime with the number of colours,
+/// so all pairs of shape and colour are used before one repeats.
 const SHAPES: [MessageKind; 6] = [
     MessageKind::Access,
     MessageKind::Snoop,
@@ -26,16 +25,14 @@ const SHAPES: [MessageKind; 6] = [
     MessageKind::Allowed,
 ];
 
-/// The look of a state.
 #[derive(Debug)]
 pub(super) struct StateLook {
     pub name: Text,
     pub class: &'static str,
-    /// The known state whose thickness it has.
+    /// The known state whose line thickness is used.
     pub like: LaneState,
 }
 
-/// The look of a kind of message.
 #[derive(Debug)]
 pub(super) struct KindLook {
     pub name: Text,
@@ -81,13 +78,13 @@ impl Looks {
         own.or(self.kinds.last()).expect("the excerpt has this kind")
     }
 
-    /// Hides the kind with this index, or shows it again.
+    /// Toggles the visibility of the kind at this index.
     pub(super) fn toggle(&mut self, kind: usize) {
         self.kinds[kind].is_hidden ^= true;
     }
 }
 
-/// Tells whether a program's word is a known one, whatever its case and its separators.
+/// Tells whether `word` equals `known`, ignoring case and separators.
 fn is_same(word: &str, known: &str) -> bool {
     let letters = |text: &'_ str| {
         text.bytes()

@@ -27,17 +27,17 @@ use crate::shared::words::Language;
 use crate::shared::worker::Answer;
 use crate::shared::worker::recording::{Job, Question};
 
-/// The height of a lane in pixels: while there are at most [`FEW_LANES`], and with more.
+/// The height of a lane in pixels, for up to [`FEW_LANES`] lanes and for more.
 /// `web/style/recording.css` gives the lanes' names the same heights.
 const PITCHES: [u32; 2] = [34, 20];
 const FEW_LANES: usize = 10;
 
-/// The state of the view of recordings.
+/// The state of the recordings screen.
 #[derive(Debug, Default)]
 pub struct Viewer {
-    /// The recording that is shown. It stays if other files are refused.
+    /// The displayed recording. It is kept if new files are refused.
     shown: Option<Shown>,
-    /// The job that the web worker is doing.
+    /// The web worker's current job.
     pending: Option<Pending>,
     /// The reason why the last job failed.
     trouble: Option<Trouble>,
@@ -47,7 +47,7 @@ pub struct Viewer {
     version: u64,
 }
 
-/// The files of a recording, and how they are read. Without files, it is the built-in example.
+/// The files of a recording, and the options for reading them. No files means the built-in example.
 #[derive(Clone, Debug)]
 struct Input {
     version: u64,
@@ -60,18 +60,18 @@ struct Pending {
     input: Input,
     job: Job,
     percent: u64,
-    /// The time to zoom to, once its excerpt has come.
+    /// The period to zoom to, once its excerpt has arrived.
     zoom: Option<Period>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
 enum Trouble {
     Refused(Problem),
-    /// The web worker has not loaded, or has run out of memory.
+    /// The web worker failed to load, or ran out of memory.
     NoWorker,
 }
 
-/// An excerpt, and how the user looks at it.
+/// An excerpt and its view state.
 #[derive(Debug)]
 struct Shown {
     input: Input,
@@ -80,7 +80,7 @@ struct Shown {
     /// The part that is drawn, counted from the start of [`Self::bounds`]; `None` for all.
     zoom: Option<Window>,
     picked: Option<Item>,
-    /// The fingers or the pointer that are down, and whether they have moved since.
+    /// The pointers that are currently down.
     touches: Vec<Touch>,
     has_dragged: bool,
     /// The text that the listed rows must contain.
@@ -88,12 +88,12 @@ struct Shown {
     /// The number of rows before the first listed one.
     skipped_rows: usize,
     left_out: Option<LeftOut>,
-    /// The picture and the rows, and the language of their words. An action that changes them
-    /// drops them.
+    /// The cached picture and rows, with their language. Any action that changes them clears the
+    /// cache.
     drawn: Option<(Language, Picture, Rows)>,
 }
 
-/// Some left-out lines of the file with an index.
+/// One page of the lines that were left out of the file at index `file`.
 #[derive(Debug)]
 struct LeftOut {
     file: usize,
@@ -101,23 +101,19 @@ struct LeftOut {
     has_more: bool,
 }
 
-/// Something that can be picked, by its index in the excerpt.
+/// A selectable item, identified by its index in the excerpt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Item {
-    /// An injected fault.
     Fault(usize),
-    /// An event.
     Event(usize),
-    /// A message.
     Message(usize),
-    /// An operation.
     Operation(usize),
-    /// A lane, and a span of it.
+    /// The index of a lane, and of a span in that lane.
     Span(usize, usize),
 }
 
 impl Viewer {
-    /// Tells whether a recording is drawn, and can be zoomed by this factor.
+    /// Tells whether a recording is shown and its window can be scaled by the factor `by`.
     #[must_use]
     pub fn can_zoom(&self, by: f64) -> bool {
         self.shown.as_ref().is_some_and(|shown| match shown.zoom {
@@ -128,7 +124,7 @@ impl Viewer {
 }
 
 impl Shown {
-    /// Returns the excerpt's time with a margin on each side.
+    /// Returns the excerpt's period, with a margin on each side.
     fn bounds(&self) -> Window {
         let Period { from_us, to_us } = self.excerpt.period;
         let margin_us = ((to_us - from_us) / 50).max(SHORTEST_US);
@@ -148,56 +144,50 @@ impl Shown {
     }
 }
 
-/// Something that the user does with recordings, or an answer of the web worker.
+/// An input from the user or from the web worker.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Show these files; without any, the example.
+    /// Open these files, or the example if there are none.
     Open(Vec<File>),
-    /// Show these files together with those that are shown.
+    /// Add these files to the open ones.
     Add(Vec<File>),
     /// Read the files again with other options.
     Reread(Options),
     /// Show the excerpt that starts at this time.
     ShowFrom(u64),
-    /// Zoom to a time, in whichever excerpt it lies.
+    /// Zoom to a period, loading another excerpt if necessary.
     ZoomTo(Period),
     /// A gesture on the lanes.
     Timeline(timeline::Action),
-    /// Pick something, or nothing.
+    /// Select an item, or clear the selection.
     Pick(Option<Item>),
-    /// Hide the messages of the kind with this index, or show them again.
+    /// Toggle the visibility of the message kind at this index.
     ToggleKind(usize),
-    /// List only the rows with this text.
+    /// Filter the rows by this text.
     Search(String),
-    /// List the rows after so many.
+    /// Show the page that starts after this many rows.
     Skip(usize),
-    /// List the left-out lines of the file with this index, after this line.
+    /// List a file's left-out lines, given the file's index and the line to continue after.
     ListLeftOut(usize, usize),
-    /// Close that list.
     CloseLeftOut,
-    /// Save the recording as a file.
     Save,
-    /// Save the timeline as a picture.
     SavePicture,
-    /// Ask for a link.
     Share,
-    /// Give up the web worker's job.
+    /// Cancel the web worker's job.
     Stop,
-    /// The web worker has done so many percent of its job.
+    /// The progress of the web worker's job, in percent.
     Progress(u64),
-    /// The web worker has answered.
     Answered(Answer),
 }
 
-/// Work that the rest of the page does for this feature.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
-    /// Ask the web worker about files.
+    /// Send a question about these files to the web worker.
     Ask(Question, Vec<File>),
-    /// End the web worker.
+    /// Terminate the web worker.
     Stop,
-    /// Offer a text as a file with this name.
+    /// Download a file, given its name and contents.
     Download(&'static str, String),
-    /// Put the focus on the element with this id.
     Focus(&'static str),
 }

@@ -1,4 +1,5 @@
-//! Draws an excerpt as the timeline's [`Picture`]: a few dozen paths, however much it holds.
+//! Draws an excerpt as the timeline's [`Picture`], which has a few dozen paths regardless of the
+//! excerpt's size.
 
 use std::collections::BTreeMap;
 
@@ -24,23 +25,23 @@ pub(super) const START: &str = "m-2-5l7 5-7 5z";
 const NOTE: &str = "m0-4v8";
 /// The end of a line whose other end is not logged: a question mark.
 pub(super) const UNKNOWN: &str = "m-2.2-2.6a2.2 2.2 0 1 1 3 2q-.8.5-.8 1.8m0 1.6v1.3";
-/// The width of such a line, in pixels.
+/// The width of a line whose other end is not logged, in pixels.
 const STUB_PX: f64 = 12.0;
 /// The width of a question mark with the space beside it, in pixels.
 const UNKNOWN_PX: f64 = 7.0;
 /// The part of a lane's height that states and bars are drawn in. The rest is for labels.
 const DRAWN_PITCH: u32 = 26;
-/// The most characters of a lane's name in a file.
+/// The maximum length of a lane's name in a saved picture, and of a fault's label, in characters.
 const MAX_NAME_LENGTH: usize = 28;
 
-/// The paths and labels of a picture, while they are drawn.
+/// A picture under construction.
 struct Drawing<'a> {
     shown: &'a Shown,
     frame: Frame,
     language: Language,
     strokes: Vec<Stroke>,
     labels: Vec<Label>,
-    /// The stretches of the ruler that labels have taken, in pixels.
+    /// The ranges of the ruler that labels already occupy, in pixels.
     ruler: Vec<(f64, f64)>,
 }
 
@@ -81,7 +82,7 @@ pub(super) fn file(shown: &Shown, picture: &Picture, language: Language) -> Stri
     file::with_margins(picture, &margins, &language.axis_name(&shown.excerpt), &[], None)
 }
 
-/// Returns the time that a frame shows.
+/// Returns the period that a frame shows.
 pub(super) fn period(frame: &Frame) -> Period {
     Period::new(frame.from_us, frame.to_us)
 }
@@ -144,7 +145,7 @@ fn picked_event(excerpt: &Excerpt, item: Item) -> Option<(usize, usize)> {
 }
 
 impl Drawing<'_> {
-    /// Returns the path of a class, which lies over those of the classes that came before it.
+    /// Returns the path for `class`, creating it on top of all earlier paths if necessary.
     fn path(&mut self, class: &str, thickness: Option<u32>) -> &mut String {
         let index =
             self.strokes.iter().rposition(|stroke| stroke.class == class).unwrap_or_else(|| {
@@ -158,7 +159,7 @@ impl Drawing<'_> {
         &mut self.strokes[index].path
     }
 
-    /// Writes the first of the texts that fits between two places.
+    /// Adds a label with the first of `texts` that fits between `left` and `right`.
     fn label(&mut self, [left, right]: [f64; 2], y: f64, class: &'static str, texts: &[&str]) {
         let (x, right) = (left.max(0.0) + 4.0, right.min(f64::from(self.frame.width)));
         if let Some(text) =
@@ -168,7 +169,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Writes a text on the ruler, if no earlier one is in its way.
+    /// Adds a label to the ruler, unless it would overlap an earlier one.
     fn on_ruler(&mut self, x: f64, class: &'static str, text: &str) {
         let length = crate::shared::words::number::real(label_length(text).unsigned_abs());
         let x = x.min(f64::from(self.frame.width) - length).max(0.0);
@@ -193,7 +194,7 @@ impl Drawing<'_> {
         }
         let mut last_x = f64::MIN;
         let gaps = excerpt.summary.gaps.iter().filter(|gap| gap.period.touches(period(&frame)));
-        // The longest has the first claim to a place on the ruler.
+        // Label the longest gap first, so that no shorter one takes its place.
         let longest = gaps.clone().max_by_key(|gap| gap.period.length_us());
         if let Some(gap) = longest {
             self.on_ruler(
@@ -231,7 +232,7 @@ impl Drawing<'_> {
         for (index, lane) in shown.excerpt.summary.lanes.iter().enumerate() {
             let y = y(&frame, index);
             strokes::level(self.path("ahead", None), 0.0, f64::from(frame.width), y);
-            // A state that is narrower than a pixel is drawn only if that pixel has no other yet.
+            // Skip a state that ends within a pixel of the previous one.
             let mut drawn_x = [f64::MIN; 2];
             for span in lane.spans.iter().filter(|span| span.period.touches(period(&frame))) {
                 let ([left, right], look) =
@@ -247,7 +248,7 @@ impl Drawing<'_> {
                     (false, false) => "",
                 };
                 let class = format!("stretch {}{doubt}", look.class);
-                // A hair of space shows where a term ends.
+                // Leave a thin gap to show where a term ends.
                 strokes::level(
                     self.path(&class, thickness(look.like, frame.pitch.min(DRAWN_PITCH))),
                     left,
@@ -269,7 +270,7 @@ impl Drawing<'_> {
             Some(doubt) => say!(language, "{name} ({doubt})"),
             None => name.clone(),
         };
-        // An inference is never shortened to what reads like a fact.
+        // Never shorten an inferred label so that it reads like a fact.
         let shorter = match doubt.filter(|_| span.is_inferred) {
             Some(doubt) => [doubt; 2],
             None => [&*name, term.as_deref().unwrap_or(&name)],
@@ -281,7 +282,7 @@ impl Drawing<'_> {
         let (excerpt, frame) = (&self.shown.excerpt, self.frame);
         let mut drawn_x = vec![[f64::MIN; 3]; excerpt.summary.lanes.len()];
         let seen = excerpt.operations.iter().filter(|it| it.period.touches(period(&frame)));
-        // The causes come last, so that they lie on top.
+        // Draw the causes last, so that they are on top.
         for operation in seen.clone().filter(|it| !it.is_cause).chain(seen.filter(|it| it.is_cause))
         {
             let [left, right] =

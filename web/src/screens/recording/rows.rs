@@ -1,4 +1,4 @@
-//! The list of what happens in the part of a recording that is drawn.
+//! The list of events in the visible part of a recording.
 
 use super::picture::period;
 use super::{Item, Shown};

@@ -1,4 +1,4 @@
-//! Applies the actions of recordings.
+//! Applies actions to the recordings screen.
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::{Excerpt, Finding, Period};
@@ -66,7 +66,7 @@ fn on_shown(viewer: &mut Viewer, action: Action, width: u32) -> Option<Request> 
             return Some(Request::Focus(view::LANES));
         }
         Action::Timeline(gesture) => {
-            // A new frame is drawn anyway, and a pointer that only moves changes nothing.
+            // Keep the cache: `keep_up` redraws if the frame has changed.
             gestured(shown, gesture, &shown.frame(width));
             return None;
         }
@@ -80,7 +80,7 @@ fn on_shown(viewer: &mut Viewer, action: Action, width: u32) -> Option<Request> 
     None
 }
 
-/// Draws the picture and lists the rows, after every action that may have changed them.
+/// Rebuilds the cached picture and rows if they are stale. Called after every action.
 pub(crate) fn keep_up(viewer: &mut Viewer, width: u32, language: Language) {
     let Some(shown) = &mut viewer.shown else { return };
     let frame = shown.frame(width);
@@ -100,7 +100,7 @@ fn read(viewer: &mut Viewer, files: Vec<File>, options: Options) -> Request {
     start(viewer, Input { version: viewer.version, files, options }, Job::First, None)
 }
 
-/// Asks about the recording that is shown, unless the web worker is busy.
+/// Starts a job on the displayed recording, unless the web worker is busy.
 fn ask(viewer: &mut Viewer, job: Job, zoom: Option<Period>) -> Option<Request> {
     let input = viewer.shown.as_ref().filter(|_| viewer.pending.is_none())?.input.clone();
     Some(start(viewer, input, job, zoom))
@@ -121,7 +121,7 @@ fn answered(viewer: &mut Viewer, answer: Answer) -> Option<Request> {
         (Some(Reply::Refused(problem)), _) => viewer.trouble = Some(Trouble::Refused(problem)),
         (Some(Reply::Excerpt(excerpt)), _) => {
             let is_first = viewer.shown.replace(show(input, *excerpt, zoom)).is_none();
-            // The button that was pressed is gone.
+            // The focused button has disappeared with the start view.
             return is_first.then_some(Request::Focus(view::TOP));
         }
         (Some(Reply::Lines(lines, has_more)), Job::LeftOut(file, _)) => {
@@ -134,7 +134,7 @@ fn answered(viewer: &mut Viewer, answer: Answer) -> Option<Request> {
 }
 
 fn show(input: Input, excerpt: Excerpt, zoom: Option<Period>) -> Shown {
-    // With a node's states on the lanes, the whole says more than a few bars do.
+    // If the lanes show node states, the overview is more useful than a zoom to a few bars.
     let has_states = excerpt.summary.lanes.iter().any(|lane| !lane.spans.is_empty());
     let is_crowded = excerpt.operations.len() > MAX_READABLE_OPERATIONS && !has_states;
     let contradiction =
@@ -162,7 +162,7 @@ fn show(input: Input, excerpt: Excerpt, zoom: Option<Period>) -> Shown {
     shown
 }
 
-/// Shows a period, with so many quarters of its length on each side.
+/// Zooms to `period`, with a margin of `quarters` quarters of its length on each side.
 fn zoom_to(shown: &mut Shown, period: Period, quarters: u64) {
     let (bounds, margin_us) =
         (shown.bounds(), (period.length_us() / 4 * quarters).max(SHORTEST_US));
@@ -194,7 +194,7 @@ fn gestured(shown: &mut Shown, gesture: timeline::Action, frame: &Frame) {
     }
 }
 
-/// Lets the lanes follow one finger, or zooms between two.
+/// Pans with one finger, or zooms with two.
 fn drag(shown: &mut Shown, frame: &Frame, touch: Touch) {
     let Some(index) = shown.touches.iter().position(|other| other.id == touch.id) else { return };
     let before_x = shown.touches[index].x;

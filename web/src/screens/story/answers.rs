@@ -1,4 +1,4 @@
-//! The answers to what a step asks.
+//! The buttons that answer a step's question.
 
 use lockstep_core::lab::query::{Answers, NOBODY};
 use lockstep_core::scenario::{Answer, Words};
@@ -9,7 +9,7 @@ use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, text, tr};
 
-/// Next to the sentence, the answers to choose from, as long as a sentence asks.
+/// Draws the row of answers for a question that the step's sentence itself asks.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<Html> {
     if telling.asked(run)?.words != Words::Sentence {
         return None;
@@ -23,8 +23,8 @@ pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Option<H
     })
 }
 
-/// Beside a question in a line of its own: what is in the picture is tapped there. Where not
-/// all of the picture is in sight, it has buttons too.
+/// Draws the answers beside a question that has a separate line. Nodes are chosen by tapping the
+/// picture; they get buttons only if part of the picture is out of view.
 pub(crate) fn beside(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let tap = match telling.answers(run) {
         // Translators: Buttons with the other answers follow.
@@ -56,14 +56,14 @@ pub(crate) fn options(telling: &Telling, run: &Run, language: Language) -> Vec<(
     all
 }
 
-/// The answers that are in the picture.
+/// Lists the answers that are nodes in the picture.
 fn nodes(telling: &Telling, run: &Run) -> Vec<(String, Action)> {
     let nodes = run.session.names().nodes();
     let nodes = nodes.filter_map(|(node, _)| telling.answered_by(run, node));
     nodes.map(|name| (name.clone(), Action::Guess(name))).collect()
 }
 
-/// The answers that are not in the picture.
+/// Lists the answers that are not nodes.
 fn others(telling: &Telling, run: &Run, language: Language) -> Vec<(String, Action)> {
     let of_run = |answer: &&'static str| {
         (language.told_option(run.scene.lab, answer), Action::Guess((*answer).to_owned()))

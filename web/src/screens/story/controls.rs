@@ -1,4 +1,4 @@
-//! Slower, once more, stop: for whoever wants to look closely, or to say something to a class.
+//! A story's playback controls: speed, replay and pause.
 
 use yew::prelude::*;
 
@@ -9,8 +9,8 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::text;
 
-/// Three small buttons beside the way on. Each has its place, so that nothing moves when one of
-/// them is of no use. Where less motion is asked for there is no way to be watched.
+/// Draws the three buttons. One that does not apply keeps its space, so that the layout is stable.
+/// With reduced motion nothing is animated, so there are no controls.
 pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     if telling.is_home || run.window.reduced_motion {
         return Html::default();

@@ -1,6 +1,6 @@
-//! The timeline of a story: a thin line for each node, and what it has come to in a few words.
+//! A story's compact timeline: a thin line for each node, with short labels for the main events.
 //!
-//! Nothing is shown of what is still ahead: it may be what is asked.
+//! Nothing after the cursor is shown, because it could reveal the answer to a question.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Choice;
@@ -20,37 +20,36 @@ use crate::shared::ui::icons::{icon, paths, state_class};
 use crate::shared::words::number::{fraction, real, tenths, whole};
 use crate::shared::words::{Language, columns, say, tr};
 
-/// From a node's line to the next, in pixels, where there are few.
+/// The maximum distance between two nodes' lines, in pixels.
 const PITCH: f64 = 7.0;
-/// How high all lines are at most, so that the picture keeps its size.
+/// The maximum total height of the lines, in pixels, so that the picture keeps its size.
 const MAX_LINES: f64 = 42.0;
-/// How much of its pitch a line takes.
+/// The thickness of a line, as a fraction of the pitch.
 const LINE: f64 = 0.72;
-/// The height of the words above.
+/// The height of the row of labels, in pixels.
 const WORDS: f64 = 22.0;
-/// How many bands of a lane are drawn at most.
+/// The maximum number of bands that are drawn per lane.
 const MAX_BANDS: u64 = 500;
 /// The width of a letter, in pixels.
 const LETTER: i64 = 9;
-/// The width at the end of the words that the button which pulls the timeline up takes.
+/// The width that the expand button takes at the end of the row of labels, in pixels.
 const PULL: i64 = 14;
 
-/// Says an intervention in a word or two, if that can be said already.
+/// Returns a short label for an intervention, or `None` if none is available.
 pub(crate) type SayChoice<'a> = &'a dyn Fn(&Choice) -> Option<String>;
 
-/// What the first program cannot say or draw by itself.
+/// The parts of the timeline that the first chunk cannot produce itself.
 pub(crate) struct Drawn<'a> {
-    /// The lanes with their messages, where the timeline is pulled up.
+    /// The full lanes with messages, if the timeline is expanded.
     pub(crate) lanes: Option<Html>,
-    /// The names of the thin lines' colours.
+    /// The legend for the colours of the thin lines.
     pub(crate) legend: Html,
-    /// Says an intervention.
     pub(crate) say: SayChoice<'a>,
-    /// What the run is asked, and when it answers, in microseconds.
+    /// The time at which the run answers the current question, in microseconds, and the question.
     pub(crate) asked: Option<(u64, String)>,
 }
 
-/// The timeline; it can be pulled up.
+/// Draws the timeline, compact or expanded.
 pub(crate) fn course(
     telling: &Telling,
     run: &Run,
@@ -58,7 +57,7 @@ pub(crate) fn course(
     Drawn { lanes, legend, say, asked }: Drawn<'_>,
 ) -> Html {
     let is_tall = lanes.is_some();
-    // It can be pulled, too: a pointer that is held leaves it upwards or downwards.
+    // The button also acts as a handle: dragging out of it expands or collapses the timeline.
     let dispatch = page.dispatch.clone();
     let pull = Callback::from(move |event: PointerEvent| {
         let Some(handle) = event.target_dyn_into::<Element>() else { return };
@@ -67,7 +66,7 @@ pub(crate) fn course(
             dispatch.emit(Action::Taller(y < area.top()));
         }
     });
-    // A browser keeps a finger on what it has touched first: it would never leave.
+    // Touch captures the pointer implicitly, which would suppress `pointerleave`.
     let set_free = |event: PointerEvent| {
         if let Some(touched) = event.target_dyn_into::<Element>() {
             let _ = touched.release_pointer_capture(event.pointer_id());
@@ -98,23 +97,22 @@ pub(crate) fn course(
     }
 }
 
-/// Which part of the run the line shows.
+/// The part of the run that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Extent {
-    /// Its end, in microseconds.
     pub(crate) end_us: u64,
-    /// Up to where it says what happens.
+    /// The time up to which events are revealed.
     pub(crate) seen_us: u64,
-    /// From a node's line to the next, in pixels; `None`: as thin as usual.
+    /// The distance between two nodes' lines, in pixels. `None` uses the default.
     pub(crate) pitch: Option<f64>,
 }
 
-/// How far down the middle of the first line is, in pixels.
+/// Returns the vertical centre of the first line, in pixels.
 pub(crate) const fn first_middle(pitch: f64) -> f64 {
     WORDS + pitch * LINE / 2.0
 }
 
-/// A thin line for each node, up to where the run is.
+/// Draws the compact timeline up to the cursor.
 fn thin(
     telling: &Telling,
     run: &Run,
@@ -123,8 +121,8 @@ fn thin(
     asked: Option<(u64, String)>,
 ) -> Html {
     let now_us = run.scene.moment.time_us;
-    // A story ends soon after its last step, however long its run is worth watching. There must be
-    // room for what is asked of it.
+    // End the axis soon after the last step, even if the run goes on. Leave more room if a question
+    // needs a label there.
     let rest = if asked.is_some() { 3 } else { 16 };
     let last_us = telling.steps(run).last().map(|step| step.at.time_us + step.at.time_us / rest);
     let horizon_us = horizon_us(run);
@@ -132,7 +130,7 @@ fn thin(
     line(run, page.language, Extent { end_us, seen_us: now_us, pitch: None }, say, asked)
 }
 
-/// A thin line for each node. `asked`: what the run will answer, and when.
+/// Draws a thin line for each node. `asked` is the pending question, with the time of its answer.
 pub(crate) fn line(
     run: &Run,
     language: Language,
@@ -209,18 +207,17 @@ fn drawn_bands(bands: &[Band], Extent { end_us, seen_us, .. }: Extent) -> Vec<(&
     drawn
 }
 
-/// A word or two on the timeline.
+/// A label on the timeline.
 struct Phase {
     at_us: u64,
-    /// What happened.
     text: String,
-    /// What it came to, where there is room for that.
+    /// The outcome, which is appended to `text` if there is room.
     came_to: Option<String>,
     class: &'static str,
 }
 
-/// What has happened so far, in words, where there is room: who was elected, what was done, and
-/// which writes were committed.
+/// Returns the labels that fit on the timeline: elections, interventions, committed writes and the
+/// pending question.
 fn phases(
     run: &Run,
     language: Language,
@@ -289,14 +286,14 @@ fn lowered(question: &str) -> String {
     first.into_iter().chain(letters).collect()
 }
 
-/// What somebody has done.
+/// Returns a label for each intervention.
 fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item = Phase> {
-    // Timers that an author lets run out are no news: what they begin is.
+    // Skip timers that the author fires: their effects matter, not the firing.
     let choices = run.session.choices().iter();
     let choices = choices.filter(|(_, choice)| !matches!(choice, Choice::Fire { .. }));
     choices.filter_map(move |(at, choice)| {
         let text = say(choice)?;
-        // A client hears of its write once that is committed. Without consensus, nothing is.
+        // With consensus, an answered write is committed. Without it, no write is.
         let is_committed = !run.session.config().only_puts_and_gets()
             && matches!(choice, Choice::Operate { node, .. }
             if run.session.operations_begun(*node, at.time_us).any(|one| is_answered_write(&one)));
@@ -305,7 +302,7 @@ fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item
     })
 }
 
-/// Checks whether an operation is a write that was answered.
+/// Tells whether an operation is a write that was answered.
 fn is_answered_write(view: &OperationView) -> bool {
     !matches!(view.operation, Operation::Get(_)) && view.outcome == OutcomeView::Ok
 }

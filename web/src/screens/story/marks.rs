@@ -1,4 +1,4 @@
-//! A question mark at whatever can be tapped to answer.
+//! The question marks on the nodes that can be tapped as an answer.
 
 use yew::prelude::*;
 
@@ -6,8 +6,8 @@ use crate::player::stage::message::translate;
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
 
-/// The marks. Each stands at the upper left, where it does not hide a timer that is about to run
-/// out. The page that welcomes does without: its rings are full.
+/// Draws the marks at the nodes' upper left, where they do not hide a timer that is about to
+/// expire. The home page has none, because its timer rings are full.
 pub(crate) fn marks(telling: &Telling, run: &Run) -> Html {
     if telling.is_home {
         return Html::default();
@@ -15,7 +15,7 @@ pub(crate) fn marks(telling: &Telling, run: &Run) -> Html {
     let layout = &run.scene.layout;
     let mark = |node: usize| {
         let mut at = layout.corner(node);
-        // At the drawing's upper edge there is no room above a card.
+        // At the top edge of the drawing, there is no room above a card.
         if at.y < 5.0 {
             at.y = layout.card(node).bottom();
         }

@@ -1,23 +1,16 @@
-//! A run as a story that waits.
+//! Story mode: a run that is shown step by step, with captions.
 //!
-//! What an author says at some moments of a run ([`Caption`]) are the steps of a story. At a step
-//! the run stands still, for as long as its reader likes; then it is played on to the next one, at
-//! a [`Pace`] at which what happens can be seen. Which step is shown follows from where the run is,
-//! so it cannot be another one than what is drawn.
+//! Each [`Caption`] of a run is a step. The run pauses at a step until the reader continues, and
+//! then plays to the next one at a [`Pace`] that keeps its events visible. The current step is
+//! derived from the run's position, so it always matches the picture.
 //!
-//! The whole page is a sentence and a picture that fills the rest; `app/view/story.rs` puts it
-//! together. The strip above the picture and the foot below it keep their heights, so nothing moves
-//! when the sentence changes.
+//! The page is one sentence and a picture that fills the rest; `app/view/story.rs` assembles it.
+//! The strip above the picture and the row below it have fixed heights, so nothing moves when the
+//! sentence changes.
 //!
-//! - `update`: what an action does;
-//! - `pace`: how fast it goes from step to step;
-//! - `strip`: the sentence, where one is, and the way on;
-//! - `controls`: stop, slower, once more;
-//! - `answers`: the answers to choose from;
-//! - `marks`: what in the picture is an answer;
-//! - `what_if`: what can be done to what is selected;
-//! - `course`: the timeline, thin, with what it comes to in words;
-//! - `source`: the report of what has happened.
+//! `strip` draws the sentence and the navigation, `controls` the playback buttons, `answers` and
+//! `marks` the answers to a question, `what_if` the row below the picture, `course` the compact
+//! timeline, and `source` the link to a real outage's report.
 
 pub(crate) mod answers;
 pub(crate) mod controls;
@@ -45,165 +38,159 @@ use crate::shared::run::speed::Tempo;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 
-/// Two presses that follow each other sooner than this were meant as one, in milliseconds.
+/// The interval within which a second press counts as an accidental double press.
 const DOUBLE_PRESS_MS: f64 = 500.0;
 
-/// How a run is told.
+/// The state of story mode.
 #[derive(Clone, Debug, Default)]
 pub struct Telling {
-    /// Which story of the gallery it is, if it is one.
+    /// The built-in story, if this is one.
     pub story: Option<Story>,
-    /// The branch that the story is told on. Whoever acts leaves it.
+    /// The branch that the story is on. An intervention moves the run to another branch.
     pub branch: usize,
-    /// The branch and the step from which one has come to a branch that is told, too.
+    /// The branch and step to return to, after switching to another branch that has captions.
     pub came_from: Option<(usize, usize)>,
-    /// Whether this is the first page, which has the ways into the labs below the story.
+    /// Whether this is the home page, which lists the labs below the story.
     pub is_home: bool,
     /// Whether the story is an item of a list, which then decides what follows it.
     pub is_listed: bool,
-    /// Whether it is that list's last item.
+    /// Whether the story is the last item of that list.
     pub is_last_item: bool,
-    /// Whether the timeline is pulled up.
+    /// Whether the timeline is expanded.
     pub is_tall: bool,
-    /// The way on, while it is played.
+    /// The playback in progress, if any.
     pub way: Option<Way>,
-    /// What was guessed. It is answered at the next step.
+    /// The reader's pending guess, which is judged at the next step.
     pub guess: Option<Guess>,
-    /// What became of that.
+    /// The result of the last guess.
     pub verdict: Option<Verdict>,
-    /// The step whose question was answered where it was asked, since no other follows.
+    /// The step whose question has been answered in place, without moving to another step.
     pub answered: Option<usize>,
-    /// Where the reader is on the way through one of the run's futures.
+    /// The reader's progress through a question about futures.
     pub detour: Detour,
-    /// The step at which the person left the story.
+    /// The step at which the reader left the story's branch.
     pub left_at: Option<usize>,
-    /// Where a finger was put down on the sentence, in pixels from the left.
+    /// The x coordinate at which a swipe on the sentence began, in pixels.
     pub pressed: Option<i32>,
 }
 
-/// The way from a question about futures through one of them, and back to the story.
+/// The stages of a question about futures, from the guess to watching one future.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Detour {
-    /// There is none.
+    /// No such question is in progress.
     #[default]
     None,
-    /// The reader has marked answers, and has not been told yet.
+    /// The reader has marked answers, which are not yet checked.
     Guessed,
-    /// The other end comes next.
+    /// The next press shows a future with the other outcome.
     Ahead,
-    /// A future is shown.
+    /// A future is being shown.
     Taken,
 }
 
-/// What somebody thinks that will be.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guess {
-    /// The guess; empty where somebody only wants to see the answer.
+    /// The predicted answer. Empty if the reader asked to see the answer without guessing.
     pub said: Wording,
-    /// Who knows better.
     pub truth: Truth,
 }
 
-/// Where the truth comes from.
+/// The source of the correct answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Truth {
-    /// The run answers this query.
+    /// The result of this query on the run.
     Run(String),
-    /// The author has written it.
+    /// The author's written answer.
     Written(Wording),
 }
 
-/// What was guessed, and what is so.
+/// A guess together with the correct answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether the run says so, and not its author.
+    /// Whether the answer comes from the run instead of the author.
     pub is_of_run: bool,
-    /// The guess.
+    /// The reader's guess.
     pub said: Wording,
-    /// The answer.
+    /// The correct answer.
     pub found: Wording,
 }
 
-/// A way that is played.
+/// An animated playback from one moment of the run to a later one.
 #[derive(Clone, Debug)]
 pub struct Way {
-    /// How fast.
     pub pace: Pace,
-    /// How much of it has been watched, in milliseconds at the usual tempo.
+    /// The playback position, in milliseconds at the default tempo.
     pub watched_ms: f64,
-    /// Whether somebody has stopped it.
     pub is_stopped: bool,
-    /// Whether it is played in fast motion: how many times as fast as usual.
+    /// The speed-up factor, while the rest is fast-forwarded.
     pub hurry: Option<f64>,
-    /// The step at its end; `None`: it leads to no step.
+    /// The step at which the playback ends, or `None` if it ends at no step.
     pub to: Option<usize>,
 }
 
-/// Something about how a run is told.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// On to the next step; where that is under way, to its end in fast motion. After the last
-    /// one: the next story.
+    /// Plays to the next step, or fast-forwards if already playing. After the last step, opens the
+    /// next story.
     Next,
-    /// The way on stops, or goes on.
+    /// Pauses or resumes the playback.
     Halt,
-    /// The way to this step, once more.
+    /// Replays the transition to the current step.
     Again,
-    /// Another tempo.
     Tempo(Tempo),
-    /// Back to the step before; from a branch of one's own, back to the story.
+    /// Goes to the previous step, or from the reader's own branch back to the story.
     Back,
-    /// To a step.
+    /// Jumps to the step at this index.
     To(usize),
-    /// To another branch, where it parts from this one.
+    /// Switches to another branch, and plays it from where it diverges.
     Branch(usize),
-    /// An answer to what the run is asked.
+    /// Guesses the result of the step's query.
     Guess(String),
-    /// One of the answers that the author has written.
+    /// Guesses the author's written answer at this index.
     Choose(usize),
-    /// The run is to be told from now on, or no longer: then it is in the laboratory.
+    /// Switches to story mode (`true`) or to the laboratory.
     Tell(bool),
-    /// The selection is to be shown among the laboratory's details.
+    /// Shows the selection in the laboratory's details.
     LookInside,
-    /// The timeline is pulled up, or down.
+    /// Expands or collapses the timeline.
     Taller(bool),
-    /// Timers run, slowly, until one of them would run out.
+    /// Runs the timers slowly, until just before the first one expires.
     RunTimers,
-    /// A finger is put down on the sentence, so far from the left.
+    /// A finger touches the sentence at this x coordinate.
     Press(i32),
-    /// It is lifted: where it has gone far, it has turned the page.
+    /// The finger lifts at this x coordinate. A long enough swipe changes the step.
     Lift(i32),
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
-    /// Open the story that one learns after this one.
+    /// Open the story that follows this one.
     OpenNext(Story),
-    /// Go on in the list that the story is an item of.
+    /// Open the next item of the followed list.
     OpenNextItem,
-    /// Show the selection among the laboratory's details.
+    /// Show the selection in the laboratory's details.
     LookInside,
-    /// Show a future that ends otherwise.
+    /// Show a future with the other outcome.
     ShowOther,
-    /// Come back from a future.
+    /// Return from a future to the story.
     Return {
-        /// Whether the next step follows at once.
+        /// Whether to continue to the next step at once.
         goes_on: bool,
     },
-    /// Remember whether the person prefers the laboratory: they have gone there, or have left it.
+    /// Remember whether the user prefers the laboratory to story mode.
     PreferLaboratory(bool),
 }
 
-/// Whether a scenario is a story: somebody says or asks something in it.
+/// Tells whether a scenario is a story, which means that a caption has a text or a question.
 #[must_use]
 pub fn is_story(scenario: &Scenario) -> bool {
     let speaks = |said: &Caption| said.says_something() || said.ask.is_some();
     scenario.notes().iter().any(speaks)
 }
 
-/// Whether it is opened at one of its steps, and nobody has acted in it. Within another page only
-/// such a run is told: at any other moment, stage and timeline are what was asked for.
+/// Tells whether a scenario opens at one of its steps and has no moves by a user. An embedded page
+/// uses story mode only then; otherwise the link is meant to show the stage and the timeline.
 #[must_use]
 pub fn begins_at_a_step(scenario: &Scenario) -> bool {
     let others = scenario.branches.iter().map(|branch| &branch.by_hand);
@@ -215,25 +202,25 @@ pub fn begins_at_a_step(scenario: &Scenario) -> bool {
 }
 
 impl Telling {
-    /// Whether the person has left the story, by acting.
+    /// Tells whether the run has left the story's branch, as it does after an intervention.
     #[must_use]
     pub fn is_left(&self, run: &Run) -> bool {
         self.branch != run.session.current_branch()
     }
 
-    /// Whether the run is on its way to a step, or through a branch of one's own.
+    /// Tells whether a playback is in progress, other than the home page's timers.
     #[must_use]
     pub fn is_on_its_way(&self) -> bool {
         self.way.is_some() && !self.runs_timers()
     }
 
-    /// Whether only timers run, on the page that welcomes.
+    /// Tells whether the home page is animating its timers.
     #[must_use]
     pub fn runs_timers(&self) -> bool {
         self.is_home && self.way.as_ref().is_some_and(|way| way.to.is_none())
     }
 
-    /// Whether it has set out so lately that another press belongs to the one before.
+    /// Tells whether the playback began so recently that another press is a double press.
     #[must_use]
     pub fn has_just_set_out(&self, run: &Run) -> bool {
         let least_ms = DOUBLE_PRESS_MS * run.player.tempo.share();
@@ -241,14 +228,14 @@ impl Telling {
         self.is_on_its_way() && self.way.as_ref().is_some_and(is_new)
     }
 
-    /// Whether time passes on the way.
+    /// Tells whether a playback is in progress and not paused.
     #[must_use]
     pub fn is_moving(&self) -> bool {
         self.way.as_ref().is_some_and(|way| !way.is_stopped)
     }
 
-    /// The way that can be watched once more: from where, to when, and to which step. On a branch
-    /// of one's own it begins with what was done.
+    /// Returns the transition that can be replayed: its start, its end time and its target step. On
+    /// the reader's own branch, it starts at the intervention.
     #[must_use]
     pub fn way_behind(&self, run: &Run) -> Option<(Moment, u64, Option<usize>)> {
         if self.is_left(run) {
@@ -263,13 +250,13 @@ impl Telling {
         Some((from, self.moment_of(run, to)?.time_us, Some(to)))
     }
 
-    /// The steps of the story.
+    /// Returns the captions on the story's branch, in order.
     #[must_use]
     pub fn steps<'a>(&self, run: &'a Run) -> Vec<&'a Caption> {
         run.told_on(self.branch)
     }
 
-    /// The step that is shown; `None` if there are none.
+    /// Returns the index of the current step, or `None` if the story has no steps.
     #[must_use]
     pub fn step(&self, run: &Run) -> Option<usize> {
         let steps = self.steps(run);
@@ -277,14 +264,12 @@ impl Telling {
         if steps.is_empty() { None } else { Some(begun.saturating_sub(1)) }
     }
 
-    /// Whether the last step is shown.
     #[must_use]
     pub fn is_at_end(&self, run: &Run) -> bool {
         self.step(run).is_some_and(|step| step + 1 == self.steps(run).len())
     }
 
-    /// Whether one step before the one that is shown, the story is on the branch from which one has
-    /// come.
+    /// Tells whether going back one step returns to the branch in `came_from`.
     #[must_use]
     pub fn is_at_parting(&self, run: &Run) -> bool {
         let step = self.step(run).unwrap_or(0);
@@ -292,13 +277,13 @@ impl Telling {
         self.came_from.is_some() && self.steps(run).iter().take(step).copied().all(|one| !own(&one))
     }
 
-    /// When a step is.
     #[must_use]
     pub fn moment_of(&self, run: &Run, step: usize) -> Option<Moment> {
         self.steps(run).get(step).map(|caption| caption.at)
     }
 
-    /// What its author says at this step, as long as it is so. Nobody tells a branch of one's own.
+    /// Returns the current step's caption, as long as it is true of the run. The reader's own
+    /// branches have no captions.
     #[must_use]
     pub fn sentence<'a>(&self, run: &'a Run, language: Language) -> Option<&'a str> {
         let step = self.step(run).filter(|_| !self.is_left(run))?;
@@ -310,12 +295,12 @@ impl Telling {
             return None;
         }
         let text = language.caption(&caption.english, &caption.indonesian);
-        // A step may only mark a place. Where it asks, that is enough.
+        // An empty caption is only a bookmark, unless the step has a question.
         let asks = self.asked(run).is_some_and(|question| question.words != Words::Sentence);
         Some(text).filter(|text| asks || !text.is_empty())
     }
 
-    /// What is asked at this step, until it is answered.
+    /// Returns the current step's question, until it is answered.
     #[must_use]
     pub fn asked<'a>(&self, run: &'a Run) -> Option<&'a Question> {
         let step = self.step(run)?;
@@ -325,8 +310,8 @@ impl Telling {
         self.steps(run)[step].ask.as_ref()
     }
 
-    /// Tells whether a question in a line of its own waits for another press, because the answer to
-    /// the previous one is still shown.
+    /// Tells whether a question with a separate line is held back until the next press, because the
+    /// answer to the previous question is still shown.
     #[must_use]
     pub fn defers_question(&self, run: &Run) -> bool {
         self.verdict.is_some()
@@ -334,21 +319,21 @@ impl Telling {
             && !self.asks_futures(run)
     }
 
-    /// Whether its futures answer what is asked.
+    /// Tells whether the current question is answered by sampling futures.
     #[must_use]
     pub fn asks_futures(&self, run: &Run) -> bool {
         let answer = self.asked(run).map(|question| &question.answer);
         matches!(answer, Some(Answer::Decided(_) | Answer::Possible(_)))
     }
 
-    /// When the run answers it, in microseconds.
+    /// Returns the time at which the run answers the current query, which is that of the next step.
     #[must_use]
     pub fn answered_at_us(&self, run: &Run) -> Option<u64> {
         self.asked(run)?.query()?;
         self.moment_of(run, self.step(run)? + 1).map(|at| at.time_us)
     }
 
-    /// What can be answered, where the run is asked.
+    /// Returns the possible answers, if the current question is a query on the run.
     #[must_use]
     pub fn answers(&self, run: &Run) -> Option<Answers> {
         let query = self.asked(run)?.query()?;
@@ -356,7 +341,7 @@ impl Telling {
         topic(lab, names, query, true).ok().map(|topic| topic.answers)
     }
 
-    /// The answer that a node stands for, where it is asked for one.
+    /// Returns the answer that tapping `node` gives, if the question asks for such a node.
     #[must_use]
     pub fn answered_by(&self, run: &Run, node: NodeId) -> Option<String> {
         let names = run.session.names();
@@ -369,10 +354,10 @@ impl Telling {
         (answers && !self.defers_question(run)).then(|| names.name(node).to_string())
     }
 
-    /// The story of the gallery that is told, if it is one: another follows it.
+    /// Returns the built-in story that is shown, if any. Only those have a next story.
     #[must_use]
     pub fn of_gallery(&self, run: &Run) -> Option<Story> {
-        // The page begins with the first one.
+        // The home page opens the first story without setting `story`.
         let first = Some(Story::ALL[0]).filter(|first| run.origin == Origin::Gallery(*first));
         self.story.or(first)
     }

@@ -1,4 +1,4 @@
-//! How fast a story goes from one step to the next.
+//! The playback speed between two steps of a story.
 
 use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Event, Session, What};
@@ -7,33 +7,34 @@ use lockstep_core::raft::participant::Timer;
 use crate::shared::ui::kinds::is_routine;
 use crate::shared::words::number::{microseconds, real};
 
-/// Microseconds of the run in a millisecond, while something happens: a message that takes 20 ms
-/// is seen for a second.
+/// Simulated microseconds per real millisecond while events occur. A message that takes 20 ms is
+/// visible for one second.
 const SLOW: f64 = 20.0;
-/// A message can be followed with the eye if it is seen for so long, in milliseconds.
+/// The time for which a message must be visible to be followed by eye.
 const FOLLOWED_MS: f64 = 600.0;
-/// The longest that nothing is seen to happen, in milliseconds.
+/// The maximum playback time for a stretch without events.
 const LONGEST_REST_MS: f64 = 500.0;
-/// The shortest way between two steps, in milliseconds.
+/// The minimum duration of a transition between steps.
 const SHORTEST_WAY_MS: f64 = 900.0;
-/// The longest, in milliseconds: where more happens it goes faster.
+/// The maximum duration of a transition. A busier one is played faster.
 const LONGEST_WAY_MS: f64 = 5_000.0;
-/// How many steps of the run are looked at beforehand.
+/// The maximum number of simulation steps that are read ahead to plan the pace.
 const MAX_LOOKED_AT: u64 = 20_000;
-/// How many at a time.
+/// The number of simulation steps per read.
 const SLICE: u64 = 500;
 
-/// How much of a run passes while it is watched: slowly where much happens, and at once where
-/// nothing does.
+/// A mapping from playback time to simulated time, which is slow where events occur and skips
+/// quickly over idle stretches.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pace {
-    /// Milliseconds that have been watched, and the time of the run then, in microseconds.
+    /// The points of the piecewise linear mapping: playback milliseconds and simulated
+    /// microseconds.
     knots: Vec<(f64, u64)>,
 }
 
 impl Pace {
-    /// The pace from a time to a later one, between which something happens at these times, and
-    /// messages are on their way from one time to another.
+    /// Computes the pace from `from_us` to `to_us`, given the times of the events and the send and
+    /// delivery times of the messages.
     #[must_use]
     pub fn of(from_us: u64, to_us: u64, events_us: &[u64], flights_us: &[(u64, u64)]) -> Self {
         let inner = events_us.iter().copied().filter(|time_us| (from_us..to_us).contains(time_us));
@@ -59,14 +60,14 @@ impl Pace {
         Self { knots }
     }
 
-    /// The pace from where a run is to a later time. It is looked at beforehand, on a copy.
+    /// Computes the pace from the session's position to `to_us`, by reading ahead on a copy.
     #[must_use]
     pub fn ahead(session: &Session, to_us: u64) -> Self {
         let from_us = session.moment().time_us;
         let first = session.steps() + 1;
         let mut reader = session.reader(session.current_branch(), first);
         let (mut events_us, mut beats_us, mut flights_us) = (Vec::new(), Vec::new(), Vec::new());
-        // A slice of users' code may hold a single step.
+        // With users' code a slice may hold a single step, so limit the slices too.
         let mut slices = session.config().program().map_or(u64::MAX, |_| MAX_LOOKED_AT / SLICE);
         while slices > 0 && reader.steps() < first + MAX_LOOKED_AT && !reader.has_ended() {
             slices -= 1;
@@ -90,13 +91,13 @@ impl Pace {
         Self::of(from_us, to_us, if is_quiet { &beats_us } else { &events_us }, &flights_us)
     }
 
-    /// A pace at which a timer can be seen to run.
+    /// Returns a constant pace at which timers can be seen to run.
     #[must_use]
     pub fn slow(from_us: u64, to_us: u64) -> Self {
         Self { knots: vec![(0.0, from_us), (real(to_us - from_us) / 8.0, to_us)] }
     }
 
-    /// The time of the run when so much has been watched.
+    /// Returns the simulated time after `watched_ms` of playback.
     #[must_use]
     pub fn time_us(&self, watched_ms: f64) -> u64 {
         let place = self.knots.partition_point(|(at_ms, _)| *at_ms <= watched_ms);
@@ -106,15 +107,14 @@ impl Pace {
         from_us + microseconds(share * real(to_us - from_us))
     }
 
-    /// How long it takes, in milliseconds.
     #[must_use]
     pub fn lasts_ms(&self) -> f64 {
         self.knots.last().map_or(0.0, |(at_ms, _)| *at_ms)
     }
 }
 
-/// Messages that follow each other are each seen for long enough: the stretches in which one is on
-/// its way last longer. Flights come in the order in which they end.
+/// Lengthens the stretches in which a message is in flight, so that each message of a chain is
+/// visible for `FOLLOWED_MS`. `flights_us` must be sorted by delivery time.
 fn follow(from_us: u64, stretches: &mut [(u64, f64)], flights_us: &[(u64, u64)]) {
     let mut free_us = from_us;
     for (sent_us, due_us) in flights_us.iter().copied() {
@@ -132,10 +132,10 @@ fn follow(from_us: u64, stretches: &mut [(u64, f64)], flights_us: &[(u64, u64)])
     }
 }
 
-/// Whether it is worth watching when something happens.
+/// The importance of an event for the pace.
 enum Worth {
     Seeing,
-    /// Only where nothing else happens.
+    /// Routine traffic, which counts only if nothing else happens.
     Little,
     Nothing,
 }
@@ -157,7 +157,8 @@ mod tests {
     #[test]
     fn time_goes_slowly_where_something_happens_and_leaps_where_nothing_does() {
         let pace = Pace::of(0, 1_000_000, &[500_000, 510_000, 520_000], &[]);
-        // Two rests, and between them two messages of ten milliseconds.
+        // Two idle stretches of 500 ms each, and between them two stretches of 10 ms that take 500
+        // ms each.
         assert!((pace.lasts_ms() - 2_000.0).abs() < 1.0, "{pace:?}");
         assert_eq!(pace.time_us(500.0), 500_000);
         assert_eq!(pace.time_us(750.0), 505_000);
@@ -166,7 +167,7 @@ mod tests {
 
     #[test]
     fn messages_that_follow_each_other_can_be_followed() {
-        // Two at once, and two after each other; before them, nothing happens for a while.
+        // After an idle stretch, two messages overlap, and two more follow in a chain.
         let flights = [(9_000, 9_100), (9_000, 9_110), (9_110, 9_200), (9_200, 9_300)];
         let pace = Pace::of(0, 9_400, &[9_000, 9_100, 9_110, 9_200, 9_300], &flights);
         let seen_ms = |from_us: u64, to_us: u64| {

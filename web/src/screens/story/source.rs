@@ -1,11 +1,11 @@
-//! What a run models that has happened: when it was, and the way to the report.
+//! The date and the report of the real outage that a story models.
 
 use lockstep_core::scenario::Source;
 use yew::prelude::*;
 
 use crate::shared::words::{Language, tr};
 
-/// The date, and a link that leaves the page as it is.
+/// Draws the date, and a link that opens the report in a new tab.
 pub(crate) fn source(source: &Source, language: Language) -> Html {
     let Source { date, url } = source;
     html! {

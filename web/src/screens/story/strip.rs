@@ -1,4 +1,4 @@
-//! The sentence of a story, where one is in it, and the way on.
+//! The strip with a story's sentence, progress dots and navigation buttons.
 
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 use yew::prelude::*;
@@ -9,26 +9,24 @@ use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, columns, is_wide, say, text, tr};
 
-/// Longer sentences are written a little smaller, so that the strip keeps its height.
+/// The width in columns above which a sentence gets a smaller font, so that the strip keeps its
+/// height.
 pub(crate) const LONG: usize = 125;
 
 /// The width of a row of answers on a phone. Answers that need more take room from other parts.
 const PHONE_ROW_PX: usize = 366;
 
-/// What is written in the strip.
 #[derive(Clone, Debug)]
 pub(crate) struct Texts {
-    /// What the story is called, or what it is about.
     pub(crate) title: String,
-    /// The sentence.
     pub(crate) sentence: String,
-    /// What is asked in a line of its own.
+    /// The question, if it has a separate line.
     pub(crate) question: Option<String>,
     /// The note beside the title, if the sentence reports a failed check.
     pub(crate) failure: Option<Html>,
 }
 
-/// The strip above the picture; on a phone, below it.
+/// Draws the strip, which is above the picture, or below it on a phone.
 pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
     let Texts { title, sentence, question, failure } = texts;
     let failed = failure.is_some().then_some("failed");
@@ -45,7 +43,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
     let long = (said + columns(&sentence) > LONG).then_some("long");
     let past = is_leaving(telling).then_some("past");
-    // A question may stand alone.
+    // A step may have a question but no sentence.
     let is_silent = verdict.is_none() && sentence.is_empty();
     let class = classes!("sentence", long, past, failed);
     let asks = question.is_some().then_some("questioning");
@@ -90,12 +88,12 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     }
 }
 
-/// Whether the run is on its way to the next step: the sentence is of the one before.
+/// Tells whether the run is playing towards a step, so that the sentence shown is outdated.
 fn is_leaving(telling: &Telling) -> bool {
     telling.way.as_ref().is_some_and(|way| way.to.is_some())
 }
 
-/// A finger that goes sideways turns the page. A mouse selects the text.
+/// Returns a callback for swipes. It ignores the mouse, which selects text instead.
 fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -105,7 +103,8 @@ fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent
     })
 }
 
-/// The title of the story; on another branch, what that is called.
+/// Draws the line above the sentence: the story's title, the name of another branch, or a note that
+/// the reader has changed the run.
 fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Html {
     let is_left = telling.is_left(run);
     let changed = tr!(page.language, "You changed the run. The original story is unchanged.");
@@ -118,13 +117,13 @@ fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Ht
     html! { title }
 }
 
-/// What a branch is called, after the word.
+/// Returns a branch's label, such as "Branch B".
 pub(crate) fn branch_name(run: &Run, page: &Page<Action>, branch: usize) -> String {
     let name = run.branch_names(page.language)[branch];
     say!(page.language, "Branch {name}")
 }
 
-/// A dot for each step: those that have been are filled.
+/// Draws a dot for each step. The dots of past steps are filled.
 fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let step = telling.step(run).filter(|_| !telling.is_left(run) && !telling.is_home);
     let Some(current) = step else { return Html::default() };
@@ -152,13 +151,15 @@ fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Whether a guess is wanted before all else. The page that welcomes wants to be begun.
+/// Tells whether the Next button is toned down to invite a guess. On the home page it stays
+/// prominent, because it starts the story.
 pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
     let asks = telling.asked(run).is_some() && !telling.defers_question(run);
     asks && !telling.is_home && telling.detour != Detour::Guessed
 }
 
-/// The second click of a double click is not heard: it would skip a sentence.
+/// Returns the callback for Next. It ignores the second click of a double click, which would skip a
+/// sentence.
 fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: MouseEvent| {
@@ -168,10 +169,9 @@ fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
     })
 }
 
-/// Back, and on: each says what it does.
+/// Draws Back and Next, each labelled with its current effect.
 fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
     let (is_left, at_end) = (telling.is_left(run), telling.is_at_end(run));
-    // Nothing competes with a guess.
     let asks = asks_quietly(telling, run);
     let next = match is_left || telling.steps(run).is_empty() {
         _ if telling.is_on_its_way() && telling.is_moving() => text!("Skip ahead"),
@@ -189,7 +189,7 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
         false if at_end => text!("Go on"),
         false => text!("Next", context = "button in a story"),
     };
-    // One button that leads back is enough.
+    // Avoid labelling both buttons "Back to the story".
     let is_away = is_left || telling.detour == Detour::Taken;
     let returns = is_away || telling.is_at_parting(run) && next != text!("Back to the story");
     let back = if returns {

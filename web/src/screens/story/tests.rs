@@ -1,4 +1,4 @@
-//! Stories, as a person goes through them.
+//! Tests of story mode through the whole page.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::Lab;
@@ -20,19 +20,17 @@ use crate::shared::ui;
 use crate::shared::words::{Language, tr};
 use crate::tools::saved::trail::Place;
 
-/// The page as it welcomes somebody.
+/// Returns the home page.
 fn welcomed() -> Model {
     let mut model = page();
     model.story = Some(story::update::welcome(&mut model.run));
     model
 }
 
-/// The story that is told.
 fn telling(model: &Model) -> &Telling {
     model.story.as_ref().expect("it is told")
 }
 
-/// The step that is shown.
 fn step(model: &Model) -> Option<usize> {
     telling(model).step(&model.run)
 }
@@ -127,7 +125,7 @@ fn the_shell_says_what_the_first_story_begins_with() {
     assert!(include_str!("../../../language.js").contains(&format!(".length > {LONG})")));
 }
 
-/// The page with a run that was sent as a link.
+/// Returns a page that has opened the link of `scenario`.
 fn sent(scenario: &Scenario) -> Model {
     let mut model = page();
     act(&mut model, [Action::Open(Open::Visit(None, scenario.encode()))]);
@@ -169,7 +167,7 @@ fn the_report_of_what_has_happened_goes_with_a_link() {
     assert_eq!(model.run.source, None);
 }
 
-/// n1 leads. On another branch it crashes; both say so.
+/// A story with captions on two branches: n1 keeps leading on one, and crashes on the other.
 const TWO_WAYS: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "3s", "choices": [
     { "at": "1s", "say": { "en": "n1 leads.", "expect": { "leader": "n1" } } },
     { "at": "2s", "say": { "en": "It still does." } } ],
@@ -223,7 +221,7 @@ fn a_run_is_laid_out_as_it_is_told_even_where_another_one_cannot_be_opened() {
     assert_eq!((model.story.is_some(), model.run.is_told()), (false, false));
 }
 
-/// Some frames of the browser, one every 16 ms.
+/// Advances by `frames` animation frames, 16 ms apart.
 fn watch(model: &mut Model, frames: u32) {
     let from_ms = model.run.player.last_frame_ms.unwrap_or(0.0);
     for frame in 1..=frames {
@@ -240,7 +238,7 @@ fn who_presses_twice_skips_nothing() {
     act(&mut model, keys.clone());
     watch(&mut model, 10);
     assert!(step(&model) == Some(0) && telling(&model).is_moving(), "it is on its way as before");
-    // Later it goes on in fast motion, and again the second press is not heard.
+    // A later press fast-forwards, and its double is ignored too.
     watch(&mut model, 20);
     act(&mut model, [Action::Story(story::Action::Next), Action::Story(story::Action::Next)]);
     watch(&mut model, 30);
@@ -310,7 +308,8 @@ fn who_pauses_a_node_in_a_story_does_not_see_it_crash() {
     assert!(!model.run.session.choices().iter().any(crashes));
 }
 
-/// The run answers the first question; the last one has no step after it.
+/// A story whose first question is answered by the run, and whose last question is at its last
+/// step.
 const ASKING: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "2s", "title": "Who leads?",
   "choices": [
     { "at": "100ms", "say": { "ask": "leader", "question": true } },

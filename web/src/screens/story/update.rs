@@ -1,4 +1,4 @@
-//! What an action does to a story: how it goes on from step to step, and what becomes of a guess.
+//! Applies story mode's actions: moving between steps, and judging guesses.
 
 use std::cmp::Ordering;
 
@@ -14,21 +14,20 @@ use crate::screens::story::{Action, Detour, Guess, Request, Telling, Truth, Verd
 use crate::shared::run::stories;
 use crate::shared::run::{Origin, Run};
 
-/// How far a branch of one's own is played at a time, in microseconds: an election, and a little.
+/// The simulated time that one press plays on the reader's own branch: a little over one election.
 const STRETCH_US: u64 = 600 * MILLISECOND_US;
-/// A frame that comes later than this does not make the run jump.
+/// The longest time that one frame may cover, so that a late frame does not make the run jump.
 const LONGEST_FRAME_MS: f64 = 100.0;
-/// While only timers run, the stage is drawn so often, each time as it will be by the next: the
-/// style sheet draws what is between.
+/// The interval between frames while only timers run. Each frame draws the state at the next one,
+/// and CSS transitions animate in between.
 pub(crate) const TIMERS_FRAME_MS: u32 = 1_000;
-/// How long the rest of a way takes in fast motion, in milliseconds.
+/// The time in which fast-forward finishes a playback.
 const HURRY_MS: f64 = 400.0;
-/// How far a finger goes that turns the page, in pixels.
+/// The minimum length of a swipe, in pixels.
 const SWIPE: i32 = 60;
-/// How many steps a frame takes at most.
+/// The maximum number of simulation steps per frame.
 const PLAYED_STEPS: u64 = 6_000;
 
-/// Carries an action out.
 pub(crate) fn update(
     story: &mut Option<Telling>,
     run: &mut Run,
@@ -66,9 +65,9 @@ pub(crate) fn update(
     None
 }
 
-/// The page's first question is asked.
+/// Positions the run at its first step, and returns the state of the home page.
 pub(crate) fn welcome(run: &mut Run) -> Telling {
-    // A room is shown the story itself.
+    // A projector shows the story itself instead of the home page.
     let telling = Telling { is_home: !run.window.projector, ..Telling::default() };
     if let Some(first) = telling.moment_of(run, 0) {
         run.session.go(Goal::Moment(first));
@@ -77,7 +76,7 @@ pub(crate) fn welcome(run: &mut Run) -> Telling {
     telling
 }
 
-/// The run is told from now on, or is in the laboratory, at the same moment.
+/// Switches between story mode and the laboratory, without moving the cursor.
 fn tell(story: &mut Option<Telling>, run: &mut Run, on: bool) {
     let branch = run.session.current_branch();
     let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
@@ -86,7 +85,7 @@ fn tell(story: &mut Option<Telling>, run: &mut Run, on: bool) {
     draw(run, on);
 }
 
-/// The run is told from where it is, on the branch where it is.
+/// Enters story mode at the current moment and branch.
 pub(crate) fn tell_here(story: &mut Option<Telling>, run: &mut Run) {
     let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
     let branch = run.session.current_branch();
@@ -95,7 +94,7 @@ pub(crate) fn tell_here(story: &mut Option<Telling>, run: &mut Run) {
     draw(run, true);
 }
 
-/// Draws the run anew, where everything stands in a story or in the laboratory.
+/// Lays the run out for story mode or for the laboratory, and refreshes its scene.
 fn draw(run: &mut Run, is_told: bool) {
     run.lay_out(is_told);
     if !run.session.is_travelling() {
@@ -103,11 +102,12 @@ fn draw(run: &mut Run, is_told: bool) {
     }
 }
 
-/// Another run was opened, and is told too: it begins where its author begins.
+/// Restarts story mode for a newly opened run. Seeks to the first step unless the link has a
+/// cursor.
 pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool) {
     let Some(telling) = story else { return };
     let (told, branch) = match run.origin {
-        // The gallery's stories are told on their first branch: on another one somebody has acted.
+        // A built-in story is on the first branch. Any other branch comes from an intervention.
         Origin::Gallery(story) => (Some(story), 0),
         _ => (told_in(run.session.config().lab(), &run.captions), run.session.current_branch()),
     };
@@ -117,20 +117,19 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
     }
 }
 
-/// The story of the gallery that says this, if there is one: a link does not tell where it comes
-/// from. Only the English is compared.
+/// Finds the built-in story with these captions, since a link does not record its origin. Only the
+/// English texts are compared.
 fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
     let told = Scenario { captions: captions.to_vec(), ..Scenario::default() }.in_english();
     let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
     of_lab.find(|story| stories::scenario(*story).captions == told.captions)
 }
 
-/// On another branch, what would have been had something else been done is played from where it
-/// parts.
+/// Switches to `branch`, and plays it from where it diverges from the story's branch.
 fn turn_off(telling: &mut Telling, run: &mut Run, branch: usize) -> Option<Request> {
     let (here, step) = (telling.branch, telling.step(run).unwrap_or(0));
     let [parent, own] = [branch, here].map(|branch| run.scene.branches.get(branch)?.parent);
-    // One of them has grown from the other, or both from a third.
+    // Either the current branch is a child of `branch`, or `branch` has its own fork point.
     let parting = own.filter(|(from, _)| *from == branch).or(parent);
     telling.way = None;
     playback::switch(run, branch);
@@ -145,16 +144,16 @@ fn turn_off(telling: &mut Telling, run: &mut Run, branch: usize) -> Option<Reque
     next(telling, run)
 }
 
-/// Back from there, to the step where one was.
+/// Returns to the branch and step from which `turn_off` departed.
 fn return_to(telling: &mut Telling, run: &mut Run, (branch, step): (usize, usize)) {
     (telling.way, telling.came_from, telling.branch) = (None, None, branch);
     playback::switch(run, branch);
     go(telling, run, step);
 }
 
-/// Somebody goes on without a guess: the answer is told all the same, where there is one. A
-/// sentence that asks is answered by the next one. `true`: the question was at the end, and is
-/// answered here.
+/// Records an empty guess when the reader continues without one, so that the answer is still shown.
+/// A question in the sentence itself needs none: the next sentence answers it. Returns `true` if
+/// the guess is judged in place, because this is the last step.
 fn show_answer(telling: &mut Telling, run: &Run) -> bool {
     let asked = telling.asked(run).filter(|question| question.words != Words::Sentence);
     let truth = asked.and_then(|question| match &question.answer {
@@ -185,7 +184,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     match std::mem::take(&mut telling.detour) {
         Detour::Ahead => return Some(Request::ShowOther),
         Detour::Taken => return Some(Request::Return { goes_on: true }),
-        // Futures answer where they are asked.
+        // A question about futures is answered in place.
         _ if telling.asks_futures(run) => {
             (telling.answered, telling.verdict) = (telling.step(run), None);
             return None;
@@ -209,7 +208,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         if telling.is_listed {
             return Some(Request::OpenNextItem);
         }
-        // After its last step, a story of the gallery leads to the next one.
+        // After its last step, a built-in story leads to the next story.
         let story = telling.of_gallery(run);
         if story.is_none() {
             play_on(telling, run);
@@ -225,8 +224,8 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     None
 }
 
-/// What is under way comes to its end in fast motion. Who presses twice has meant it once: a class
-/// would miss what happens, or the next sentence.
+/// Fast-forwards the playback, or resumes it if it is paused. Ignores a double press, which would
+/// make the audience miss the events or the next sentence.
 fn hurry(telling: &mut Telling, run: &mut Run) {
     let is_too_soon = telling.has_just_set_out(run);
     let Some(way) = &mut telling.way else { return };
@@ -237,7 +236,7 @@ fn hurry(telling: &mut Telling, run: &mut Run) {
     }
 }
 
-/// The way on stops, or goes on.
+/// Pauses or resumes the playback.
 fn halt(telling: &mut Telling, run: &mut Run) {
     if let Some(way) = &mut telling.way {
         (way.is_stopped, way.hurry) = (!way.is_stopped, None);
@@ -245,8 +244,7 @@ fn halt(telling: &mut Telling, run: &mut Run) {
     }
 }
 
-/// What led to this step is played once more. Where less motion is asked for, there is no way to be
-/// seen.
+/// Replays the transition to the current step. Does nothing with reduced motion.
 fn again(telling: &mut Telling, run: &mut Run) {
     if run.window.reduced_motion || telling.is_home || run.session.is_travelling() {
         return;
@@ -263,13 +261,13 @@ fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) 
     telling.way = Some(Way { pace, watched_ms: 0.0, is_stopped: false, hurry: None, to });
 }
 
-/// A branch of one's own, or a run of which nobody tells anything, goes on for a while.
+/// Plays a fixed stretch of a run without captions, such as the reader's own branch.
 fn play_on(telling: &mut Telling, run: &mut Run) {
     let to_us = (run.session.moment().time_us + STRETCH_US).min(LONGEST_RUN_US);
     play_to(telling, run, to_us);
 }
 
-/// A future is played from where it parts to its end.
+/// Plays a future from its fork at `from` until `to_us`.
 pub(crate) fn play_through(telling: &mut Telling, run: &mut Run, from: Moment, to_us: u64) {
     run.session.go(Goal::Moment(from));
     run.refresh();
@@ -285,7 +283,7 @@ fn play_to(telling: &mut Telling, run: &mut Run, to_us: u64) {
     }
 }
 
-/// Out of a future, or else one step back.
+/// Leaves the future that is shown, or else goes one step back.
 fn leave_or_back(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     if telling.detour == Detour::Taken {
         return Some(Request::Return { goes_on: false });
@@ -305,13 +303,13 @@ fn back(telling: &mut Telling, run: &mut Run) {
         return return_to(telling, run, from);
     }
     let before = |at| telling.moment_of(run, at).is_some_and(|at| at < run.scene.moment);
-    // From between two steps it goes back to the one that is shown.
+    // Between two steps, Back returns to the step whose sentence is shown.
     let step = telling.step(run).unwrap_or(0);
     let to = if before(step) { step } else { step.saturating_sub(1) };
     go(telling, run, to);
 }
 
-/// The cursor goes to a step.
+/// Jumps to a step, and clears the playback and the guess.
 fn go(telling: &mut Telling, run: &mut Run, step: usize) {
     (telling.way, telling.guess, telling.verdict) = (None, None, None);
     (telling.is_home, telling.answered) = (false, None);
@@ -323,14 +321,14 @@ fn set_out(telling: &Telling, run: &mut Run, step: usize) {
     playback::set_out(run, Goal::Moment(moment));
 }
 
-/// Somebody says what will be; then the run does.
+/// Records a guess at the step's query, and plays on to the answer.
 fn guess(telling: &mut Telling, run: &mut Run, answer: String) -> Option<Request> {
     let truth = Truth::Run(telling.asked(run)?.query()?.clone());
     telling.guess = Some(Guess { said: Wording::one(answer), truth });
     next(telling, run)
 }
 
-/// The same, where the answers are written. After the last step there is nothing to wait for.
+/// Records the choice of a written answer. At the last step it is judged in place.
 fn choose(telling: &mut Telling, run: &mut Run, nth: usize) -> Option<Request> {
     let Answer::Written { all, right } = &telling.asked(run)?.answer else { return None };
     let guess = Guess { said: all.get(nth)?.clone(), truth: Truth::Written(all[*right].clone()) };
@@ -341,8 +339,7 @@ fn choose(telling: &mut Telling, run: &mut Run, nth: usize) -> Option<Request> {
     if telling.answered.is_some() { None } else { next(telling, run) }
 }
 
-/// After every action: where the run has come to where it was going, what was guessed is compared
-/// with what is so.
+/// Judges the pending guess once the run has arrived. Called after every action.
 pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
     if telling.way.is_some() || run.session.is_travelling() {
         return;
@@ -356,7 +353,7 @@ pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
     }
 }
 
-/// Timers run, slowly, until one of them would run out.
+/// Runs the timers slowly, until just before the next scheduled event.
 fn run_timers(telling: &mut Telling, run: &mut Run) {
     let now_us = run.session.moment().time_us;
     let next_us = run.session.next_time_us().unwrap_or(now_us);
@@ -366,7 +363,7 @@ fn run_timers(telling: &mut Telling, run: &mut Run) {
     }
 }
 
-/// The browser is about to draw, and the run is on its way.
+/// Advances the playback by one animation frame.
 pub(crate) fn advance(telling: &mut Telling, run: &mut Run, now_ms: f64) {
     let runs_timers = telling.runs_timers();
     let Some(way) = telling.way.as_mut().filter(|way| !way.is_stopped) else { return };
@@ -393,8 +390,8 @@ pub(crate) fn advance(telling: &mut Telling, run: &mut Run, now_ms: f64) {
     }
 }
 
-/// Somebody is about to act. The story stays as it is: what comes next in it is looked at, so that
-/// a branch grows.
+/// Prepares for an intervention. Visits the next simulation step first, so that the intervention
+/// forks a new branch and leaves the story unchanged.
 pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
     if telling.is_left(run) {
         return;
@@ -405,7 +402,7 @@ pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
     run.session.go(Goal::Moment(moment));
 }
 
-/// Somebody has acted: what follows from it is shown.
+/// Plays the consequences of an intervention.
 pub(crate) fn follow(telling: &mut Telling, run: &mut Run) {
     (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
     play_on(telling, run);

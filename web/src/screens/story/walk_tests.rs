@@ -1,8 +1,8 @@
-//! A walk through the stories, in which somebody stops a node at each step: no sentence that is on
-//! the screen takes something for granted that is not so. Without `LOCKSTEP_ALL`, it takes every
-//! fourth story.
+//! A random walk through the stories, which stops a node after each step and checks that every
+//! caption on the screen is true of the run. Without `LOCKSTEP_ALL`, it takes every fourth story.
 //!
-//! It looks at what the page shows, and asks the run itself. What the page judges by is not asked.
+//! The check is independent of the page: it evaluates each caption's expectations on the session,
+//! instead of calling `Run::is_so`.
 
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Caption, caption_answer};
@@ -20,24 +20,24 @@ use crate::screens::story::Telling;
 use crate::shared::run::{Play, Selection};
 use crate::shared::words::Language;
 
-/// With how many seeds all stories are walked through, where there is time.
+/// The number of seeds per story under `LOCKSTEP_ALL`.
 const SEEDS: u64 = 20;
-/// From one frame to the next, in milliseconds: on a slow machine.
+/// The interval between frames on a slow machine.
 const FRAME_MS: f64 = 90.0;
-/// How many frames the page may take until it rests.
+/// The number of frames within which the page must come to rest.
 const MAX_FRAMES: u32 = 10_000;
 
-/// Somebody who goes through a story.
+/// A simulated reader of one story.
 struct Walk {
     model: Model,
     story: Story,
     luck: Luck,
-    /// How many numbers were drawn.
+    /// The number of random draws so far.
     drawn: u64,
     now_ms: f64,
-    /// How many sentences were looked at.
+    /// The number of times that a caption was checked, which shows that the test is not vacuous.
     seen: usize,
-    /// Sentences that were on the screen and untrue: when, on which branch, and what is so.
+    /// A report for each false caption, with its branch, its time and the run's actual answer.
     untrue: Vec<String>,
 }
 
@@ -54,19 +54,19 @@ impl Walk {
         walk
     }
 
-    /// A number below `end`, by chance.
+    /// Returns a random number below `end`.
     fn draw(&mut self, end: u64) -> u64 {
         self.drawn += 1;
         self.luck.between(self.drawn, 0, 0, end - 1)
     }
 
-    /// Does something, and looks at the screen.
+    /// Applies an action, and checks the screen.
     fn does(&mut self, action: Action) {
         act(&mut self.model, [action]);
         self.look();
     }
 
-    /// Lets the page draw some frames, and looks at each.
+    /// Advances by up to `frames` frames, and checks each.
     fn watch(&mut self, frames: u32) {
         for _ in 0..frames {
             if !self.model.is_moving() {
@@ -83,7 +83,7 @@ impl Walk {
         assert!(!self.model.is_moving(), "{}: the page does not come to rest", self.story.name());
     }
 
-    /// What somebody says on the screen.
+    /// Returns the sentence on the screen, in story mode or in the laboratory.
     fn said(&self) -> Option<String> {
         let language = Language::ENGLISH;
         match &self.model.story {
@@ -92,15 +92,16 @@ impl Walk {
         }
     }
 
-    /// Asks the run whether what is said is so.
+    /// Records the caption on the screen if the run contradicts its expectations.
     fn look(&mut self) {
         let (run, session) = (&self.model.run, &self.model.run.session);
-        // On its way to another moment, the run is not what is on the screen.
+        // During a seek, the screen shows a different moment than the session.
         if session.is_travelling() || session.digest() != run.scene.digest {
             return;
         }
         let Some(said) = self.said() else { return };
-        // What the page says by itself is no caption. The same words may be said twice.
+        // The page's own sentences match no caption. Several captions may share a text, and one
+        // true match suffices.
         let wrong = |caption: &Caption| {
             let mut expect = caption.expect.iter();
             expect.find_map(|(query, said)| {
@@ -122,7 +123,7 @@ impl Walk {
         }
     }
 
-    /// On to what comes next in this run: after its last step, a story leads to the next one.
+    /// Presses Next, except at the last step, where that would open another story.
     fn next(&mut self) {
         let run = &self.model.run;
         let telling = self.model.story.as_ref().expect("it is told");
@@ -131,7 +132,7 @@ impl Walk {
         }
     }
 
-    /// Somebody crashes or pauses a node.
+    /// Crashes or pauses a random node.
     fn stop_a_node(&mut self) {
         let nodes = self.model.run.session.names().nodes().count();
         let node = NodeId(u8::try_from(self.draw(nodes as u64)).expect("few nodes"));
@@ -140,7 +141,7 @@ impl Walk {
         self.does(Action::from(command));
     }
 
-    /// Goes to another branch in the laboratory, and is told the story there.
+    /// Switches to `branch` in the laboratory, and returns to story mode there.
     fn tell_on(&mut self, branch: usize) {
         self.does(Action::Story(story::Action::Tell(false)));
         self.does(Action::Branch(branch));
@@ -148,8 +149,8 @@ impl Walk {
         self.does(Action::Story(story::Action::Tell(true)));
     }
 
-    /// The same moment in the laboratory, on every branch, how it goes on there, and any other
-    /// moment.
+    /// Checks the laboratory on every branch, then just after the next caption, and at a random
+    /// time.
     fn look_around(&mut self) {
         self.does(Action::Story(story::Action::Tell(false)));
         for branch in 0..self.model.run.scene.branches.len() {
@@ -166,8 +167,8 @@ impl Walk {
         }
     }
 
-    /// From a step of a branch on to the next one; on the way a node is stopped, and what follows
-    /// is watched. Then back to the step.
+    /// Plays on from `step`, stops a node after a random number of frames, and watches the
+    /// consequences. Ends in story mode on `branch`.
     fn break_after(&mut self, step: usize, branch: usize) {
         self.does(Action::Story(story::Action::To(step)));
         self.rest();
@@ -184,10 +185,10 @@ impl Walk {
         self.tell_on(branch);
     }
 
-    /// Goes through the whole story, on each branch that is told.
+    /// Intervenes after every step of every branch.
     fn go(mut self) -> Self {
         for branch in 0..self.model.run.scene.branches.len() {
-            // As who turns off there, and comes back.
+            // Visit the branch from story mode first, and come back.
             if branch > 0 {
                 self.does(Action::Story(story::Action::Branch(branch)));
                 self.rest();

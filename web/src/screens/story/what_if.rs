@@ -11,8 +11,8 @@ use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
-/// The row below the picture. `command`: intervenes; `signs`: what letters and numbers in the
-/// picture mean; `offer`: what else can be asked here.
+/// Draws the row below the picture. `command` sends interventions, `signs` is the legend for the
+/// picture's symbols, and `offer` is an optional further control.
 pub(crate) fn row(
     telling: &Telling,
     run: &Run,
@@ -26,7 +26,7 @@ pub(crate) fn row(
             page.language,
             "Tap anything in the picture: you can crash it, cut it off, or look inside."
         );
-        // A phone has room for one of them: first for what one can do, then for what one sees.
+        // A phone has room for only one hint: the tip at the first step, and the legend afterwards.
         let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
         html! {
             <>
@@ -65,8 +65,7 @@ pub(crate) fn selected(
     })
 }
 
-/// At its end, a story leads to its other branches: what would have been, had something else been
-/// done.
+/// Draws buttons for the story's alternative branches, at its last step.
 fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
     if !telling.is_at_end(run) || telling.is_left(run) || telling.came_from.is_some() {
         return Vec::new();
@@ -82,7 +81,7 @@ fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
             </button>
         }
     };
-    // Somebody has something to say there: by its name, or by sentences of its own.
+    // Offer only the branches that the author has named or captioned.
     let is_told = |branch: &usize| {
         let is_named = run.session.branch_names()[*branch] != usual_name(*branch);
         let speaks = || run.captions.iter().any(|caption| caption.branch == *branch);

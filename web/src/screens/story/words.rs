@@ -1,4 +1,4 @@
-//! What the page says around a story.
+//! The texts of story mode: questions, answers and verdicts on guesses.
 
 use crate::shared::words::words;
 use lockstep_core::lab::Lab;
@@ -9,14 +9,14 @@ use crate::shared::run::speed::Tempo;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// How fast the story is told.
+    /// Labels the speed button.
     #[must_use]
     pub fn tempo(self, tempo: Tempo) -> String {
         let tempo = tempo.text();
         say!(self, "Speed: {tempo}")
     }
 
-    /// A question that is answered later, and when: "Who leads at 2 s?"
+    /// Adds the time of the answer to a question: "Who leads at 2 s?"
     #[must_use]
     pub fn asked_at(self, question: &str, at_us: u64) -> String {
         let (question, time) = (question.trim_end_matches(['?', '？']), self.brief(at_us));
@@ -32,7 +32,7 @@ impl Language {
         own.filter(|own| *own != answer).map_or_else(|| self.told_answer(answer), str::to_owned)
     }
 
-    /// An answer that a query can have. Names are the same in every language.
+    /// Translates a query's answer. Names are the same in every language.
     #[must_use]
     pub fn told_answer(self, answer: &str) -> String {
         match answer {
@@ -59,7 +59,7 @@ impl Language {
         .to_owned()
     }
 
-    /// Returns the guess and the answer of a verdict in words.
+    /// Translates the guess and the answer of a verdict.
     fn told_answers(self, lab: Lab, verdict: &Verdict) -> [String; 2] {
         [&verdict.said, &verdict.found].map(|answer| match verdict.is_of_run {
             true => self.told_option(lab, &answer.english),
@@ -67,7 +67,7 @@ impl Language {
         })
     }
 
-    /// Says what became of a guess in a story of `lab`.
+    /// Describes the verdict on a guess in a story of `lab`.
     #[must_use]
     pub fn verdict(self, lab: Lab, verdict: &Verdict) -> String {
         let [said, found] = self.told_answers(lab, verdict);
@@ -83,8 +83,8 @@ impl Language {
         say!(self, "✕ You said {said}. The run says {found}.")
     }
 
-    /// Returns the verdict that leads into a sentence. It leaves the answer to a sentence that
-    /// opens with it.
+    /// Returns the verdict that precedes `sentence`. Omits the answer if the sentence opens with
+    /// it.
     pub(crate) fn verdict_before(self, lab: Lab, verdict: &Verdict, sentence: &str) -> String {
         match self.opens_with_answer(lab, verdict, sentence) {
             true => self.verdict_without_answer(lab, verdict),
@@ -93,8 +93,8 @@ impl Language {
     }
 
     /// Works like [`Self::verdict_before`], for a caption whose English is known. A translation
-    /// often gives the answer in other words, so the English caption decides too. Indonesian
-    /// captions may be an author's own, and are judged by themselves.
+    /// often rephrases the answer, so the English caption is checked too. Indonesian is the
+    /// exception, because an author may have written that caption independently.
     pub(crate) fn verdict_before_caption(
         self,
         lab: Lab,
@@ -113,7 +113,7 @@ impl Language {
         let [_, found] = self.told_answers(lab, verdict);
         let opens_with = |answer: &str| {
             sentence.split_at_checked(answer.len()).is_some_and(|(opening, rest)| {
-                // A full stop or a comma can also stand within a number.
+                // A full stop or a comma may also be part of a number.
                 let after = rest.strip_prefix(['.', ',', ':']);
                 let ends = after.is_some_and(|it| it.is_empty() || it.starts_with(' '))
                     || rest.starts_with(['。', '，', '：']);

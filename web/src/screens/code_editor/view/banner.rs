@@ -1,4 +1,4 @@
-//! Draws the banner above the picture: the run's failure, or the pass of a test.
+//! The banner above the picture, which reports a failed run or a passed test.
 
 use yew::prelude::*;
 
@@ -12,20 +12,20 @@ use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, tr};
 use crate::shared::worker::test::Tally;
 
-/// The texts of a banner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Banner {
     /// The line above the headline.
     pub(crate) verdict: String,
     pub(crate) headline: String,
-    /// The line below it.
+    /// The line below the headline.
     pub(crate) remark: String,
     /// The step of the failure, or `None` for a pass.
     failure_step: Option<u64>,
 }
 
 impl Banner {
-    /// Returns the banner of the open run, if it has one. It stays while the cursor goes back.
+    /// Returns the banner of the open run, if any. A failure stays shown when the cursor moves
+    /// back.
     pub(crate) fn of(writing: &Writing, run: &Run, language: Language) -> Option<Self> {
         let opened = writing.opened.as_ref()?;
         match (&opened.failure, &opened.outcome) {
@@ -60,7 +60,6 @@ impl Banner {
         Self { verdict: say!(language, "Passed: {title}"), headline, remark, failure_step: None }
     }
 
-    /// Draws it, with the buttons that lead on.
     pub(crate) fn draw(&self, writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
         let (class, ways) = match self.failure_step {
             Some(step) => ("failed", to_failure(step, run, page)),

@@ -10,7 +10,6 @@ use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
 
-/// Draws the open drawer.
 pub(super) fn open(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     let (Some(drawer), language) = (writing.drawer, page.language) else { return Html::default() };
     html! {
@@ -31,7 +30,7 @@ struct Props {
     language: Language,
 }
 
-/// Draws the task or the API. As a component, it is skipped while the run plays.
+/// Draws the task or the API. It is a component so that Yew skips it while the run plays.
 #[component]
 fn Reference(props: &Props) -> Html {
     let Props { drawer, challenge, language } = *props;
@@ -78,7 +77,7 @@ fn task(challenge: Challenge, language: Language) -> Html {
     }
 }
 
-/// Draws a text in which code stands between backticks.
+/// Draws a text, rendering the parts between backticks as code.
 fn with_code(text: &'static str) -> Html {
     let part = |(index, part): (usize, &'static str)| {
         if index % 2 == 0 {

@@ -23,13 +23,12 @@ use crate::shared::words::{say, tr};
 /// The parts that other features add to the page.
 #[derive(Debug)]
 pub(crate) struct Additions<'a> {
-    /// The timeline, which knows a selected message that has arrived.
+    /// The timeline, which still has the fields of a selected message after its delivery.
     pub(crate) timeline: &'a Timeline,
     /// The control that hands the code in.
     pub(crate) hand_in: Html,
 }
 
-/// Draws the row of challenges.
 pub(crate) fn challenges(
     writing: &Writing,
     page: &Page<Action>,
@@ -105,7 +104,6 @@ pub(crate) fn pane(
     }
 }
 
-/// Draws a button that sends an action.
 fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action) -> Html {
     html! { <button {class} onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
 }
@@ -117,7 +115,7 @@ fn head(writing: &Writing, page: &Page<Action>) -> Html {
     let test = tr!(language, "Test", context = "verb");
     let stop = tr!(language, "Stop");
     let keys = tr!(language, "Run has no faults. Test (Ctrl+Enter) searches for a failure.");
-    // One button for both, so that it keeps the focus.
+    // Test and Stop share one button, so that it keeps the focus.
     let (label, action) =
         if writing.test.is_some() { (stop, Action::Stop) } else { (test, Action::Test) };
     html! {
@@ -140,7 +138,7 @@ fn head(writing: &Writing, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws what keeps the code from being edited, run or stored.
+/// Draws the errors that prevent editing, running or storing the code.
 fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html> {
     let language = page.language;
     let trouble = |text: &str, remedy: Option<Html>| {
@@ -164,7 +162,7 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
     [problem, long, unsaved].into_iter().flatten()
 }
 
-/// Says so if the editor shows other code than the draft, or than the run.
+/// Draws a note if the editor's text differs from the draft or from the run's code.
 fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     let (text, label, action) = if writing.foreign.is_some() {
         let text =
@@ -181,7 +179,7 @@ fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     html! { <div class="code-note"><p>{ text }</p>{ button(page, "button", label, action) }</div> }
 }
 
-/// Draws the element that `web/editor/editor.js` defines. Its key makes it take the text again.
+/// Draws the custom element from `web/editor/editor.js`. A new key makes it reload the text.
 fn editor(writing: &Writing, run: &Run, timeline: &Timeline, page: &Page<Action>) -> Html {
     let (language, names) = (page.language, run.session.names());
     let Marks { handler, sent, selected, error } = Marks::of(writing, run, timeline);

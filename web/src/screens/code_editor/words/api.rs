@@ -1,4 +1,5 @@
-//! The node API in brief, for its list and for completion. The sandbox's `prelude.js` defines it.
+//! A summary of the node API, for the drawer and for completion. The sandbox's `prelude.js` defines
+//! the API.
 
 use crate::shared::words::{Language, Text, text, tr};
 
@@ -56,7 +57,8 @@ pub(in crate::screens::code_editor) fn rows(
     API.into_iter().map(move |(signature, meaning)| [signature, language.translate(meaning)])
 }
 
-/// Returns the list in the form of the editor's attribute `api`.
+/// Formats the API for the editor's `api` attribute: name, signature and meaning, separated by
+/// tabs.
 pub(in crate::screens::code_editor) fn completions(language: Language) -> String {
     let line = |[signature, meaning]: [&str; 2]| {
         let name = signature.split('(').next().unwrap_or(signature);

@@ -1,4 +1,4 @@
-//! The editor's texts: the `tasks`, the `api`, and here the sentences about tests and problems.
+//! The editor's messages about tests and errors. `tasks` and `api` hold its reference texts.
 
 pub(super) mod api;
 pub(super) mod tasks;
@@ -44,7 +44,6 @@ pub(super) fn too_long(language: Language, bytes: usize) -> String {
     say!(language, "The code has {bytes} bytes, and at most {max} can run.")
 }
 
-/// Says what a test is doing.
 pub(super) fn progress(language: Language, test: &Test) -> String {
     match &test.found {
         Some(found) if test.is_shrinking() => {
@@ -70,7 +69,7 @@ fn run(language: Language, subject: &Subject) -> String {
     }
 }
 
-/// Says which run has failed, and with `title` how.
+/// Names the failed run, followed by the `title` of its finding.
 pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str) -> String {
     let run = match outcome {
         Some(Outcome::Failed { subject, .. }) => run(language, subject),
@@ -80,7 +79,7 @@ pub(super) fn failed(language: Language, outcome: Option<&Outcome>, title: &str)
     say!(language, "{run} failed: {title}")
 }
 
-/// Says how many of a failed run's `before` moves are `left`.
+/// Describes the shrinking of a failed run from `before` moves to `left`.
 pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
     let moves = match left {
         0 => say!(language, "It needs no fault to fail."),
@@ -94,7 +93,7 @@ pub(super) fn shortened(language: Language, before: usize, left: usize) -> Strin
     sentences([moves, next])
 }
 
-/// Returns the headline of a pass, and the remark on what was tried. `kinds` describes the faults.
+/// Returns the headline and the remark for a passed test. `kinds` describes the injected faults.
 pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 2] {
     let count = tally.seeds + tally.earlier;
     let [runs, faults, steps] = [count, tally.faults, tally.steps].map(grouped);
@@ -108,7 +107,7 @@ pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 
     [headline, sentences([tried.as_str(), kinds])]
 }
 
-/// Names the earlier version with this index, of which 0 is the newest.
+/// Labels an earlier version. Index 0 is the newest.
 pub(super) fn version(language: Language, index: usize, text: &str) -> String {
     let (number, lines, bytes) = (index + 1, text.lines().count(), grouped(text.len() as u64));
     let size = plural!(language, text.len(), "{bytes} byte", "{bytes} bytes");

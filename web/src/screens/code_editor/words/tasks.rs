@@ -1,4 +1,4 @@
-//! The task of each challenge. It states what the core's lab sends, injects and checks.
+//! The task of each challenge: the messages, faults and checks of the core's code lab, in words.
 //!
 //! Text between backticks is code.
 
@@ -6,7 +6,6 @@ use lockstep_core::labs::code::Challenge;
 
 use crate::shared::words::{Language, tr};
 
-/// The parts of a task.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::screens::code_editor) struct Task {
     /// The messages that arrive.
@@ -34,7 +33,6 @@ pub(in crate::screens::code_editor) const fn story(challenge: Challenge) -> &'st
     }
 }
 
-/// Returns the task of a challenge.
 pub(in crate::screens::code_editor) fn task(challenge: Challenge, language: Language) -> Task {
     let [input, output, checks] = match challenge {
         Challenge::Blank => blank(language),

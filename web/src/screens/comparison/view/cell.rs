@@ -14,11 +14,11 @@ use crate::shared::ui::slots::{SLOT, filled};
 use crate::shared::words::number::{fraction, tenths};
 use crate::shared::words::{Language, plural, say, tr};
 
-/// The width of a strip in its own units. It is stretched to the cell.
+/// The width of a strip in SVG units. The strip is stretched to fill the cell.
 const WIDTH: f64 = 200.0;
 /// The width of the fork's curves.
 const FORK_WIDTH: f64 = 14.0;
-/// The class and the height of the branch of each client, once the logs disagree.
+/// The class and the vertical offset of each client's branch, after the logs disagree.
 const BRANCHES: [(&str, i32); 2] = [("first-side", -12), ("second-side", 12)];
 
 const TICK: &str = "M10 0a10 10 0 1 0 0 20 10 10 0 0 0 0-20zM4 10.6l1.6-1.5 2.8 2.8 6-6.7\
@@ -63,7 +63,7 @@ pub(super) fn cell(board: &Board, run: usize, phase: usize, language: Language) 
     }
 }
 
-/// Says how many seeds have a cell's verdict, once all are counted and if some have another.
+/// Draws the number of seeds that share a cell's verdict, once all are counted and if any differ.
 fn seeds(board: &Board, run: usize, phase: usize, language: Language) -> Option<Html> {
     let all = (board.counting == Counting::Done).then(|| board.figures.seeds())?;
     let kind = board.comparison.runs[run].phases[phase].verdict.kind();
@@ -108,7 +108,7 @@ fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html 
             let (top, height) = if side.is_some() { (y - 6, 12) } else { (-9, 18) };
             let class = classes!("answered", side, (time_us > cursor.time_us).then_some("to-come"));
             let tick = format!("M{} {top}v{height}", tenths(x(time_us)));
-            // Ticks of one look share a path, which keeps a long run cheap to draw.
+            // Ticks with the same class share a path, which keeps a long run cheap to draw.
             match marks.iter_mut().find(|(other, _)| *other == class) {
                 Some((_, path)) => path.push_str(&tick),
                 None => marks.push((class, tick)),
@@ -131,7 +131,7 @@ fn strip(run: &Run, window: Window, cursor: Cursor, language: Language) -> Html 
     }
 }
 
-/// Draws the verdict and a line of detail. Before the first fault, a write's cost matters most.
+/// Draws the verdict and a line of detail. Before the first fault, it shows a write's cost instead.
 fn outcome(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     let kind = phase.verdict.kind();
     let (verdict, picture) = (words::verdict(language, kind), look(kind).1);
@@ -213,7 +213,7 @@ fn detail(run: &Run, phase: &Phase, names: Names, language: Language) -> Html {
     })
 }
 
-/// Returns the most running servers that one running server can reach, counting itself.
+/// Returns the largest number of running servers that one of them can reach, including itself.
 fn largest_group(machines: &[Machine]) -> u32 {
     let runs = |machine: &Machine| machine.power == Power::Up;
     let running = heading::servers(machines, runs);
@@ -221,7 +221,7 @@ fn largest_group(machines: &[Machine]) -> u32 {
     machines.iter().filter(|machine| runs(machine)).map(reached).max().unwrap_or(0)
 }
 
-/// Names the two commands at one log position, each in the colour of its client's branch.
+/// Draws the two conflicting commands, each in the colour of its client's branch.
 fn commands(run: &Run, disagreement: &Disagreement, language: Language) -> Html {
     let commands = disagreement.applied.each_ref().map(|applied| {
         let is_written = |value: u64| {

@@ -12,7 +12,7 @@ use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::whole;
 use crate::shared::words::tr;
 
-/// The number of the slider's stops in each percent of its width.
+/// The number of slider positions per percent of its width.
 const STOPS: f64 = 2.0;
 
 pub(super) fn clock(board: &Board, scale: Scale, page: &Page<Action>) -> Html {

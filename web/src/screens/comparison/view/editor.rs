@@ -97,7 +97,7 @@ fn row(draft: &Draft, index: usize, comparison: &Comparison, page: &Page<Edit>) 
     }
 }
 
-/// Draws a list for each target, or for a partition a row of switches for each group.
+/// Draws a `select` for each target. For a partition, draws a row of toggles for each group.
 fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
     let (language, choices) = (page.language, row.choices(machines));
     if row.kind != Kind::Partition {
@@ -106,7 +106,7 @@ fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
             let option = |it: &Target| {
                 (words::target(language, *it), it == chosen, Edit::Target(index, end, *it))
             };
-            // Another kind gets new elements, because a list keeps what the user chose in it.
+            // Key by kind: a reused `select` would keep the user's choice for the previous kind.
             let key = format!("{} {end}", words::kind(language, row.kind));
             select(page, &key, labels[end], choices.iter().map(option).collect())
         };
@@ -136,7 +136,7 @@ fn targets(row: &Row, index: usize, machines: u8, page: &Page<Edit>) -> Html {
     row.groups.iter().enumerate().map(group).collect()
 }
 
-/// Draws a list. Each option has its text, whether it is chosen, and the edit that chooses it.
+/// Draws a `select`. Each option is its text, whether it is selected, and the edit that it sends.
 fn select(
     page: &Page<Edit>,
     key: &str,
@@ -179,7 +179,7 @@ fn number(
     }
 }
 
-/// Draws the draft's mistake, if it is in this row or, for `None`, in no row.
+/// Draws the draft's error if it belongs to `row`. `None` stands for errors outside the rows.
 fn error(draft: &Draft, row: Option<usize>, language: Language) -> Html {
     let stale = tr!(language, "The picture shows the last valid faults.");
     html! {
@@ -215,7 +215,7 @@ fn files(draft: &Draft, page: &Page<Action>) -> Html {
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
             read(&file, open.clone());
         }
-        // The same file may be chosen again once it is corrected.
+        // Reset the input, so that the same file can be chosen again after a correction.
         input.set_value("");
     });
     html! {

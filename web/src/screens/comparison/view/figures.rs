@@ -108,13 +108,13 @@ fn cell(board: &Board, run: usize, phase: usize, language: Language) -> Html {
     html! { <td key={run}><ul>{ for lines }</ul></td> }
 }
 
-/// Writes the median, and the range if there is one.
+/// Formats the median, followed by the range if the values differ.
 fn median_and_range(
     Spread { min, median, max, .. }: Spread,
     write: &dyn Fn(u64) -> String,
 ) -> String {
     let [min, median, max] = [min, median, max].map(write);
-    // A common unit is written once.
+    // Write a shared unit only once.
     let low = min.split_once('\u{a0}').filter(|(_, unit)| max.ends_with(&format!("\u{a0}{unit}")));
     let low = low.map_or(&*min, |(number, _)| number);
     if min == max { median } else { format!("{median} ({low}–{max})") }

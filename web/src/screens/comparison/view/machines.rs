@@ -8,9 +8,9 @@ use yew::prelude::*;
 /// The distance between two circles.
 const PITCH: usize = 32;
 
-/// Returns one row of servers that is true of all runs at the beginning of a phase, if there is
-/// one. The circles have no names, so the runs may differ in which server has which state. Without
-/// faults they may also differ in whether a server leads; then the row shows no leader.
+/// Returns a row of servers that describes all runs at the start of a phase, if one exists. The
+/// circles are unnamed, so the runs may differ in which server has which state. Fault-free runs may
+/// also differ in whether they have a leader; the row then shows none.
 pub(super) fn shared(comparison: &Comparison, phase: usize) -> Option<Vec<Machine>> {
     let of_runs = || comparison.runs.iter().map(|run| &run.phases[phase].machines);
     let first = of_runs().next()?;

@@ -1,5 +1,5 @@
-//! Draws a comparison: the sentence, the table of strips and the clock, which fill one screen; then
-//! the editor, and the figures over many seeds.
+//! Draws a comparison. The caption, the table and the clock fill one screen; the editor and the
+//! figures over many seeds follow.
 
 mod cell;
 mod clock;
@@ -85,7 +85,7 @@ fn stories(language: Language) -> Html {
     }
 }
 
-/// Writes a length for an attribute.
+/// Formats a percentage for an SVG or HTML attribute.
 fn percent(length: f64) -> String {
     tenths(length) + "%"
 }

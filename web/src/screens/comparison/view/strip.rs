@@ -1,4 +1,4 @@
-//! The question, the sentence, and the buttons that step through the captions.
+//! The question, the current caption, and the buttons that step through the captions.
 
 use std::cmp::Ordering;
 
@@ -69,7 +69,7 @@ fn dots(board: &Board, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws Back, Next and the button that opens the editor, which stands out after the last caption.
+/// Draws Back, Next and the editor's button, which is the primary button at the last caption.
 fn buttons(board: &Board, page: &Page<Action>) -> Html {
     let language = page.language;
     let (next, next_class, edit_class) = match board.has_next_step() {

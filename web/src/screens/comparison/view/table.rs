@@ -9,7 +9,7 @@ use crate::screens::comparison::{Action, Board, heading, words};
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, say, tr};
 
-/// The width of the protocols' names, in percent. The style sheet gives the clock the same.
+/// The width of the column of names, in percent. The style sheet indents the clock by as much.
 const NAMES_WIDTH: f64 = 14.0;
 
 /// Draws a row for each protocol, with time running to the right.

@@ -1,4 +1,4 @@
-//! The way through a list, in the top bar of whatever is open.
+//! The navigation through a list, in the top bar of the open item.
 
 use yew::prelude::*;
 
@@ -8,11 +8,11 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
 use crate::shared::words::{Language, tr};
 
-/// Three lines, each after a dot.
+/// An icon of three bulleted lines.
 const LINES: &str = "M3 4h2v2H3zm4 0h10v2H7zM3 9h2v2H3zm4 0h10v2H7zm-4 5h2v2H3zm4 0h10v2H7z";
 
-/// Draws the way back to the list, and on to the next item. Away from the list's items, the second
-/// button stops following it.
+/// Draws the link back to the list and the button for the next item. If the page shows no item of
+/// the list, the button leaves the list instead.
 pub(crate) fn bar(following: &Following, page: &Page<Action>) -> Html {
     let (language, count) = (page.language, following.list.items.len());
     let name = words::name(language, &following.list.name);
@@ -41,7 +41,7 @@ pub(crate) fn bar(following: &Following, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the link that takes the place of a challenge's own hand-in.
+/// Draws the link that replaces a challenge's own hand-in form.
 pub(crate) fn to_hand_in(following: &Following, language: Language) -> Html {
     let label = tr!(language, "Hand in with the list");
     let href = format!("#{}", following.link);

@@ -63,7 +63,7 @@ fn number_form(picker: &Picker<'_>) -> Html {
     }
 }
 
-/// Says for each task what the link holds.
+/// Draws a line for each task that says what the link contains.
 fn contents(following: &Following, gathered: &Gathered, language: Language) -> Html {
     let line = |&(index, work): &(usize, Work)| {
         let title = words::item(language, &following.list.items[index]);

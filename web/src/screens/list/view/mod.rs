@@ -1,6 +1,6 @@
 //! The controls that the catalogue places, and the parts that all views share.
 //!
-//! - `bar`: the way through a list, in the top bar;
+//! - `bar`: the navigation through a list, in the top bar;
 //! - `hand_in`: the student number, and the link with the student's work;
 //! - `page`: a list as its student sees it;
 //! - `panel`: "My list".
@@ -82,20 +82,20 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
     html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
 
-/// Draws the button that opens marking for the list with this link.
+/// Draws the button that opens marking for the list at `link`.
 fn mark_button(page: &Page<Action>, link: String) -> Html {
     let label = tr!(page.language, "Mark a class");
     button(page, "list-text-button", label, Action::Mark(link))
 }
 
-/// Makes the callback of a text field.
+/// Returns the `oninput` callback of a text field.
 fn typed(page: &Page<Action>, action: impl Fn(String) -> Action + 'static) -> Callback<InputEvent> {
     page.dispatch.reform(move |event: InputEvent| {
         action(event.target_unchecked_into::<HtmlInputElement>().value())
     })
 }
 
-/// Makes the callback of a form that sends `action` in place of leaving the page.
+/// Returns an `onsubmit` callback that sends `action` instead of submitting the form.
 fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
     page.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -103,7 +103,7 @@ fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
     })
 }
 
-/// Draws a link that has been copied, in case the clipboard has refused it.
+/// Draws the copied link in a field, in case the clipboard was not accessible.
 fn copied_link(page: &Page<Action>, address: &str, fragment: &str) -> Html {
     let (link, label) =
         (format!("{address}#{fragment}"), tr!(page.language, "Link", context = "web address"));

@@ -1,4 +1,4 @@
-//! A list as its student sees it: the items with what is done, and the hand-in.
+//! The student's view of a list: the items with their progress, and the hand-in.
 
 use lockstep_core::list::{Item, Target};
 use yew::prelude::*;
@@ -12,8 +12,8 @@ use crate::shared::words::{say, tr};
 /// The id of the part that scrolls. It gets the focus, as in the catalogue.
 const BODY: &str = "found";
 
-/// Draws everything below the bar. `is_recorded` tells whether the reader's progress has the item
-/// with an index.
+/// Draws everything below the bar. `is_recorded` tells whether the user's progress includes the
+/// item at an index.
 pub(crate) fn page(
     picker: &Picker<'_>,
     following: &Following,

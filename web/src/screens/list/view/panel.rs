@@ -1,4 +1,4 @@
-//! The panel of "My list": a column at a desk, and a bar that unfolds on a phone.
+//! The panel of "My list": a column on a wide screen, and a bar that unfolds on a phone.
 
 use lockstep_core::list::{Item, MAX_NAME_CHARS};
 use web_sys::Element;
@@ -65,13 +65,13 @@ fn edit<E: 'static>(page: &Page<Action>, edit: Edit) -> Callback<E> {
     page.on(Action::Edit(edit))
 }
 
-/// Draws an item. Its number is the handle by which it is dragged, and its title shows its tools.
+/// Draws an item. Its number is the drag handle, and a click on its title toggles its tools.
 fn row(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html {
     let (language, is_chosen) = (page.language, draft.chosen == Some(index));
     let title = words::item(language, item);
     let remove = say!(language, "Remove: {title}");
     let pick_up = page.dispatch.reform(move |event: PointerEvent| {
-        // A finger's events stay with the element that it has touched, unless they are released.
+        // Touch captures the pointer implicitly. Release it, so that other rows get `pointerenter`.
         let _ =
             event.target_unchecked_into::<Element>().release_pointer_capture(event.pointer_id());
         Action::Edit(Edit::Drag(Some(index)))
@@ -135,7 +135,7 @@ fn tools(draft: &Draft, index: usize, item: &Item, page: &Page<Action>) -> Html 
     }
 }
 
-/// Draws the button for a link of the lecturer's own, or its form.
+/// Draws the button that adds a custom link, or the form that it opens.
 fn own_link(draft: &Draft, page: &Page<Action>) -> Html {
     let open = tr!(page.language, "Add a link of your own");
     let label = tr!(page.language, "Link to your run, story or exercise");
@@ -167,7 +167,7 @@ fn own_link(draft: &Draft, page: &Page<Action>) -> Html {
     }
 }
 
-/// Says what was refused, and what can be undone.
+/// Draws the status messages: a refusal, a storage failure, and the change that can be undone.
 fn news(draft: &Draft, page: &Page<Action>) -> Html {
     let language = page.language;
     let loss = draft.earlier.last().map(|(loss, before)| match loss {

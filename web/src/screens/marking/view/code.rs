@@ -9,8 +9,8 @@ use crate::screens::marking::{Action, Marking, words};
 use crate::shared::ui::Page;
 use crate::shared::words::Text;
 
-/// Draws the test of code, if there is one, and the form that changes its seeds. The browser checks
-/// the two numbers.
+/// Draws the code test, if any, and the form that changes its seeds. The browser validates both
+/// numbers.
 pub(super) fn seeds(marking: &Marking, page: &Page<Action>) -> Html {
     let Some(test) = marking.overview().map_or(marking.test(), Listed::test) else {
         return Html::default();

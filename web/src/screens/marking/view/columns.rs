@@ -1,4 +1,4 @@
-//! The columns that were taken of each table, and the fields that correct them.
+//! The columns that were read from each table, and the controls that correct them.
 
 use lockstep_core::marking::read::{Basis, Layout, Pick, Role, Taken};
 use web_sys::HtmlSelectElement;
@@ -9,12 +9,12 @@ use crate::shared::ui::Page;
 use crate::shared::ui::slots::{SLOT, filled};
 use crate::shared::words::say;
 
-/// The most tables that are listed without folding.
+/// The maximum number of tables that are listed without folding.
 const MAX_LISTED: usize = 3;
-/// The value of the option that takes no column.
+/// The value of the option for "no column".
 const NOTHING: &str = "none";
 
-/// Draws a line for each table, which opens to show the fields.
+/// Draws a line for each table, which expands to show the controls.
 pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
     let kept = marking.inputs.iter().filter_map(|input| input.kept.as_ref());
     let tables =
@@ -50,7 +50,7 @@ pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) 
     }
 }
 
-/// Names a role and its columns.
+/// Draws a role with the headings of its columns.
 fn named(layout: &Layout, taken: &Taken, page: &Page<Action>) -> Html {
     let (language, is_guessed) = (page.language, taken.basis == Basis::Guessed);
     let (role, columns) = (words::role(language, taken.role), SLOT);

@@ -1,4 +1,4 @@
-//! The forms in which the exercise is chosen and hand-ins are added.
+//! The forms that choose the exercise and add hand-ins.
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::labs::code::Challenge;
@@ -14,7 +14,7 @@ use crate::screens::marking::{
 use crate::shared::ui::{Page, file};
 use crate::shared::words::{Language, Text};
 
-/// The things that a button lets the user choose.
+/// The kind of selection that a file button accepts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Takes {
     File,
@@ -64,7 +64,7 @@ pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Ht
     }
 }
 
-/// Shows the chosen task, or else the built-in one that the hand-ins match.
+/// Draws the chosen task, or else the built-in task that the hand-ins match.
 fn current(marking: &Marking, page: &Page<Action>) -> Html {
     let language = page.language;
     let content = match (&marking.task, marking.proposal) {
@@ -121,7 +121,6 @@ fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
     html! { <select class="field" {onchange}>{ for options.map(option) }</select> }
 }
 
-/// Draws the form for hand-ins.
 pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) -> Html {
     let (language, dispatch) = (page.language, page.dispatch.clone());
     let oninput = page.dispatch.reform(|event: InputEvent| {
@@ -155,7 +154,7 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
     }
 }
 
-/// Returns a form's handler, which applies `action`.
+/// Returns an `onsubmit` callback that sends `action` instead of submitting the form.
 pub(super) fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
     page.dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -168,7 +167,7 @@ fn file_button(label: &'static str, takes: Takes, take: impl Fn(&FileList) + 'st
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         input.files().iter().for_each(&take);
-        // The same file can then be chosen again.
+        // Reset the input, so that the same file can be chosen again.
         input.set_value("");
     });
     html! {

@@ -89,7 +89,7 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
     }
 }
 
-/// Words the reasons why a row needs attention, and a doubt about its name.
+/// Describes why a row needs attention, including any doubt about the student's name.
 fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
     let of_cell = |index: usize, cell: &Row| {
         let cause = match listed.homework.columns[index].exercise() {

@@ -1,4 +1,4 @@
-//! The marking page: a headline, then the `forms` or the `table`, then an account of every input.
+//! The marking page: a headline, the `forms` or the `table`, and the status of every input.
 
 mod code;
 mod columns;
@@ -16,10 +16,10 @@ use crate::shared::ui::Page;
 use crate::shared::ui::slots::{SLOT, filled};
 use crate::shared::words::{Text, say, sentences};
 
-/// The most inputs that the footer lists without folding.
+/// The maximum number of inputs that the footer lists without folding.
 const MAX_LISTED: usize = 6;
 
-/// Draws the page. `own` is the lecturer's list. Nothing is folded if it `is_printed`.
+/// Draws the page. `own` is the lecturer's list. With `is_printed`, nothing is folded.
 pub(crate) fn marking(
     marking: &Marking,
     own: &List,
@@ -112,7 +112,7 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
 fn progress(marking: &Marking, page: &Page<Action>) -> Html {
     let (left, results) = marking.progress();
     let label = if marking.is_stopped { words::CONTINUE } else { words::STOP };
-    // A student's code counts by its runs, so that the bar moves while it is tested.
+    // Count code by runs, so that the bar moves while one student's code is tested.
     let runs = marking.test().map_or(1, |test| test.runs);
     let passed = marking.tested.as_ref().filter(|_| runs > 1).map_or(0, |(_, passed)| *passed);
     let (value, max) = ((results - left) as u64 * runs + passed, results as u64 * runs);
@@ -129,7 +129,7 @@ fn progress(marking: &Marking, page: &Page<Action>) -> Html {
     }
 }
 
-/// Lists the inputs that added no hand-ins. They stand above the table, where they are seen.
+/// Lists the inputs that added no hand-ins, above the table so that they are not overlooked.
 fn troubles(marking: &Marking, page: &Page<Action>) -> Html {
     let is_trouble = |(_, input): &(usize, &Input)| match &input.status {
         Status::Refused(_) | Status::Failed => true,
@@ -185,7 +185,7 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
     }
 }
 
-/// Says what became of an input.
+/// Draws an input's name and status.
 fn account(input: &Input, page: &Page<Action>) -> Html {
     let (file, status) = (SLOT, words::status(page.language, &input.status));
     let text = say!(page.language, "{file}: {status}");

@@ -11,10 +11,9 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::icon;
 use crate::shared::words::{Language, columns, say};
 
-/// The greatest width of an explanation that is never folded, in Latin letters.
+/// The maximum width of an explanation that is not folded, in Latin letters.
 const MAX_SHORT_REASON_COLUMNS: usize = 80;
 
-/// Returns a group's name in the style sheet.
 pub(super) const fn class(group: Group) -> &'static str {
     match group {
         Group::Attention => "needs-look",
@@ -24,7 +23,7 @@ pub(super) const fn class(group: Group) -> &'static str {
     }
 }
 
-/// Draws a group's sign, which tells it apart without colour.
+/// Draws a group's icon, which identifies the group without relying on colour.
 pub(super) fn sign(group: Group) -> Html {
     icon(match group {
         Group::Attention => "M10 1.5 19.5 18H.5zM9 7v6h2V7zm0 7.2v2h2v-2z",
@@ -37,7 +36,7 @@ pub(super) fn sign(group: Group) -> Html {
     })
 }
 
-/// Draws a row. On a phone it is a card, which has no column heads and so labels its claims.
+/// Draws a row. On a phone it is a card without column headings, so the claims carry labels.
 pub(super) fn row(
     key: usize,
     row: &Row,
@@ -79,7 +78,7 @@ pub(super) fn row(
     }
 }
 
-/// Returns the group whose sign a result has. A flag moves a row up, but does not change that.
+/// Returns the group whose icon a row shows. A flag moves the row up, but does not change its icon.
 pub(super) fn look(row: &Row) -> Group {
     match row.outcome {
         Outcome::Reached | Outcome::Passed => Group::Reached,
@@ -88,7 +87,7 @@ pub(super) fn look(row: &Row) -> Group {
     }
 }
 
-/// Draws a row's head: the student's name and number.
+/// Draws a row's header cell: the student's name and number.
 pub(super) fn student(entry: &Entry, is_late: bool, language: Language) -> Html {
     let number = entry.number().filter(|number| *number != entry.label());
     let beside = number.into_iter().chain(is_late.then(|| language.translate(words::LATE)));
@@ -99,8 +98,8 @@ pub(super) fn student(entry: &Entry, is_late: bool, language: Language) -> Html 
     }
 }
 
-/// Draws the link to a row's run, if it has one. `place` names the link, so that the focus can
-/// return to it.
+/// Draws the link to a row's run, if any. `place` identifies the link, so that the focus can return
+/// to it.
 pub(super) fn watch(
     row: &Row,
     page: &Page<Action>,
@@ -121,7 +120,7 @@ pub(super) fn watch(
     })
 }
 
-/// Draws the moves and the setting that the student names, or the check that the code fails.
+/// Draws the student's moves and setting, or the check that the student's code fails.
 fn chips(row: &Row, task: &Task, language: Language) -> Html {
     let chips = match task {
         Task::Exercise(exercise) => move_chips(row, &exercise.assignment, language),
@@ -180,7 +179,7 @@ fn remarks(row: &Row, task: &Task, language: Language) -> Html {
     html! { <span>{ for all.enumerate().map(item) }</span> }
 }
 
-/// Words the unmet goal lines as they are in the student's variant.
+/// Describes the unmet goal lines, in the terms of the student's variant.
 fn unmet_lines(
     row: &Row,
     unmet: &[UnmetLine],

@@ -1,4 +1,4 @@
-//! The groups' counts, and the table with its folds.
+//! The count of each group, and the table of foldable groups.
 
 use lockstep_core::marking::{Group, Table};
 use yew::prelude::*;
@@ -42,7 +42,6 @@ pub(super) fn tiles(table: &Table, task: &Task, language: Language) -> Html {
     html! { <ul class="marking-tiles">{ for groups.map(tile) }</ul> }
 }
 
-/// Draws the table.
 pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_printed: bool) -> Html {
     let body = |group: Group| {
         let (rows, folded_len) = (marking.table.group(group), folded_len(group));

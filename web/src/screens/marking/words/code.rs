@@ -1,4 +1,4 @@
-//! The texts for homework in code.
+//! The texts for marking code.
 
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::marking::{CodeTest, FailedRun};
@@ -13,13 +13,13 @@ pub(in crate::screens::marking) const CHECKED: Text =
     text!("Checked by running the code with your seeds");
 pub(in crate::screens::marking) const FINDING: Text = text!("What happened");
 
-/// Names a challenge among the exercises.
+/// Returns a challenge's title for the list of exercises.
 pub(in crate::screens::marking) fn title(language: Language, challenge: Challenge) -> String {
     let name = list::title(challenge, language);
     say!(language, "Code challenge: {name}")
 }
 
-/// Says what is tested, and what a pass means.
+/// Describes the test, and what a pass means.
 pub(in crate::screens::marking) fn test(language: Language, test: &CodeTest) -> String {
     let CodeTest { first_seed, runs, .. } = *test;
     plural!(

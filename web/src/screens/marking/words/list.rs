@@ -41,7 +41,7 @@ pub(in crate::screens::marking) fn use_own(language: Language, name: &str) -> St
     }
 }
 
-/// Says that some of a student's hand-ins answer no task of the list, if so.
+/// Returns a remark if some of a student's hand-ins match no task of the list.
 pub(in crate::screens::marking) fn strays(language: Language, row: &ListRow) -> Option<String> {
     let count = row.stray_count;
     (count > 0).then(|| {

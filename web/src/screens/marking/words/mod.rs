@@ -1,5 +1,5 @@
-//! The texts of the marking page. Those of a row are in `row`, and those that only homework in
-//! code or a list needs are in `code` and `list`.
+//! The texts of the marking page. `row` has those of a row; `code` and `list` have those that are
+//! specific to code and to lists.
 
 pub(super) mod code;
 pub(super) mod list;
@@ -89,7 +89,7 @@ pub(super) fn stopped(language: Language, left: usize) -> String {
     say!(language, "Stopped, with {left} still to mark.")
 }
 
-/// Names a group, after the number of its rows.
+/// Returns a group's label, which follows its row count.
 pub(super) fn group(language: Language, task: &Task, group: Group, count: usize) -> String {
     match group {
         Group::Attention => plural!(
@@ -125,7 +125,7 @@ pub(super) fn flagged_reached(language: Language, task: &Task, count: usize) -> 
     }
 }
 
-/// Names the rows that reached the goal without a flag, where some flagged rows did too.
+/// Labels the unflagged rows that reached the goal, for use when some flagged rows did too.
 pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> String {
     if task.is_code() {
         plural!(
@@ -146,7 +146,7 @@ pub(super) fn others_reached(language: Language, task: &Task, count: usize) -> S
     }
 }
 
-/// Labels the button that unfolds a group. It hides at least two rows.
+/// Labels the button that unfolds a group. At least two rows are hidden, so there is no singular.
 pub(super) fn more(language: Language, task: &Task, of: Group, count: usize) -> String {
     match of {
         Group::Attention => {
@@ -176,7 +176,7 @@ pub(super) fn pasted_text(language: Language, number: usize) -> String {
     say!(language, "Pasted text {number}")
 }
 
-/// Says how the entries that were read add up to the rows.
+/// States the number of students, and of entries if some students have several.
 pub(super) fn total(language: Language, entries: usize, students: usize) -> String {
     if entries == students {
         return plural!(
@@ -196,7 +196,7 @@ pub(super) fn total(language: Language, entries: usize, students: usize) -> Stri
     )
 }
 
-/// Says what became of an input, after its name and a colon.
+/// Describes an input's status. The text follows the input's name and a colon.
 pub(super) fn status(language: Language, status: &Status) -> String {
     match status {
         Status::Reading => say!(language, "reading…"),
@@ -216,7 +216,7 @@ pub(super) fn status(language: Language, status: &Status) -> String {
     }
 }
 
-/// Says why a file is not read, as the error's `Display` does.
+/// Explains why a file was refused. The English matches the error's `Display`.
 fn read_error(language: Language, error: ReadError) -> String {
     let max_mib = MAX_FILE_BYTES >> 20;
     match error {
@@ -269,7 +269,7 @@ fn unreadable(language: Language, cause: Unreadable) -> &'static str {
     }
 }
 
-/// Says why a link or file is not taken as the exercise.
+/// Explains why a link or file was rejected as the exercise.
 pub(super) fn rejection(language: Language, rejection: &Rejection) -> String {
     let problem = match rejection {
         Rejection::Refused(refused) => refusal(language, refused),
@@ -315,7 +315,6 @@ pub(super) fn tables(language: Language, count: usize) -> String {
     say!(language, "Columns of {count} tables")
 }
 
-/// Names the thing that a column holds.
 pub(super) fn role(language: Language, role: Role) -> &'static str {
     match role {
         Role::Name => language.translate(NAME),

@@ -7,7 +7,6 @@ use lockstep_core::scenario::text::duration;
 use super::unreadable;
 use crate::shared::words::{Language, say, tr};
 
-/// Names a result.
 pub(in crate::screens::marking) fn result(language: Language, outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Reached => {
@@ -171,18 +170,17 @@ fn part(language: Language, difference: Difference) -> &'static str {
     }
 }
 
-/// Says that the goal is reached, for a row whose result is another.
+/// Notes that the moves reach the goal, for a row that has a different result.
 pub(in crate::screens::marking) fn reaches_goal(language: Language) -> String {
     say!(language, "Its moves reach the goal.")
 }
 
-/// Names an unmet goal line, and what the run showed.
+/// Describes an unmet goal line, and what the run showed instead.
 pub(in crate::screens::marking) fn unmet(language: Language, line: &str, found: &str) -> String {
     // Translators: the line is a condition of the goal. A sentence on what was found follows.
     say!(language, "Not met: “{line}” {found}")
 }
 
-/// States a flag.
 pub(in crate::screens::marking) fn flag(language: Language, flag: &Flag) -> String {
     let (names, count) = (language.enumerated(&flag.named), flag.unnamed_count);
     let others = match count {
@@ -204,14 +202,13 @@ pub(in crate::screens::marking) fn flag(language: Language, flag: &Flag) -> Stri
             say!(language, "Same code as {others}.")
         }
     };
-    // A name can end with a full stop of its own.
+    // A name may itself end with a full stop.
     while sentence.ends_with("..") {
         sentence.pop();
     }
     sentence
 }
 
-/// States a doubt.
 pub(in crate::screens::marking) fn doubt(language: Language, doubt: Doubt) -> String {
     match doubt {
         Doubt::SeveralStudents => say!(language, "Has links for several student numbers."),
@@ -256,7 +253,7 @@ pub(in crate::screens::marking) fn notes(language: Language, row: &Row) -> Vec<S
     notes
 }
 
-/// Says that the name was read in a guessed encoding, if so.
+/// Returns a warning if the name was decoded with a guessed encoding.
 pub(in crate::screens::marking) fn encoding(language: Language, row: &Row) -> Option<String> {
     let encoding = row.entry.guessed_encoding?;
     Some(say!(language, "The name is not in UTF-8. It was read as {encoding}, and may be garbled."))

@@ -1,4 +1,4 @@
-//! The list of why each leader has lost its role, with the way to the story about that cause.
+//! The list of leader changes, each with its cause and a link to a story about that cause.
 
 use lockstep_core::recording::Change;
 use yew::prelude::*;
@@ -7,7 +7,6 @@ use crate::screens::recording::{Action, Shown};
 use crate::shared::ui::Page;
 use crate::shared::words::{plural, tr};
 
-/// The most changes that are listed.
 const MAX_CHANGES: usize = 50;
 
 pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {

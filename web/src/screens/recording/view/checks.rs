@@ -41,7 +41,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             </li>
         }
     };
-    // The checks that have something to say come first.
+    // Failures come first, and checks without evidence last.
     let mut reports: Vec<&Report> = summary.checks.iter().collect();
     reports.sort_by_key(|it| {
         (!matches!(it.verdict, Verdict::Fails(_)), it.verdict == Verdict::NoEvidence)
@@ -55,7 +55,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
     super::card("recorded-checks", tr!(language, "Checks", context = "of a recording"), content)
 }
 
-/// Names the history's model, and lets the user set what the file cannot tell.
+/// Draws the history's model, with controls for the options that the file does not determine.
 fn model(shown: &Shown, model: Model, page: &Page<Action>) -> Html {
     let (language, options) = (page.language, shown.input.options.clone());
     let queue = |queue: Model| {

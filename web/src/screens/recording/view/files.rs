@@ -1,4 +1,4 @@
-//! The files of a recording: the limits of what they tell, and the lines that were left out.
+//! The files of a recording: the caveats about their contents, and the lines that were left out.
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::parse_zone;
@@ -12,7 +12,6 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, plural, say, tr};
 
-/// The most remarks that are listed.
 const MAX_REMARKS: usize = 12;
 
 pub(super) fn no_link(language: Language) -> &'static str {
@@ -24,7 +23,7 @@ pub(super) fn no_link(language: Language) -> &'static str {
     )
 }
 
-/// Lists the limits of what the files tell, with a field for the time zone if they lack it.
+/// Draws the caveats about the files, and a field for the time zone if their times lack one.
 pub(super) fn remarks(shown: &Shown, page: &Page<Action>) -> Html {
     let (language, summary, options) =
         (page.language, &shown.excerpt.summary, shown.input.options.clone());

@@ -32,7 +32,7 @@ pub(super) fn card(viewer: &Viewer, shown: &Shown, page: &Page<Action>) -> Html 
     }
 }
 
-/// Draws the ways to the other excerpts of a long recording.
+/// Draws the controls that switch between the excerpts of a long recording.
 fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
     if excerpt.hours.is_empty() {
         return Html::default();
@@ -95,7 +95,7 @@ fn hours(excerpt: &Excerpt, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the buttons that zoom and pan. Each names its key.
+/// Draws the zoom and pan buttons, with their keyboard shortcuts.
 fn lens(viewer: &Viewer, page: &Page<Action>) -> Html {
     use timeline::Action::{Pan, Whole, Zoom};
     let (language, page) = (page.language, page.of(Action::Timeline));
@@ -199,7 +199,7 @@ fn lanes(shown: &Shown, picture: &Picture, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws a sample of the timeline's paths.
+/// Draws a legend's sample of one path style.
 fn sample(class: String, shape: &str) -> Html {
     html! {
         <svg class="lanes" viewBox="-9 -9 18 18" aria-hidden="true">
@@ -208,7 +208,7 @@ fn sample(class: String, shape: &str) -> Html {
     }
 }
 
-/// Explains what the lanes show. Pressing a kind of message hides it.
+/// Draws the legend. A click on a message kind toggles its visibility.
 fn legend(shown: &Shown, page: &Page<Action>) -> Html {
     const LINE: &str = "m-9 0h18";
     const BOX: &str = "m-8-5h16v10h-16z";

@@ -1,4 +1,4 @@
-//! The table of who led when, and the votes whose arrival is not logged.
+//! The table of leaders, and the votes whose arrival is not logged.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use crate::screens::recording::{Action, Item, Shown};
 use crate::shared::ui::Page;
 use crate::shared::words::{plural, say, tr};
 
-/// The most rows of the table, and of the list of votes.
+/// The maximum number of rows in the table, and in the list of votes.
 const MAX_ROWS: usize = 100;
 
 pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
@@ -110,7 +110,7 @@ fn gap_row(index: usize, summary: &Summary, gap: Gap, page: &Page<Action>) -> Ht
     row(index, "leaderless", page.on(Action::ZoomTo(gap.period)), cells)
 }
 
-/// Returns the time for which a leader has campaigned, or its leadership if that is not logged.
+/// Returns the period of a leader's campaign, or of its leadership if no campaign is logged.
 fn election(summary: &Summary, leader: &Leadership) -> Period {
     let spans = &summary.lanes[leader.node].spans;
     let before = spans.iter().rev().skip_while(|span| span.period.from_us >= leader.period.from_us);

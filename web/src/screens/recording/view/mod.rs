@@ -1,5 +1,5 @@
-//! Draws the view of recordings: the invitation to open files, or the sentences, the timeline and
-//! the lists of a recording.
+//! Draws the recordings screen: the prompt to open files, or a recording's headline, timeline and
+//! lists.
 
 mod changes;
 mod checks;
@@ -100,7 +100,7 @@ fn tools(shown: &Shown, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the web worker's progress, or the reason why something cannot be done.
+/// Draws the web worker's progress, or an error message.
 fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     let language = page.language;
     if let Some(pending) = &viewer.pending {
@@ -137,7 +137,7 @@ fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the answers that the user has come for: what is wrong, and who led when.
+/// Draws the headline: the failed checks, followed by a summary of the leaders and the history.
 fn headline(shown: &Shown, page: &Page<Action>) -> Html {
     let (language, summary) = (page.language, &shown.excerpt.summary);
     let failures = summary.checks.iter().filter_map(|report| {
@@ -176,7 +176,7 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws a line of a file, with its place.
+/// Draws a quoted log line with its file and line number.
 fn quote(summary: &Summary, line: &Quote) -> Html {
     html! { <code>{ format!("{}: {}", summary.place(line.place), line.text) }</code> }
 }
@@ -195,7 +195,7 @@ fn chooser(
     let onchange = page.dispatch.filter_reform(move |event: Event| {
         let input: HtmlInputElement = event.target_dyn_into()?;
         let files = listed(&input.files()?);
-        // The same files can be chosen again, after they have grown.
+        // Reset the input, so that the same files can be chosen again after they have grown.
         input.set_value("");
         (!files.is_empty()).then(|| action(files))
     });
@@ -207,7 +207,6 @@ fn chooser(
     }
 }
 
-/// Draws a card with a heading.
 fn card(class: &'static str, title: &str, content: Html) -> Html {
     html! { <section class={classes!("card", class)}><h3>{ title }</h3>{ content }</section> }
 }

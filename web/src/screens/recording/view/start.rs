@@ -1,4 +1,4 @@
-//! The view before any file is open: where to drop files, and which files are read.
+//! The start view: the drop zone, and the supported formats.
 
 use lockstep_core::recording::MAX_BYTES;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::screens::recording::Action;
 use crate::shared::ui::Page;
 use crate::shared::words::{say, tr};
 
-/// The function with which a program prints its events, from the documented example.
+/// The documented Python example that prints a program's events.
 const PYTHON: &str = include_str!("../../../../../docs/examples/lockstep_trace.py");
 
 pub(super) fn start(page: &Page<Action>) -> Html {

@@ -1,5 +1,5 @@
-//! The causes of changes of leader, the settings and the cures. The English repeats that of the
-//! command line, in [`lockstep_core::recording::english`].
+//! The texts about leader changes: their causes, the relevant settings and the remedies. The
+//! English matches the command line's, in [`lockstep_core::recording::english`].
 
 use lockstep_core::recording::{Change, Reason, Summary};
 

@@ -1,5 +1,5 @@
-//! A recording's verdicts, remarks and problems. The English repeats that of the command line, in
-//! [`lockstep_core::recording::english`].
+//! The texts of a recording's verdicts, remarks and problems. The English matches the command
+//! line's, in [`lockstep_core::recording::english`].
 
 use lockstep_core::recording::time::{Lack, Scale};
 use lockstep_core::recording::{
@@ -34,7 +34,7 @@ impl Language {
         }
     }
 
-    /// Returns the words before the sentence of a failure, if that does not name the property.
+    /// Returns the heading for a failure whose sentence does not name the violated property.
     pub(in crate::screens::recording) fn failure_heading(
         self,
         check: Check,

@@ -1,4 +1,4 @@
-//! The words for a recording's events, messages, operations and states.
+//! The descriptions of a recording's events, messages, operations and states.
 
 use lockstep_core::recording::{
     Event, Excerpt, Fate, Message, Operation, Outcome, Period, Trouble, What,
@@ -7,18 +7,17 @@ use lockstep_core::recording::{
 use crate::screens::recording::Item;
 use crate::shared::words::{Language, say, tr};
 
-/// An item in words.
+/// The description of an item.
 #[derive(Default)]
 pub(in crate::screens::recording) struct Row {
-    /// The time that the item takes.
     pub period: Period,
     /// The node or the client.
     pub who: String,
-    /// Our words.
+    /// Lockstep's description of the item.
     pub what: String,
-    /// The file's words.
+    /// The original text from the file.
     pub text: String,
-    /// The file and the line.
+    /// The file name and line number.
     pub place: String,
 }
 
@@ -85,7 +84,7 @@ impl Language {
         }
     }
 
-    /// Writes an operation with its result: `get x → 5`.
+    /// Formats an operation with its result: `get x → 5`.
     pub(in crate::screens::recording) fn recorded_operation(self, operation: &Operation) -> String {
         let result = match operation.outcome {
             Outcome::Ok => operation.answer.as_deref().unwrap_or("ok"),

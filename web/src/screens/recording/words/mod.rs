@@ -1,4 +1,4 @@
-//! The words of recordings: times, labels, and the sentences above the timeline.
+//! The texts of recordings: times, labels, and the headlines above the timeline.
 
 mod changes;
 mod findings;
@@ -16,7 +16,7 @@ use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, sentences, tr};
 
 impl Language {
-    /// Writes a moment: `06:11:20.885`, `2.500 s` or `line 35`.
+    /// Formats a time: `06:11:20.885`, `2.500 s` or `line 35`.
     pub(super) fn recorded_moment(self, scale: Scale, time_us: u64) -> String {
         let number = self.decimal(&scale.number(time_us, english::decimals(scale, time_us)));
         match scale {
@@ -31,7 +31,7 @@ impl Language {
         self.decimal(&english::duration(length_us))
     }
 
-    /// Says what the numbers below the lanes are.
+    /// Returns the title of the time axis.
     pub(super) fn axis_name(self, excerpt: &Excerpt) -> String {
         let day = date(excerpt.period.from_us);
         match excerpt.summary.scale {
@@ -108,8 +108,8 @@ impl Language {
         }
     }
 
-    /// Tells of the excerpt's first change of leader, and `why` it came; `None` if no line tells of
-    /// a leader.
+    /// Describes the excerpt's first change of leader, followed by its cause `why`. Returns `None`
+    /// if no leader is logged.
     pub(super) fn leaders_headline(self, excerpt: &Excerpt, why: Option<&str>) -> Option<String> {
         let (summary, is_whole) = (&excerpt.summary, excerpt.hours.is_empty());
         let explained = |change: String| sentences([change.as_str(), why.unwrap_or_default()]);
@@ -166,7 +166,8 @@ impl Language {
         Some(sentences([change, later].into_iter().chain(longest)))
     }
 
-    /// Tells the verdict on the history, if there is one and it has not failed.
+    /// Describes the verdict on the history. Returns `None` if there is no history, or if it has
+    /// failed.
     pub(super) fn history_headline(self, summary: &Summary) -> Option<String> {
         let report = summary.checks.last()?;
         Some(match (&report.verdict, summary.model) {
