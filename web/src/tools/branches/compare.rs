@@ -1,5 +1,5 @@
-//! Two branches side by side in time: the other one's diagram with that of the current one, the
-//! first difference marked on both, and in words.
+//! Draws the comparison of two branches: the other branch's timeline, the table of differences, and
+//! the first difference as a mark and as text.
 
 use lockstep_core::analysis::compare::Finding;
 use yew::prelude::*;
@@ -25,11 +25,10 @@ const SUMMARY_ROWS: usize = 5;
 pub(crate) enum Side {
     /// The branch that the cursor is on.
     Current,
-    /// The branch that it is compared with.
     Other,
 }
 
-/// What the picture of the other branch is made of: it has the same window.
+/// Returns the drawing input for the other branch, with the same window as the current one.
 pub(crate) fn input<'a>(
     compared: &'a Compared,
     run: &'a Run,
@@ -44,7 +43,7 @@ pub(crate) fn input<'a>(
     }
 }
 
-/// The diagram of the other branch, with the same window and cursor.
+/// Draws the other branch's timeline, with the same window and cursor as the current one.
 pub(crate) fn diagram(
     compared: &Compared,
     metrics: &Metrics,
@@ -99,7 +98,7 @@ pub(crate) fn overlay(
     }
 }
 
-/// Draws the main differences between the two runs, for the place above their timelines.
+/// Draws the main differences between the two runs, above their timelines.
 pub(crate) fn summary(
     compared: &Compared,
     metrics: &Metrics,
@@ -133,7 +132,7 @@ fn result(
     totals::table(differences, max_rows, failed_checks(compared, run), titles, language)
 }
 
-/// Where the first difference is.
+/// Draws the mark at the time of the first difference, if that is in the frame.
 fn mark(difference_us: Option<u64>, frame: &Frame) -> Html {
     let shown = difference_us.filter(|time_us| frame.shows(*time_us));
     let Some(time_us) = shown else { return Html::default() };
@@ -145,7 +144,7 @@ fn mark(difference_us: Option<u64>, frame: &Frame) -> Html {
     }
 }
 
-/// How the current branch differs from the one that it is compared with, in words.
+/// Draws the text that describes the first difference between the two branches.
 pub(crate) fn words(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
     let Some(compared) = &branches.compared else { return Html::default() };
     let (language, names) = (page.language, run.branch_names(page.language));

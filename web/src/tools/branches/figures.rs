@@ -13,32 +13,32 @@ use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
 use crate::tools::branches::Compared;
 
-/// How many steps of the other branch an update takes at most.
+/// The maximum number of steps that the other branch takes per update.
 const FOLLOWED_STEPS: u64 = 5_000;
 
-/// What a figure is called, and its value.
+/// The name and the value of a figure.
 pub type Figure = (String, String);
 
 /// A copy of the run that follows the cursor on the other branch.
 #[derive(Clone, Debug)]
 pub struct Follower {
     session: Session,
-    /// The moment that it has set out for.
+    /// The moment that the copy is seeking.
     goal: Option<Moment>,
-    /// What it saw where it last arrived.
+    /// The view at the last moment that the copy reached.
     view: Option<LabView>,
-    /// The number of checks that had failed there.
+    /// The number of failed checks at that moment.
     failed_checks: Option<usize>,
 }
 
-/// Takes the other branch towards the cursor's moment. `true`: it is not there yet.
+/// Advances the other branch towards the cursor's time. Returns `true` if work remains.
 pub(crate) fn follow(compared: &mut Compared, run: &Run) -> bool {
     let follower = compared.follower.get_or_insert_with(|| {
         let mut session = run.session.clone();
         session.switch(compared.other);
         Follower { session, goal: None, view: None, failed_checks: None }
     });
-    // Steps are counted differently there: only the time is shared.
+    // Step numbers differ between branches, so match only the time.
     let moment = Moment::after(run.scene.moment.time_us);
     if follower.goal.replace(moment) != Some(moment) {
         follower.session.seek(Goal::Moment(moment));
@@ -62,14 +62,14 @@ pub(crate) fn failed_checks(compared: &Compared, run: &Run) -> Option<[usize; 2]
     Some([count_failed(&run.scene.checks), compared.follower.as_ref()?.failed_checks?])
 }
 
-/// A figure of each fact.
+/// Converts named values to figures.
 pub(crate) fn of_facts(
     facts: impl IntoIterator<Item = (&'static str, String)>,
 ) -> impl Iterator<Item = Figure> {
     facts.into_iter().map(|(name, value)| (name.to_owned(), value))
 }
 
-/// How long half of something takes, most of it, and nearly all.
+/// Returns the 50th, 95th and 99th percentiles of `times` as figures.
 pub(crate) fn of_times(language: Language, name: &str, times: Times) -> [Figure; 3] {
     [("p50", times.p50_us), ("p95", times.p95_us), ("p99", times.p99_us)].map(|(share, time_us)| {
         let value = if times.count == 0 { "–".to_owned() } else { language.duration(time_us) };
@@ -77,8 +77,8 @@ pub(crate) fn of_times(language: Language, name: &str, times: Times) -> [Figure;
     })
 }
 
-/// A row for each figure and a column for each branch, above the current branch's own page.
-/// Nothing where the lab has no figures.
+/// Draws a table with a row per figure and a column per branch, above the current branch's own
+/// details. Draws nothing if the lab has no figures.
 pub(crate) fn table(
     compared: &Compared,
     run: &Run,
@@ -94,7 +94,7 @@ pub(crate) fn table(
     let value = |all: &[Figure], name: &String| {
         all.iter().find(|(it, _)| it == name).map_or("–", |(_, value)| value).to_owned()
     };
-    // A branch may have figures that the other has not.
+    // The other branch may have figures that the current one lacks.
     let more = other.iter().filter(|(name, _)| own.iter().all(|(it, _)| it != name));
     let row = |(name, _): &Figure| {
         let (own, other) = (value(&own, name), value(&other, name));

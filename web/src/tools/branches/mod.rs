@@ -1,14 +1,8 @@
-//! Branches and notes: the tree of a run, what is said at some moments of it, and the comparison of
-//! one branch with another. Notes are written elsewhere: here are the ways to them.
+//! The branches and notes of a run, and the comparison of two branches.
 //!
-//! - `update`: what an action does;
-//! - `view`: below the lanes, the branches as a tree, and what can be done with the current
-//!   one;
-//! - `compare`: the other branch, and how the current one differs from it;
-//! - `titles`: the names of two compared runs;
-//! - `figures`: the figures of both, beside each other;
-//! - `notes`: the buttons beside the clock, and the flags on the ruler;
-//! - `words`: what is said, in every language.
+//! `view` draws the tree of branches and its controls below the lanes. `compare` draws the other
+//! branch and the differences, with the `titles` and `figures` of both. `notes` lists the notes and
+//! draws their flags on the ruler; the story editor writes them.
 
 pub(crate) mod compare;
 pub mod figures;
@@ -31,18 +25,17 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Reason;
 use crate::tools::branches::figures::Follower;
 
-/// What a person adds to a run, and does with it.
+/// The state of the branch tree and of the comparison.
 #[derive(Clone, Debug, Default)]
 pub struct Branches {
     /// The verdicts that the scenario expects; the page only passes them on.
     pub expect: Vec<(Check, Expected)>,
-    /// The branch that gets another name, and that name as it stands.
+    /// The branch that is being renamed, and the text typed so far.
     pub entry: Option<(usize, String)>,
-    /// The branch that is to be taken away, if that is confirmed.
+    /// The branch whose deletion awaits confirmation.
     pub removing: Option<usize>,
-    /// The branch that the current one is to be compared with: the run was opened so.
+    /// The branch that the scenario asks to compare with, until the comparison has started.
     pub to_compare: Option<usize>,
-    /// What the current branch is compared with.
     pub compared: Option<Compared>,
     /// The branch that the tree was last scrolled to.
     pub revealed: usize,
@@ -51,26 +44,25 @@ pub struct Branches {
 /// A comparison of the current branch with another.
 #[derive(Clone, Debug)]
 pub struct Compared {
-    /// The other branch.
     pub other: usize,
-    /// How far it has come; its first side is the current branch.
+    /// The search for the first difference. Its first side is the current branch.
     pub comparison: Comparison,
-    /// Until when it looks, in microseconds.
+    /// The time up to which the branches are compared.
     pub until_us: u64,
-    /// Until when the other branch was seen, as far as it can be, in microseconds.
+    /// The time up to which the other branch has been run.
     pub seen_us: u64,
-    /// The messages of the other branch that the window shows.
+    /// The other branch's messages in the visible window.
     pub reading: Reading,
-    /// What has been drawn of it.
+    /// The cached drawing of the other branch.
     pub kept: Kept,
-    /// Where its figures come from, once they are looked at.
+    /// The source of the other branch's figures, created when they are first shown.
     pub follower: Option<Follower>,
-    /// What it holds for: the session's revision, and the branch that was the current one.
+    /// The session's revision and current branch for which the comparison is valid.
     pub valid: (u64, usize),
 }
 
 impl Compared {
-    /// When the first difference is, in microseconds, if it was found.
+    /// Returns the time of the first difference, once it is found.
     #[must_use]
     pub fn difference_us(&self) -> Option<u64> {
         match self.comparison.finding()? {
@@ -80,64 +72,59 @@ impl Compared {
     }
 }
 
-/// Something that happens to branches and notes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The current branch is to get another name.
+    /// Starts renaming the current branch.
     Rename,
-    /// The name, as it stands.
+    /// Sets the text of the name field.
     Draft(String),
-    /// The name is written.
+    /// Applies the typed name.
     Enter,
-    /// The name, or the question, is put away.
+    /// Cancels the renaming or the deletion.
     Cancel,
-    /// The current branch is to be taken away: is that meant?
+    /// Asks for confirmation to delete the current branch.
     Remove,
-    /// It is.
     ConfirmRemove,
-    /// Something is to be said at this moment.
+    /// Starts a note at the cursor.
     Write,
-    /// What a note says is to be changed.
+    /// Edits the note at this index.
     Edit(usize),
-    /// A note is taken away.
+    /// Deletes the note at this index.
     Drop(usize),
-    /// The cursor goes to a note.
+    /// Moves the cursor to the note at this index.
     GoTo(usize),
-    /// The cursor goes to the next note.
     Next,
-    /// The cursor goes to the one before.
     Previous,
-    /// The current branch is compared with another, or with none any more.
+    /// Compares the current branch with another. `None` ends the comparison.
     Compare(Option<usize>),
-    /// The current branch is compared with one that differs in a setting from the beginning on.
+    /// Creates a branch that has this setting from the start, and compares it with the current one.
     CompareWith(AnySetting, u64),
-    /// The cursor goes to the first difference.
     GoToDifference,
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Put the cursor into `ENTRY_FIELD`.
+    /// Focus `ENTRY_FIELD`.
     Focus,
-    /// Let the person write at this moment.
+    /// Open the note editor at the cursor.
     Write,
-    /// Take a note away.
+    /// Delete the note at this index.
     Drop(usize),
-    /// Say why something cannot be done.
+    /// Tell the user why the action is not possible.
     CannotDo(Reason),
     /// Go to a time, in microseconds.
     Seek(u64),
-    /// Close the dialog in which the comparison was asked for.
+    /// Close the dialog that requested the comparison.
     CloseDialog,
-    /// Scroll the tree to so many pixels from its upper edge.
+    /// Scroll the tree to this offset, in pixels.
     Scroll(usize),
 }
 
-/// The id of the field in which a name is written.
+/// The id of the field for a branch's name.
 pub(crate) const ENTRY_FIELD: &str = "entry";
 
-/// How tall a branch is in the tree, in pixels: a target for a finger on a phone.
+/// Returns the height of a branch's row in the tree, in pixels. On a phone it must fit a finger.
 #[must_use]
 pub const fn pitch(form: Form) -> usize {
     match form {
@@ -147,26 +134,26 @@ pub const fn pitch(form: Form) -> usize {
 }
 
 impl Branches {
-    /// What the author of a scenario has added to it.
+    /// Creates the state for a newly opened scenario.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let (expect, to_compare) = (scenario.expect.clone(), scenario.compare);
         Self { expect, to_compare, ..Self::default() }
     }
 
-    /// The branch that the current one is compared with.
+    /// Returns the branch that the current one is compared with.
     #[must_use]
     pub fn other(&self) -> Option<usize> {
         self.compared.as_ref().map(|compared| compared.other)
     }
 
-    /// Whether a comparison is under way.
+    /// Tells whether the search for the first difference is still running.
     #[must_use]
     pub fn is_comparing(&self) -> bool {
         self.compared.as_ref().is_some_and(|compared| compared.comparison.finding().is_none())
     }
 
-    /// When the first difference between the branches that are compared is, in microseconds.
+    /// Returns the time of the first difference between the compared branches, once it is found.
     #[must_use]
     pub fn difference_us(&self) -> Option<u64> {
         self.compared.as_ref()?.difference_us()

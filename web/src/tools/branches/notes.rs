@@ -1,4 +1,4 @@
-//! Notes: what is said at some moments. Their page among the details, and the flags on the ruler.
+//! The list of a run's notes in the side panel, and their flags on the ruler.
 
 use lockstep_core::scenario::Caption;
 use yew::prelude::*;
@@ -14,12 +14,11 @@ use crate::tools::branches::Action;
 /// The star of a flag, centred on the ruler below its labels.
 const STAR: &str = "M0 8l2 4.2 4.6.5-3.4 3.2.9 4.6L0 18.2l-4.1 2.3.9-4.6-3.4-3.2 4.6-.5z";
 
-/// A small button with a picture.
 fn small(page: &Page<Action>, word: Text, picture: &'static str, action: Action) -> Html {
     icon_button(page, page.language.translate(word), picture, action)
 }
 
-/// What a note says, or asks.
+/// Returns a note's text, or its question if it has no text.
 fn text(note: &Caption, language: Language) -> &str {
     let said = language.caption(&note.english, &note.indonesian);
     match &note.ask {
@@ -42,7 +41,7 @@ pub(crate) fn walk(run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the list of notes, where they are also written and stepped through.
+/// Draws the list of notes, with the buttons that add one and step through them.
 pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
     html! {
         <div id="notes" class="note-list">
@@ -58,8 +57,8 @@ pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// A flag on the ruler for each note that is told on this branch. A press on one goes there, and is
-/// none on the lanes.
+/// Draws a flag on the ruler for each note on the current branch. A press on a flag jumps to the
+/// note, and does not propagate to the lanes.
 pub(crate) fn flags(run: &Run, page: &Page<Action>, frame: &Frame) -> Vec<Html> {
     let told = run.told_on(run.session.current_branch());
     let here = run.captions.iter().enumerate().filter(|(_, note)| {

@@ -1,4 +1,4 @@
-//! Branches, notes and comparisons, as a person does it.
+//! Tests of branches, notes and comparisons through the whole page.
 
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::raft::setting::Setting;
@@ -27,7 +27,8 @@ fn write(model: &mut Model, action: branches::Action, text: &str) {
     does(model, branches::Action::Enter);
 }
 
-/// Branch A, seen up to 1.5 s, and B, on which a server crashes at 0.6 s, seen up to 0.9 s.
+/// Returns a page with two branches: A, played to 1.5 s, and B, played to 0.9 s, on which a server
+/// crashes at 0.6 s.
 fn branched() -> Model {
     let mut model = page();
     seek(&mut model, 1_500_000);
@@ -178,7 +179,7 @@ fn the_same_run_with_one_thing_set_otherwise_is_compared_from_the_beginning() {
     assert_eq!(model.branches.compared.as_ref().map(|compared| compared.other), Some(1));
     assert!(model.run.session.features().blank_entry);
     assert!(!model.run.scene.view.servers[1].up, "what was done is done here, too");
-    // Back again: the same as where it began, and no longer set twice.
+    // Switching the setting back replaces the first change instead of adding a second.
     does(&mut model, branches::Action::CompareWith(Setting::BlankEntry.into(), 0));
     assert!(!model.run.session.features().blank_entry);
     let sets = |(_, choice): &&Timed| matches!(choice, Choice::Set { .. });

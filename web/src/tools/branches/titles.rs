@@ -1,5 +1,5 @@
-//! The titles of two compared runs. A branch that is only named by a letter also gets the settings
-//! in which it starts differently from the other.
+//! The titles of two compared runs. The title of a branch with a default name also lists the
+//! initial settings in which it differs from the other.
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Session};
@@ -7,7 +7,7 @@ use lockstep_core::lab::{Choice, Session};
 use crate::shared::run::Run;
 use crate::shared::words::Language;
 
-/// The length of the longest name that Lockstep itself gives to a branch, such as "B" or "AC".
+/// The maximum length of a default branch name, such as "B" or "AC".
 const MAX_LETTERS: usize = 2;
 
 /// Returns the titles of the current branch and of the branch `other`.
@@ -26,7 +26,7 @@ pub(crate) fn titles(run: &Run, other: usize, language: Language) -> [String; 2]
     })
 }
 
-/// Returns the settings with which `branch` starts and `counterpart` does not, with their values.
+/// Returns the initial settings in which `branch` differs from `counterpart`, with its values.
 fn differing_settings(
     session: &Session,
     branch: usize,

@@ -1,4 +1,4 @@
-//! What an action does to names, notes and comparisons.
+//! Applies the actions on branches and notes, and advances the comparison.
 
 use lockstep_core::analysis::compare::Finding;
 use lockstep_core::lab::numbered::AnySetting;
@@ -14,12 +14,11 @@ use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::words::Language;
 use crate::tools::branches::{Action, Branches, Compared, Request, compare, pitch};
 
-/// How many steps of a comparison are taken in a frame.
+/// The maximum number of steps that a comparison takes per frame.
 const COMPARED_STEPS: u64 = 2_000;
-/// How many steps of the other branch an update reads at most for its diagram.
+/// The maximum number of the other branch's steps that one update reads for its timeline.
 const READ_STEPS: u64 = 2_000;
 
-/// Carries an action out.
 pub(crate) fn update(
     branches: &mut Branches,
     run: &mut Run,
@@ -72,7 +71,7 @@ pub(crate) fn update(
 fn enter(branches: &mut Branches, run: &mut Run, language: Language) {
     let Some((branch, text)) = branches.entry.take() else { return };
     let name: String = text.trim().chars().take(LONGEST_NAME).collect();
-    // Without a name it keeps the one that it has.
+    // An empty name leaves the old one in place.
     let now = run.branch_names(language).get(branch).copied();
     if !name.is_empty() && now.is_some_and(|now| now != name) {
         run.session.rename(branch, name);
@@ -98,7 +97,7 @@ fn remove(branches: &mut Branches, run: &mut Run) {
             branches.compared = None;
         }
     }
-    // Nothing may look a branch up by a number that it no longer has.
+    // The indexes have shifted, so update the scene before anything looks a branch up.
     run.scene.branches = run.session.branches().into();
     run.scene.branch = run.session.current_branch();
     if run.session.is_travelling() {
@@ -130,14 +129,14 @@ fn neighbour(run: &mut Run, forward: bool) -> Vec<Request> {
     Vec::new()
 }
 
-/// Closes the topmost thing about branches that is open, if there is one.
+/// Cancels a renaming or a deletion. Returns whether one was in progress.
 pub(crate) fn escape(branches: &mut Branches) -> bool {
     let open = branches.entry.is_some() || branches.removing.is_some();
     (branches.entry, branches.removing) = (None, None);
     open
 }
 
-/// A comparison of the current branch with another, at its beginning.
+/// Starts comparing the current branch with `other`.
 fn begun(run: &Run, other: usize) -> Compared {
     let (session, until_us) = (&run.session, horizon_us(run));
     let current = session.current_branch();
@@ -147,7 +146,8 @@ fn begun(run: &Run, other: usize) -> Compared {
     Compared { other, comparison, until_us, seen_us: 0, reading, kept, follower: None, valid }
 }
 
-/// Grows a branch that differs in one setting, names it after that, goes there, and compares.
+/// Creates a branch that differs in one setting, names it after the setting, switches to it, and
+/// compares it with the previous branch.
 fn compare_with(
     branches: &mut Branches,
     run: &mut Run,
@@ -169,7 +169,7 @@ fn compare_with(
     }
     playback::leave(run, grown);
     run.session.switch(grown);
-    // It is drawn by its number before the cursor is there.
+    // The view looks the branch up before the cursor has arrived, so update the scene now.
     run.scene.branches = run.session.branches().into();
     run.scene.branch = grown;
     branches.compared = Some(begun(run, before));
@@ -177,20 +177,20 @@ fn compare_with(
     vec![Request::CloseDialog]
 }
 
-/// Begins a comparison anew where the run has changed under it. `window`: the part of time in which
-/// messages are drawn, if they are. `true`: there is more to compare.
+/// Restarts the comparison if the run has changed, and reads the other branch's messages in
+/// `window`, which is `None` if no messages are drawn. Returns `true` if work remains.
 pub(crate) fn keep_up(branches: &mut Branches, run: &Run, window: Option<Window>) -> bool {
     if let Some(other) = branches.to_compare.take() {
         branches.compared = Some(begun(run, other));
     }
     let Some(compared) = &branches.compared else { return false };
     let (other, valid) = (compared.other, compared.valid);
-    // What was alike so far may differ where the line has grown.
+    // Branches that were alike so far may differ in the part that the timeline has gained.
     let outgrown = compared.comparison.finding() == Some(Finding::Alike)
         && horizon_us(run) > compared.until_us;
     let (revision, current) = (run.session.revision(), run.session.current_branch());
     if outgrown || valid != (revision, current) {
-        // Who goes over to the other branch compares it with the one that they come from.
+        // After a switch to the other branch, compare it with the previous one.
         let other = if other == current { valid.1 } else { other };
         let is_there = other != current && other < run.session.branches().len();
         branches.compared = is_there.then(|| begun(run, other));
@@ -201,7 +201,7 @@ pub(crate) fn keep_up(branches: &mut Branches, run: &Run, window: Option<Window>
     more || branches.is_comparing() || lags(branches, run)
 }
 
-/// Draws what has changed of the branch that the current one is compared with.
+/// Updates the cached drawing of the other branch.
 pub(crate) fn draw(branches: &mut Branches, run: &Run, timeline: &Timeline) {
     if let Some(compared) = &mut branches.compared {
         let mut kept = std::mem::take(&mut compared.kept);
@@ -210,13 +210,13 @@ pub(crate) fn draw(branches: &mut Branches, run: &Run, timeline: &Timeline) {
     }
 }
 
-/// Whether the branch that the current one is compared with has not been seen as far as that one.
+/// Tells whether the other branch has not yet been run as far as the current one.
 pub(crate) fn lags(branches: &Branches, run: &Run) -> bool {
     let edge_us = run.session.edge().time_us;
     branches.compared.as_ref().is_some_and(|compared| compared.seen_us < edge_us)
 }
 
-/// The branch that has become the current one is brought into sight in the tree.
+/// Scrolls the current branch into view in the tree, if it has changed.
 pub(crate) fn reveal(branches: &mut Branches, run: &Run) -> Option<Request> {
     let current = run.session.current_branch();
     let before = std::mem::replace(&mut branches.revealed, current);
@@ -224,14 +224,14 @@ pub(crate) fn reveal(branches: &mut Branches, run: &Run) -> Option<Request> {
     (before != current).then_some(Request::Scroll(above))
 }
 
-/// The browser is about to draw: the comparison goes on.
+/// Advances the comparison by one animation frame.
 pub(crate) fn go_on_comparing(branches: &mut Branches, run: &mut Run) {
     let Run { session, scene, .. } = run;
     if let Some(compared) = &mut branches.compared
         && compared.valid == (session.revision(), session.current_branch())
     {
         session.go_on_comparing(&mut compared.comparison, COMPARED_STEPS);
-        // Nobody may have been on the other one: it is run as far as the current one was.
+        // The other branch may never have been played, so run it as far as the current one.
         let edge_us = session.edge().time_us;
         if compared.seen_us < edge_us && session.scout(compared.other, edge_us, COMPARED_STEPS) {
             compared.seen_us = edge_us;

@@ -1,5 +1,5 @@
-//! Below the lanes: the branches as a tree, what can be done with the current one, and how it
-//! differs from another.
+//! The area below the lanes: the tree of branches, the current branch's controls, and the
+//! comparison.
 
 use lockstep_core::lab::session::BranchInfo;
 use lockstep_core::scenario::{LONGEST_NAME, rehomed};
@@ -16,11 +16,12 @@ use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::branches::{Action, Branches, ENTRY_FIELD, compare, pitch};
 use crate::tools::metrics::Metrics;
 
-/// From here on, a name stands above its branch's line and not behind it: there is no room.
+/// The fraction of the width beyond which a name goes above its branch's line, for lack of room
+/// after it.
 const LAST_ROOM: f64 = 0.8;
 
-/// The lanes of the branch that this one is compared with, and everything below. `frame`: which
-/// part of time the lanes above show, and how large.
+/// Draws the compared branch's lanes and the controls below them. `frame` is that of the main
+/// lanes.
 pub(crate) fn card(
     branches: &Branches,
     metrics: &Metrics,
@@ -41,7 +42,7 @@ pub(crate) fn card(
     }
 }
 
-/// Everything below the lanes.
+/// Draws the tree, the row of controls and the description of the first difference.
 fn below(branches: &Branches, run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
     let several = run.session.branches().len() > 1;
     let row = match (&branches.entry, branches.removing) {
@@ -63,7 +64,6 @@ fn below(branches: &Branches, run: &Run, frame: &Frame, page: &Page<Action>) -> 
     }
 }
 
-/// A button that does something to branches.
 pub(crate) fn button(page: &Page<Action>, word: Text, action: Action) -> Html {
     html! {
         <button
@@ -76,7 +76,7 @@ pub(crate) fn button(page: &Page<Action>, word: Text, action: Action) -> Html {
     }
 }
 
-/// Every branch as a line from where it grew to where it has been seen.
+/// Draws each branch as a line from its fork to the furthest moment played.
 fn tree(run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
     let all = run.session.branches();
     let height = (pitch(run.window.form) * all.len()).to_string();
@@ -93,7 +93,7 @@ fn tree(run: &Run, frame: &Frame, page: &Page<Action>) -> Html {
     }
 }
 
-/// Where a time is across the tree, as a share of its width.
+/// Returns the position of a time, as a fraction of the tree's width.
 fn share(frame: &Frame, time_us: u64) -> f64 {
     fraction(frame.from_us, frame.to_us, time_us)
 }
@@ -102,7 +102,7 @@ fn percent(share: f64) -> String {
     format!("{}%", tenths(share * 100.0))
 }
 
-/// A branch of the tree.
+/// Draws one branch of the tree.
 fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &BranchInfo) -> Html {
     let (session, names) = (&run.session, run.branch_names(page.language));
     let pitch = pitch(run.window.form);
@@ -110,7 +110,7 @@ fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &Br
     let edge = if is_current { session.edge() } else { branch.edge };
     let grown = branch.parent.map(|(parent, at)| (parent, at.time_us));
     let middle = |place: usize| (pitch * place + pitch / 2 + 3).to_string();
-    // A branch that nobody has looked at yet has been seen nowhere: it ends where it grew.
+    // A branch that has never been played ends at its fork.
     let end_us = edge.time_us.max(grown.map_or(0, |(_, time_us)| time_us));
     let (y, end) = (middle(place), share(frame, end_us));
     let start = percent(grown.map_or(0.0, |(_, time_us)| share(frame, time_us)));
@@ -166,18 +166,19 @@ fn limb(run: &Run, frame: &Frame, page: &Page<Action>, place: usize, branch: &Br
     }
 }
 
-/// Whether a name says what was done on its branch: it need not be said again.
+/// Tells whether a branch's name already mentions the intervention `done`.
 fn says(name: &str, done: &str) -> bool {
     let plain = |text: &str| text.replace(' ', "").to_ascii_lowercase();
     plain(name).contains(&plain(done))
 }
 
-/// What stands beside a branch and where it grew, to be heard.
+/// Returns a branch's label for screen readers: its name and its origin.
 fn label_of(language: Language, name: &str, origin: Option<String>) -> String {
     origin.map_or_else(|| name.to_owned(), |origin| language.with_clause(name, &origin))
 }
 
-/// Enter goes to a branch; the current one can be renamed and deleted with keys, too.
+/// Returns a branch's key handler: Enter or Space selects it, and F2 and Delete act on the current
+/// one.
 fn by_key(page: &Page<Action>, place: usize, is_current: bool) -> Callback<KeyboardEvent> {
     let (dispatch, run) = (page.dispatch.clone(), page.run.clone());
     Callback::from(move |event: KeyboardEvent| {
@@ -191,7 +192,7 @@ fn by_key(page: &Page<Action>, place: usize, is_current: bool) -> Callback<Keybo
     })
 }
 
-/// What can be done with the current branch.
+/// Draws the controls that rename, delete and compare the current branch.
 fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
     let (names, current) = (run.branch_names(page.language), run.session.current_branch());
     let other = branches.other();
@@ -227,7 +228,7 @@ fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Asks whether a branch is to go, and says what goes with it.
+/// Draws the confirmation for deleting a branch, with what will be lost.
 fn removal_row(run: &Run, page: &Page<Action>, branch: usize) -> Html {
     let (session, names) = (&run.session, run.branch_names(page.language));
     let lost = run.captions.len() - rehomed(&run.captions, session, branch).len();
@@ -247,7 +248,7 @@ fn removal_row(run: &Run, page: &Page<Action>, branch: usize) -> Html {
     }
 }
 
-/// Asks for a name.
+/// Draws the form that renames a branch.
 fn entry_row(run: &Run, page: &Page<Action>, (branch, name): &(usize, String)) -> Html {
     let before = run.branch_names(page.language).get(*branch).map(ToString::to_string);
     let (draft, enter) = (page.dispatch.clone(), page.dispatch.clone());

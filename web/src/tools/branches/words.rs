@@ -1,4 +1,4 @@
-//! Branches, notes, and comparisons in words.
+//! The texts about branches and their comparison.
 
 use lockstep_core::analysis::compare::Side;
 use lockstep_core::lab::{Event, Names, What};
@@ -7,14 +7,14 @@ use lockstep_core::sim::network::MessageId;
 use crate::shared::words::{Language, append_sentence, say, sentences, tr};
 
 impl Language {
-    /// Where a branch grew.
+    /// Describes where a branch forks from its parent.
     #[must_use]
     pub fn origin(self, parent: &str, time_us: u64) -> String {
         let time = self.seconds(time_us);
         say!(self, "from {parent} at {time} s")
     }
 
-    /// Asks whether a branch is to be taken away, and says what goes and what stays.
+    /// Asks for confirmation to delete a branch, and lists what is deleted and what is kept.
     #[must_use]
     pub fn ask_to_remove(
         self,
@@ -34,21 +34,21 @@ impl Language {
         text
     }
 
-    /// That two branches do not differ.
+    /// States that two branches do not differ up to `until_us`.
     #[must_use]
     pub fn alike(self, until_us: u64) -> String {
         let time = self.seconds(until_us);
         say!(self, "Up to {time} s, the different interventions have had no effect.")
     }
 
-    /// When two branches first differ.
+    /// States the time of the first difference.
     #[must_use]
     pub fn first_difference(self, time_us: u64) -> String {
         let time = self.seconds(time_us);
         say!(self, "First difference at {time} s.")
     }
 
-    /// What happens on each of two branches where they first differ.
+    /// Describes what happens on each branch at the first difference.
     #[must_use]
     pub fn difference(self, names: Names, sides: &[Side; 2], time_us: u64) -> [String; 2] {
         let heads = differing(sides, time_us);
@@ -59,11 +59,12 @@ impl Language {
         [0, 1].map(|nth: usize| {
             let mut told = self.first_events(names, heads[nth]);
             if told.is_empty() {
-                // What became of the message that matters on the other side?
+                // Nothing happens on this side, so describe what became of the other side's
+                // message.
                 let message = heads[1 - nth].iter().find_map(message_of);
                 told = self.ending(names, &sides[nth], message);
             }
-            // What was done here alone, and what came of it.
+            // Begin with the interventions that only this side has.
             let alone = did[nth].iter().filter(|done| !did[1 - nth].contains(done));
             let alone: Vec<&str> = alone.map(String::as_str).take(4).collect();
             if alone.is_empty() { told } else { format!("{} — {told}", sentences(alone)) }
@@ -88,7 +89,7 @@ impl Language {
     }
 }
 
-/// The message that an event is about.
+/// Returns the message that an event concerns, if any.
 const fn message_of(event: &Event) -> Option<MessageId> {
     match &event.what {
         What::Delivered { id, .. } | What::Lost { id, .. } | What::Sent { id, .. } => Some(*id),
@@ -96,8 +97,8 @@ const fn message_of(event: &Event) -> Option<MessageId> {
     }
 }
 
-/// The events of the step that differs, on each side, without those at its beginning that are the
-/// same on both. Nothing on a side that takes no step at that time.
+/// Returns each side's events in the differing step, without their common prefix. A side that takes
+/// no step at `time_us` has none.
 fn differing(sides: &[Side; 2], time_us: u64) -> [&[Event]; 2] {
     let heads = sides.each_ref().map(|side| {
         let first = side.events.first().filter(|event| event.time_us == time_us);
@@ -119,7 +120,7 @@ mod tests {
     use lockstep_core::scenario::Scenario;
     use lockstep_core::sim::run::Goal;
 
-    /// What the branches of a scenario first differ in.
+    /// Describes the first difference between a default run and `branch`.
     fn told(branch: &str) -> [String; 2] {
         let text = format!(r#"{{ "lockstep": 1, "lab": "raft", "branches": [{branch}] }}"#);
         let session = Scenario::from_json(&text).expect("a scenario").open();
@@ -129,7 +130,7 @@ mod tests {
         Language::ENGLISH.difference(session.names(), comparison.sides(), time_us)
     }
 
-    /// A moment at which messages are on their way, the name of one, and of its receiver.
+    /// Returns a time at which a message is in flight, the message's name, and its receiver.
     fn on_its_way() -> (String, String, String) {
         let mut session = Scenario::default().open();
         while session.view(1).messages.is_empty() {

@@ -1,4 +1,4 @@
-//! What can happen next at each node: the messages that wait for it, and its timers.
+//! The inbox of each node: its waiting messages and its running timers.
 
 use lockstep_core::lab::view::{Countdown, MessageView, RoleView};
 use lockstep_core::lab::{Choice, NodeName};
@@ -10,11 +10,12 @@ use lockstep_core::sim::process::{NodeId, TimerKind};
 use crate::player::interventions::condition;
 use crate::shared::run::Run;
 
-/// The number of rows of a folded inbox, below its head.
+/// The number of rows in a folded inbox, below its header.
 pub(super) const ROWS: usize = 3;
-/// The same on a projector, whose large type would leave too little of the picture.
+/// The number of rows on a projector, where large type leaves less room for the picture.
 const PROJECTOR_ROWS: usize = 2;
-/// The most nodes with which all but the clients keep an inbox, so that the inboxes stay in place.
+/// The node count up to which all nodes but clients always have an inbox, so that the layout is
+/// stable.
 const FEW_NODES: u8 = 6;
 
 /// A running timer.
@@ -26,7 +27,7 @@ pub(super) struct Alarm {
     pub(super) is_twin: bool,
     /// Whether its node is a candidate, whose heartbeat timer repeats the vote requests.
     pub(super) is_candidate: bool,
-    /// The name that its node has given it, if any.
+    /// The node's own name for the timer, if any.
     pub(super) name: Option<&'static str>,
     due_us: u64,
 }
@@ -49,13 +50,14 @@ pub(super) enum Item<'a> {
     Timer(Alarm),
 }
 
-/// Everything that waits at one node.
+/// The messages and timers that wait at one node.
 #[derive(Debug)]
 pub(super) struct Inbox<'a> {
     pub(super) node: NodeId,
     pub(super) name: NodeName,
     pub(super) is_up: bool,
-    /// The timer that matters most: one that ends a wait for others, or else the next one due.
+    /// The most important timer: the first timeout that waits for other nodes, or else the next
+    /// timer due.
     pub(super) alarm: Option<Alarm>,
     /// The messages, newest first, and then the other timers.
     pub(super) items: Vec<Item<'a>>,
@@ -70,7 +72,8 @@ impl Inbox<'_> {
     }
 }
 
-/// Lists the inboxes of all servers, and of the other nodes at which something waits.
+/// Lists the inboxes of all servers, and of the other nodes that have a message or a timer.
+/// [`FEW_NODES`] keeps idle ones in a small run.
 pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
     let (session, view) = (&run.session, &*run.scene.view);
     let waiting = session.waiting();
@@ -87,7 +90,7 @@ pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
         let mut items: Vec<_> = messages(false).map(Item::Message).collect();
         let offered = items.len();
         items.extend(alarms.map(Item::Timer));
-        // Only the first message of a stream is offered, so none of those is folded away.
+        // Only the first message of each stream can be delivered, so never fold those away.
         let has_streams = session.config().transport == Transport::Streams;
         let shown = items.len().min(if has_streams { offered.max(rows) } else { rows });
         items.extend(messages(true).map(Item::Behind));
@@ -102,7 +105,7 @@ pub(super) fn inboxes(run: &Run) -> Vec<Inbox<'_>> {
     names.nodes().map(inbox).filter(is_listed).collect()
 }
 
-/// Lists the timers of a node, the one that matters most first.
+/// Lists the timers of a node, the most important first.
 fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
     let role = run.scene.view.servers.iter().find(|it| it.node == node).map(|it| it.role);
     let is_candidate = matches!(role, Some(RoleView::Candidate | RoleView::PreCandidate));

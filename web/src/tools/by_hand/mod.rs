@@ -1,10 +1,8 @@
-//! Leading a run by hand: messages and timers wait in a tray, and each takes one tap.
+//! The manual mode: messages and timers wait in a tray, and one tap delivers or fires each.
 //!
-//! The rules are the kernel's [manual mode](lockstep_core::sim::manual). A tap is an ordinary move.
-//!
-//! - `inbox`: what waits at each node;
-//! - `view`: the tray, the switch and the button that delivers all;
-//! - `words`: their texts.
+//! The kernel's [manual mode](lockstep_core::sim::manual) defines the rules, and a tap is an
+//! ordinary move. `inbox` collects the messages and timers of each node, and `view` draws the tray
+//! and its controls.
 
 mod inbox;
 #[cfg(test)]
@@ -17,30 +15,26 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::shared::run::{Reason, Run};
 
-/// The state of the tray.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tray {
-    /// The node whose inbox shows all that waits.
+    /// The node whose inbox is expanded.
     unfolded: Option<NodeId>,
 }
 
-/// An input of the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Switches between leading the run by hand and letting it play.
+    /// Switches the manual mode on or off.
     Switch,
-    /// Delivers all waiting messages. Their replies wait.
+    /// Delivers all waiting messages, but not the replies that they cause.
     DeliverAll,
     /// Delivers or drops a message, or fires a timer.
     Tap(Choice),
-    /// Shows all of one inbox, or folds it again.
+    /// Expands one node's inbox. `None` folds it again.
     Unfold(Option<NodeId>),
 }
 
-/// Applies an action, and returns the choices of the move that it makes, if any.
-///
-/// # Errors
-/// If there is nothing to deliver.
+/// Applies an action, and returns the choices of the resulting move, if any. Fails if there is
+/// nothing to deliver.
 pub(crate) fn update(tray: &mut Tray, run: &Run, action: Action) -> Result<Vec<Choice>, Reason> {
     Ok(match action {
         Action::Switch => vec![Choice::Manual(!run.session.is_manual())],
@@ -55,7 +49,7 @@ pub(crate) fn update(tray: &mut Tray, run: &Run, action: Action) -> Result<Vec<C
     })
 }
 
-/// Tells whether the run is led by hand and has no choice ahead that playing would show.
+/// Tells whether the run is in manual mode and has no later choices to play.
 pub(crate) fn awaits_tap(run: &Run) -> bool {
     let is_past = |(at, _): &(_, Choice)| *at < run.scene.moment;
     run.scene.view.manual && run.session.choices().last().is_none_or(is_past)

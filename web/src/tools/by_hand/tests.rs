@@ -1,4 +1,4 @@
-//! Leading a run by hand, through the whole page.
+//! Tests of the manual mode through the whole page.
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;

@@ -12,7 +12,7 @@ use crate::shared::words::{say, tr};
 use crate::tools::by_hand::inbox::{Alarm, Inbox, Item, inboxes};
 use crate::tools::by_hand::{Action, Tray, words};
 
-/// The id of the tray. It takes the focus after a tap, whose button is then gone.
+/// The id of the tray, which takes the focus when a tapped button disappears.
 pub(crate) const TRAY: &str = "tray";
 /// A stopwatch.
 const TIMER: &str = "M7.5 1h5v1.6h-5zM10 4a7.3 7.3 0 1 1 0 14.6A7.3 7.3 0 0 1 10 4zm0 1.6\
@@ -22,7 +22,7 @@ const TIMER: &str = "M7.5 1h5v1.6h-5zM10 4a7.3 7.3 0 1 1 0 14.6A7.3 7.3 0 0 1 10
 /// Returns the text that a lab writes on a message, if any.
 pub(crate) type Says<'a> = &'a dyn Fn(&MessageView) -> Option<AttrValue>;
 
-/// Draws the switch.
+/// Draws the switch for the manual mode.
 pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Html {
     html! {
         <button
@@ -37,7 +37,7 @@ pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the button that plays one round.
+/// Draws the button that delivers all waiting messages.
 pub(crate) fn deliver_all(run: &Run, page: &Page<Action>) -> Html {
     let count = run.scene.view.messages.iter().filter(|message| message.held).count();
     html! {
@@ -78,7 +78,7 @@ pub(crate) fn tray(
     }
 }
 
-/// The inputs of the tray's parts.
+/// The context for drawing the tray's parts.
 #[derive(Clone, Copy)]
 struct View<'a> {
     tray: Tray,

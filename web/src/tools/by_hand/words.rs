@@ -37,7 +37,7 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
     }
 }
 
-/// Returns the whole name of a timer's button, which begins with its text.
+/// Returns the accessible name of a timer's button, which begins with its visible text.
 pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> String {
     let (text, timer) =
         (alarm(language, it), it.name.map_or(language.timer(it.timer), |_| tr!(language, "timer")));
@@ -45,7 +45,7 @@ pub(super) fn alarm_name(language: Language, node: NodeName, it: Alarm) -> Strin
     say!(language, "{text}: {node}'s {timer}")
 }
 
-/// Returns the names of the buttons that deliver and drop a message that says `text`.
+/// Returns the accessible names of the buttons that deliver and drop a message labelled `text`.
 pub(super) fn message_names(language: Language, text: &str, message: &MessageView) -> [String; 2] {
     let MessageView { from, to, .. } = message;
     [

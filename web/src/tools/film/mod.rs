@@ -1,8 +1,8 @@
-//! A film of five seconds: what the stage shows between two moments, for chats and slides.
+//! Exports the stage between two moments as a five-second GIF or video, for chats and slides.
 //!
-//! It is taken picture by picture, so it is smooth however slow the machine is: the run goes to a
-//! moment, the page draws it, and the `camera` of the browser takes what is on the stage.
-//! Then the run goes back to where it was. The same camera takes a [`still`] picture.
+//! The film is recorded frame by frame, so it is smooth however slow the machine is: the run seeks
+//! to a moment, the page draws it, and the browser's `camera` captures the stage. Afterwards the
+//! run returns to its position. The same camera takes a [`still`] picture.
 
 pub mod still;
 #[cfg(test)]
@@ -14,48 +14,43 @@ use lockstep_core::sim::time::Moment;
 
 use crate::tools::film::still::{Format, Still, Subject};
 
-/// How long a film is, in milliseconds.
 const LENGTH_MS: u32 = 5_000;
 
-/// The film that a person makes.
+/// The state of the export dialogs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Film {
-    /// The two moments as they are typed, in seconds of the run.
+    /// The start and end times as typed, in simulated seconds.
     pub ends: [String; 2],
-    /// The film that is being taken.
+    /// The recording in progress, if any.
     pub taking: Option<Taking>,
-    /// The kind that this browser could not make.
+    /// The format that the last attempt failed to encode.
     pub failed: Option<Kind>,
-    /// The still picture.
     pub still: Still,
 }
 
-/// A film that is being taken.
+/// A recording in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taking {
-    /// What it is to be.
     pub kind: Kind,
-    /// Its first and its last moment, in microseconds.
+    /// The times of the first and the last frame.
     ends_us: [u64; 2],
-    /// How many pictures there are.
+    /// The number of frames captured so far.
     taken: u32,
-    /// Whether the camera is at work.
+    /// Whether the camera is busy with a frame.
     is_at_work: bool,
-    /// Where the run was.
+    /// The moment to return to afterwards.
     back: Moment,
 }
 
-/// What a film is written as.
+/// The file format of a film. A GIF plays everywhere; a video is smoother and smaller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Every program shows it.
     Gif,
-    /// Smoother and smaller.
     Video,
 }
 
 impl Kind {
-    /// Its name, as the camera knows it.
+    /// Returns the name that the camera's script uses for this format.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -64,7 +59,7 @@ impl Kind {
         }
     }
 
-    /// From one picture to the next, in milliseconds.
+    /// Returns the interval between frames.
     #[must_use]
     pub const fn picture_ms(self) -> u32 {
         match self {
@@ -79,82 +74,75 @@ impl Kind {
 }
 
 impl Taking {
-    /// How much of it there is, in percent.
     #[must_use]
     pub const fn percent(&self) -> u32 {
         self.taken * 100 / self.kind.pictures()
     }
 
-    /// The moment of the next picture.
+    /// Returns the simulated time of the next frame.
     fn next_us(&self) -> u64 {
         let [from, to] = self.ends_us;
         from + (to - from) * u64::from(self.taken) / u64::from(self.kind.pictures() - 1)
     }
 }
 
-/// Something that happens to the film.
+/// An input from the film dialog or from the camera.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// One is wanted.
+    /// Opens the dialog.
     Show,
-    /// Another first or last moment is typed.
+    /// Sets the text of the start (0) or end (1) field.
     Type(usize, String),
-    /// It is to be taken.
+    /// Starts recording.
     Begin(Kind),
-    /// The camera has taken a picture.
+    /// The camera has captured a frame.
     Taken,
-    /// The film is handed over.
+    /// The camera has offered the file for download.
     Done,
-    /// The camera cannot go on.
     Failed,
-    /// It is not wanted any more.
+    /// Cancels the recording.
     Stop,
 }
 
-/// What the feature wants of the page.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Show the dialog.
     Show,
-    /// Take what is on the stage now.
+    /// Capture the stage as the next frame.
     Take {
-        /// What the film is to be.
         kind: Kind,
-        /// How many pictures there are.
+        /// The index of the frame.
         nth: u32,
     },
-    /// Hand the film over.
+    /// Finish encoding, and download the file.
     Finish,
-    /// Throw away what was taken.
+    /// Discard the captured frames.
     Drop,
 }
 
-/// What the camera does.
+/// A command for the browser's camera.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shot {
-    /// It takes the stage as it is drawn.
+    /// Capture the stage as a frame.
     Take {
-        /// What the film is to be.
         kind: Kind,
-        /// How many pictures there are: with the first one, a film begins.
+        /// The index of the frame. Frame 0 starts a new film.
         nth: u32,
-        /// What is written below the drawing.
+        /// The caption below the drawing.
         said: String,
     },
-    /// It offers the film as a file.
+    /// Download the film.
     Finish {
-        /// The file's name, without what says its kind.
+        /// The file name, without its extension.
         name: String,
     },
-    /// It offers a part of the page as a picture file.
+    /// Download a part of the page as a picture.
     Still {
-        /// The part.
         subject: Subject,
-        /// The file's format.
         format: Format,
         /// The text above the picture.
         title: String,
     },
-    /// It forgets the film.
+    /// Discard the film.
     Drop,
 }

@@ -8,19 +8,17 @@ use yew::prelude::*;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
 
-/// The longest title, in characters.
+/// The maximum length of a title, in characters.
 const LONGEST_TITLE: usize = 500;
 
-/// The picture that the user is about to save.
+/// The state of the dialog that saves a picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Still {
-    /// The part of the page that is saved.
     pub subject: Subject,
     /// The comparison that is shown, if there is one besides the stage.
     pub comparison: Option<Subject>,
     /// The text above the picture. It may be empty.
     pub title: String,
-    /// Whether the last attempt has failed.
     pub has_failed: bool,
 }
 
@@ -38,32 +36,25 @@ pub enum Subject {
     Protocols,
 }
 
-/// A file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// Shapes and texts.
     Svg,
-    /// Pixels.
     Png,
 }
 
-/// An input to the dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Open the dialog for the run that is shown.
     Show,
-    /// Choose the part of the page.
     Choose(Subject),
-    /// Change the title.
     Title(String),
-    /// Save the file.
     Save(Format),
-    /// Note that the camera could not make the file.
+    /// The camera failed to make the file.
     Failed,
 }
 
 impl Subject {
-    /// Returns its name, as the camera knows it.
+    /// Returns the name that the camera's script uses for this subject.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -76,7 +67,7 @@ impl Subject {
 }
 
 impl Format {
-    /// Returns its file extension.
+    /// Returns the file extension.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -91,7 +82,6 @@ pub(crate) fn label(language: Language) -> &'static str {
     tr!(language, "Save picture…")
 }
 
-/// Draws the contents of the dialog.
 pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
     let language = page.language;
     let oninput = page.dispatch.reform(|event: InputEvent| {

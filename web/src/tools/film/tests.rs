@@ -1,4 +1,4 @@
-//! A film, as a person makes it; the camera is played by the test.
+//! Tests of film export through the whole page, with the test in place of the camera.
 
 use lockstep_core::lab::LabConfig;
 
@@ -10,7 +10,7 @@ use crate::app::update::update;
 use crate::tools::film::still::{Action as Still, Format, Subject};
 use crate::tools::film::{Action, Kind, Shot};
 
-/// Goes on until the camera is wanted.
+/// Advances frames until the page sends the camera a command, and returns it.
 fn shot(model: &mut Model, mut effects: Vec<Effect>) -> Option<Shot> {
     for frame in 0..100 {
         if let Some(Effect::Film(shot)) =
@@ -68,7 +68,7 @@ fn who_closes_the_dialog_wants_no_film_any_more() {
     assert_eq!(shot(&mut model, effects), Some(Shot::Drop));
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, &model.film.taking), (900_000, &None));
-    // The camera had been at work.
+    // The frame that the camera was capturing arrives late.
     film(&mut model, Action::Taken);
     assert_eq!(model.film.taking, None);
 }

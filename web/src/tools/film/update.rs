@@ -1,4 +1,4 @@
-//! What an action does to the film, and how it goes on from picture to picture.
+//! Applies the film's actions, and steps the recording from frame to frame.
 
 use lockstep_core::scenario::text::scaled;
 use lockstep_core::sim::run::Goal;
@@ -10,7 +10,6 @@ use crate::shared::words::Language;
 use crate::shared::words::number::microseconds;
 use crate::tools::film::{Action, Film, LENGTH_MS, Request, Taking};
 
-/// Carries an action out.
 pub(crate) fn update(film: &mut Film, run: &mut Run, action: Action) -> Option<Request> {
     match action {
         Action::Show => {
@@ -49,7 +48,7 @@ pub(crate) fn update(film: &mut Film, run: &mut Run, action: Action) -> Option<R
     None
 }
 
-/// After every action: once the run is where the next picture is, that is taken.
+/// Requests the next frame once the run has reached its time. Called after every action.
 pub(crate) fn go_on(film: &mut Film, run: &Run) -> Option<Request> {
     let taking = film.taking.as_mut()?;
     if taking.is_at_work || run.session.is_travelling() {
@@ -59,14 +58,15 @@ pub(crate) fn go_on(film: &mut Film, run: &Run) -> Option<Request> {
     Some(Request::Take { kind: taking.kind, nth: taking.taken })
 }
 
-/// The film is over: the run goes back to where it was.
+/// Ends the recording, and returns the run to its earlier position.
 fn end(film: &mut Film, run: &mut Run) {
     if let Some(taking) = film.taking.take() {
         set_out(run, Goal::Moment(taking.back));
     }
 }
 
-/// What leads to this moment, as fast as the run is played. At its beginning, what follows.
+/// Returns the default range: five seconds of playback at the current speed, ending at the cursor.
+/// Near the start of the run, the range begins at zero instead.
 fn proposed(run: &Run) -> [u64; 2] {
     let rate = run.player.speed.microseconds_a_millisecond();
     let (length_us, now_us) = (microseconds(f64::from(LENGTH_MS) * rate), run.scene.moment.time_us);
@@ -74,7 +74,8 @@ fn proposed(run: &Run) -> [u64; 2] {
     [from_us, (from_us + length_us).min(LONGEST_RUN_US)]
 }
 
-/// The two moments that were typed, in microseconds; nothing unless the first comes first.
+/// Parses the typed times as microseconds. Returns `None` unless they are a valid, increasing
+/// range.
 pub(crate) fn read(film: &Film) -> Option<[u64; 2]> {
     let [from, to] = &film.ends;
     let read = |text: &str| scaled(&text.trim().replace(',', "."), 6);

@@ -1,4 +1,4 @@
-//! Where a film is asked for, and how much of it there is.
+//! The film dialog: the time range, the format and the progress.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -8,7 +8,6 @@ use crate::shared::words::{Text, text, tr};
 use crate::tools::film::update::read;
 use crate::tools::film::{Action, Film, Kind};
 
-/// What is in the dialog.
 pub(crate) fn dialog(film: &Film, page: &Page<Action>) -> Html {
     let has_times = read(film).is_some();
     html! {
@@ -71,7 +70,7 @@ fn button(page: &Page<Action>, word: Text, action: Action, works: bool) -> Html 
     }
 }
 
-/// A field for one of the two moments.
+/// Draws the field for the start or the end time.
 fn end(film: &Film, page: &Page<Action>, nth: usize, word: Text) -> Html {
     let dispatch = page.dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {

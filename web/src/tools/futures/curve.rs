@@ -1,5 +1,5 @@
-//! The curve, on the time axis of the lanes. It forks where it was decided: the solid line is this
-//! run, the dashed one the other end.
+//! The curve of an outcome's share of futures, on the time axis of the lanes. It forks at the
+//! deciding moment: the solid line is this run, and the dashed line is the other outcome.
 
 use std::fmt::Write as _;
 
@@ -12,11 +12,11 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, real, tenths};
 use crate::tools::futures::{Action, Asked, Futures};
 
-/// The width and the height that the paths are made for; the page stretches them.
+/// The size of the curve in SVG units. The page stretches it.
 const WIDTH: f64 = 1_000.0;
 const HEIGHT: f64 = 100.0;
 
-/// The curve under the laboratory's lanes, which show this part of time. A click opens its words.
+/// Draws the curve under the laboratory's lanes, which show `window`. A click opens the side panel.
 pub(crate) fn under_lanes(
     futures: &Futures,
     run: &Run,
@@ -40,7 +40,7 @@ pub(crate) fn under_lanes(
     }
 }
 
-/// The scale, and the curve over a part of time.
+/// Draws the scale, and the curve over `window`.
 pub(crate) fn plot(asked: &Asked, window: Window) -> Html {
     let x = |time_us: u64| {
         let share = (real(time_us) - real(window.from_us)) / real(window.length_us().max(1));
@@ -49,7 +49,7 @@ pub(crate) fn plot(asked: &Asked, window: Window) -> Html {
     let y = |Share { hits, of }| tenths((1.0 - fraction(0, of, hits)) * HEIGHT);
     let points = asked.course().map_or(&[][..], |course| &course.points);
     let end_us = points.last().map_or(0, |(last_us, _)| asked.at.time_us.max(*last_us));
-    // A share holds from its moment to the next; the band says how sure it is.
+    // Each share holds until the next point. The band is its confidence interval.
     let (mut line, mut band) = (String::new(), String::new());
     let ends = points.iter().skip(1).map(|(time_us, _)| *time_us).chain([end_us]);
     for ((from_us, share), to_us) in points.iter().zip(ends) {
@@ -69,7 +69,7 @@ pub(crate) fn plot(asked: &Asked, window: Window) -> Html {
                 <span>{ "100%" }</span>
                 <span>{ "0" }</span>
             </div>
-            // With room for the width of a line at the top and at the bottom.
+            // The margins leave room for the line's thickness at the top and the bottom.
             <svg
                 class="futures-curve"
                 viewBox="0 -4 1000 108"

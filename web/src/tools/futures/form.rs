@@ -1,4 +1,4 @@
-//! How the three questions are asked: by a button beside what has happened, or in a form.
+//! The forms for the three questions about futures, and the buttons that ask one directly.
 
 use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::lab::Session;
@@ -14,26 +14,25 @@ use crate::tools::futures::{Action, Form, Mode};
 use crate::tools::search::compose::{fields, is_whole};
 use crate::tools::search::events::{chosen, option};
 
-/// How much later futures can answer, in milliseconds.
+/// The offered delays between the cursor and the evaluation of a query.
 const LATER_MS: [u64; 7] = [100, 250, 500, 1_000, 2_000, 5_000, 20_000];
 
-/// A button with a fixed text.
 pub(crate) fn button(class: &'static str, word: Text, action: Action, page: &Page<Action>) -> Html {
     let text = page.language.translate(word);
     html! { <button {class} onclick={page.on::<MouseEvent>(action)}>{ text }</button> }
 }
 
-/// Asks from when on the run was to end so.
+/// Draws the button that asks when the failure `outcome` was decided.
 pub(crate) fn from_when(outcome: Outcome, page: &Page<Action>) -> Html {
     button("button from-when-on", text!("When did it go wrong?"), Action::FromWhen(outcome), page)
 }
 
-/// Draws the same button for an outcome that is no failure.
+/// Draws the button that asks when an outcome other than a failure was decided.
 pub(crate) fn when_decided(outcome: Outcome, page: &Page<Action>) -> Html {
     button("button from-when-on", text!("When was it decided?"), Action::FromWhen(outcome), page)
 }
 
-/// What people usually fear in this lab, as far as the run has what it is about.
+/// Lists the lab's suggested failures that apply to this run, and lastly the failure of any check.
 pub(crate) fn fears(session: &Session) -> Vec<Outcome> {
     let (lab, names, subjects) = (session.config().lab(), session.names(), session.subjects());
     let name = subjects.of(Subject::Name).first().map_or("", String::as_str);
@@ -41,7 +40,7 @@ pub(crate) fn fears(session: &Session) -> Vec<Outcome> {
     words(lab).fears().iter().filter_map(read).chain([Outcome::Fails(None)]).collect()
 }
 
-/// The form of one question.
+/// Draws the form for the selected question.
 pub(crate) fn form(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let (intro, asks, body) = match form.mode {
         Mode::FromWhen => (
@@ -82,7 +81,7 @@ pub(crate) fn form(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Any condition.
+/// Draws the fields for an arbitrary condition.
 fn goal(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let is_plain_fact = Outcome::of(form.draft.clone(), true).is_fact_at_any_time();
     let any_time = tr!(page.language, "at any time, not only at the end");
@@ -96,7 +95,7 @@ fn goal(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// What the futures are asked, and when.
+/// Draws the fields for the query, and for the time at which futures answer it.
 fn query(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let (language, lab) = (page.language, run.session.config().lab());
     let asked = |query: &String| option(query, language.question(lab, query), *query == form.query);
@@ -114,7 +113,7 @@ fn query(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// What somebody fears, and which faults are allowed.
+/// Draws the fields for the failure to search for, and for the allowed faults.
 fn fear(form: &Form, run: &Run, page: &Page<Action>) -> Html {
     let (language, outcome, mut all) = (page.language, form.outcome(), fears(&run.session));
     if !all.contains(&outcome) {

@@ -1,18 +1,12 @@
-//! Futures: from when on was it to end so, what can happen from here, and what could go wrong?
+//! Three questions about a run's futures: when was its outcome decided, what can happen from here,
+//! and what could go wrong?
 //!
-//! A dedicated web worker plays the futures ([`worker::futures`]). Every answer leads to one of
-//! them, which opens as a branch.
+//! A dedicated web worker samples the futures ([`crate::shared::worker::futures`]). Every answer
+//! leads to an example future, which opens as a branch.
 //!
-//! - `update`: what an action does;
-//! - `form`: how the three questions are asked, in the side panel;
-//! - `panel`: their answers there;
-//! - `curve`: the curve, under the lanes;
-//! - `rival`: the message that the deciding one raced against;
-//! - `shares`: what can happen, in the nodes;
-//! - `told`: guess and answer in a story;
-//! - `sentences`: what an answer says, in words.
-//!
-//! [`worker::futures`]: crate::shared::worker::futures
+//! `form` and `panel` draw the questions and answers in the side panel, and `told` does so in a
+//! story. `curve` and `shares` draw the results under the lanes and in the nodes, and `sentences`
+//! describes them. `rival` finds the message that the deciding one raced against.
 
 pub(crate) mod curve;
 pub(crate) mod form;
@@ -37,167 +31,156 @@ use crate::shared::run::{Origin, Run};
 use crate::shared::worker::futures::{Course, Finding, Question, Shape};
 use crate::tools::search::compose::Edit;
 
-/// What is asked about futures.
 #[derive(Clone, Debug, Default)]
 pub struct Futures {
-    /// The question that is being put together, once the form has been opened.
+    /// The question that is being edited, once the form has been opened.
     pub form: Option<Form>,
-    /// The last question, with what is known of its answer.
+    /// The last question, with its results so far.
     pub asked: Option<Asked>,
-    /// The run that was asked about, while a future of another seed stands in its place.
+    /// The original run, while a future with another seed replaces it.
     pub left: Option<(Scenario, Origin)>,
 }
 
-/// One of the three questions.
+/// A question: when was the outcome decided, what can happen from here, or what could go wrong?
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
-    /// From when on?
     FromWhen,
-    /// What can happen from here?
     CanHappen,
-    /// What could go wrong from here?
     GoWrong,
 }
 
-/// A question that is being put together.
+/// A question that is being edited.
 #[derive(Clone, Debug)]
 pub struct Form {
-    /// Which.
     pub mode: Mode,
-    /// What may come about.
+    /// The condition that defines the outcome.
     pub draft: Condition,
-    /// Whether a plain fact counts at any time, and not only at the end.
+    /// Whether a plain fact counts at any time, instead of only at the end.
     pub any_time: bool,
-    /// What futures can be asked.
+    /// The queries on offer.
     pub queries: Vec<String>,
-    /// After how many steps of the run these were found.
+    /// The step at which `queries` was computed.
     pub queries_at: u64,
-    /// What they are asked.
     pub query: String,
-    /// How much later they answer, in microseconds.
+    /// The time after the cursor at which the query is evaluated.
     pub later_us: u64,
-    /// The faults that are allowed, once the person has changed them.
+    /// The allowed faults, or `None` for the outcome's defaults.
     pub families: Option<Families>,
 }
 
 /// A question sent to the web worker.
 #[derive(Clone, Debug)]
 pub struct Asked {
-    /// The question.
     pub question: Question,
-    /// Its goal, if it has one.
+    /// The outcome that is counted, or `None` if the question is a query.
     pub outcome: Option<Outcome>,
-    /// The branch that it is about, up to where its futures end.
+    /// The branch that the question is about, with its cursor where the futures end.
     pub run: Scenario,
-    /// Where the cursor was.
+    /// The cursor's position when the question was asked.
     pub at: Moment,
-    /// The web worker's progress.
     pub progress: Progress,
-    /// What it has found.
+    /// The web worker's latest result.
     pub finding: Option<Finding>,
-    /// What happened in the step that decided it.
+    /// The events of the deciding step.
     pub events: Vec<Event>,
     /// The message that the deciding one raced against.
     pub rival: Option<rival::Rival>,
     /// The future that was opened last.
     pub shown: Option<Future>,
-    /// In a story: when the reader thinks that it was decided, in microseconds.
+    /// The reader's guess at the deciding time, in a story.
     pub tapped_us: Option<u64>,
-    /// In a story: the answers that the reader thinks possible.
+    /// The answers that the reader has marked as possible, in a story.
     pub marked: Vec<String>,
 }
 
 /// The web worker's progress on a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// So far, in percent.
+    /// Sampling is in progress, at this percentage.
     Counting(u64),
-    /// It is done, or was stopped.
+    /// Sampling has finished, or was stopped.
     Over,
-    /// It could not do it.
+    /// The web worker has failed.
     Failed,
 }
 
-/// Something about futures.
+/// An input from the user or from the web worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The side panel shows futures.
+    /// Shows the futures in the side panel.
     Open,
-    /// It does so no longer, and the question is put away.
+    /// Closes the panel, and discards the question.
     Close,
-    /// The form of a question is shown.
+    /// Shows the form of another question.
     Mode(Mode),
-    /// Its condition changes.
+    /// Edits the form's condition.
     Edit(Edit),
-    /// One of the usual fears is chosen.
+    /// Selects one of the suggested failures.
     Fear(Outcome),
-    /// A fact counts at any time, or only at the end.
+    /// Sets whether a fact counts at any time, or only at the end.
     AnyTime(bool),
-    /// Futures are to be asked this.
+    /// Selects the query.
     Query(String),
-    /// They are to answer so much later, in microseconds.
+    /// Sets the delay after which the query is evaluated, in microseconds.
     Later(u64),
-    /// Some faults are allowed, or no longer.
+    /// Toggles a family of faults.
     Allow(Family),
-    /// What the form says is asked.
+    /// Submits the form.
     Ask,
-    /// From when on was the run to be as it is at the cursor, as far as this goes?
+    /// Asks when this outcome was decided, for the run up to the cursor.
     FromWhen(Outcome),
-    /// The same question, with other luck only or with random faults.
+    /// Repeats that question, with other seeds only or with random faults.
     Kind(Kind),
-    /// A search goes on with the next futures.
+    /// Continues a search with further futures.
     GoOn,
-    /// What is known is enough.
+    /// Stops sampling, and keeps the results so far.
     Stop,
-    /// The run goes to the step that decided it.
+    /// Moves the cursor to the deciding step.
     Go,
-    /// A future opens: that of the answer in this place, or the only one.
+    /// Opens the example future of the answer at this index, or the only future.
     Show(usize),
-    /// The only one opens, and its link is shared.
+    /// Opens the only future, and shares its link.
     Share,
-    /// Back from there, to where the question was asked.
+    /// Returns from a future to where the question was asked.
     Return,
-    /// A story's reader moves the guess to a time, in microseconds.
+    /// Moves the reader's guess to this time, in microseconds.
     Point(u64),
-    /// That time is the guess.
+    /// Submits this time as the reader's guess.
     Tap(u64),
-    /// The reader thinks an answer possible, or no longer.
+    /// Toggles whether the reader considers an answer possible.
     Mark(String),
     /// A partial result from the web worker, and its progress in percent.
     Part(String, u64),
-    /// The end of the web worker's count; `false` if counting failed.
+    /// The web worker has finished (`true`) or failed.
     Done(bool),
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// A question for the web worker about the run of a link.
+    /// Send the web worker a question about the run at this link.
     Count(String, Question),
-    /// Stop that.
     Stop,
-    /// Show futures in the side panel, or no longer.
+    /// Show or hide the futures in the side panel.
     Panel(bool),
-    /// Go to this step of the run that was asked about.
+    /// Go to this step of the original run.
     Go(u64),
-    /// Open a future, under this name.
+    /// Open a future as a branch with this name.
     Show(Future, &'static str),
-    /// Share the link of what is shown.
     Share,
-    /// Go back to where the question was asked.
+    /// Return to where the question was asked.
     Return,
-    /// A story's reader has guessed: show the answer.
+    /// Reveal the answer in a story, now that the reader has guessed.
     Reveal,
 }
 
 impl Form {
-    /// What may come about.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         Outcome::of(self.draft.clone(), self.any_time)
     }
 
-    /// The faults that are allowed.
+    /// Returns the allowed faults: the user's choice, or else the outcome's defaults.
     #[must_use]
     pub fn allowed(&self) -> Families {
         self.families.unwrap_or_else(|| self.outcome().usual_faults())
@@ -205,59 +188,59 @@ impl Form {
 }
 
 impl Asked {
-    /// The branch that it is about. `None`: somebody has changed it since, or taken it away.
+    /// Returns the branch that the question is about, or `None` if it has been changed or deleted.
     #[must_use]
     pub fn branch(&self, session: &Session) -> Option<usize> {
         branch_with(session, self.run.seed, self.run.choices.iter())
     }
 
-    /// The branch of one of its futures, if that has grown.
+    /// Returns the branch of `future`, if it has been created.
     #[must_use]
     pub fn branch_of(&self, future: &Future, session: &Session) -> Option<usize> {
         let shared = self.run.choices.iter().take_while(|(at, _)| *at < future.at);
         branch_with(session, future.seed, shared.chain(&future.choices))
     }
 
-    /// Whether the cursor is where it was asked.
+    /// Tells whether the cursor is where the question was asked.
     #[must_use]
     pub fn is_here(&self, run: &Run) -> bool {
         run.scene.moment == self.at && self.branch(&run.session) == Some(run.scene.branch)
     }
 
-    /// The future that the cursor is in, if it is the one that was opened.
+    /// Returns the last opened future, if the cursor is on its branch.
     #[must_use]
     pub fn visited(&self, session: &Session) -> Option<&Future> {
         let here = Some(session.current_branch());
         self.shown.as_ref().filter(|future| self.branch_of(future, session) == here)
     }
 
-    /// The curve, as far as it is known.
+    /// Returns the curve so far, if the result is a curve.
     #[must_use]
     pub const fn course(&self) -> Option<&Course> {
         if let Some(Finding::Curve(course)) = &self.finding { Some(course) } else { None }
     }
 
-    /// Where it jumps.
+    /// Returns the deciding moment, if the curve has a jump.
     #[must_use]
     pub fn decision(&self) -> Option<&Decision> {
         if let Shape::Jump(decision) = &self.course()?.shape { Some(decision) } else { None }
     }
 
-    /// What the futures are asked, if that is the question.
+    /// Returns the query, if the question is what can happen.
     #[must_use]
     pub fn query(&self) -> Option<&str> {
         if let Question::CanHappen { query, .. } = &self.question { Some(query) } else { None }
     }
 
-    /// What they answer.
+    /// Returns the counts of the query's answers.
     #[must_use]
     pub const fn tally(&self) -> Option<&Tally> {
         if let Some(Finding::Tally(tally, _)) = &self.finding { Some(tally) } else { None }
     }
 }
 
-/// Branches are known by their choices, since their numbers change when one is taken away. Of
-/// several alike, the cursor's counts.
+/// Finds a branch by its seed and choices, because indexes shift when a branch is deleted. Prefers
+/// the current branch if several match.
 fn branch_with<'a>(
     session: &'a Session,
     seed: u64,

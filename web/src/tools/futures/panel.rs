@@ -1,4 +1,4 @@
-//! Futures in the side panel: one of three questions, and then its answer in the place of its form.
+//! The side panel for futures: the form of a question, which its answer then replaces.
 
 use lockstep_core::analysis::futures::{Found, Kind, Outcome};
 use lockstep_core::lab::Timed;
@@ -13,7 +13,6 @@ use crate::tools::futures::words::NOT_A_PROOF;
 use crate::tools::futures::{Action, Asked, Futures, Mode, Progress, shares};
 use crate::tools::search::events::toggle;
 
-/// The page of the side panel.
 pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {
     let Some(draft) = &futures.form else { return Html::default() };
     let language = page.language;
@@ -39,7 +38,7 @@ pub(crate) fn page(futures: &Futures, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// What is known of the answer. `is_away`: a future of another seed is in the place of the run.
+/// Draws the answer so far. `is_away` is true while a future with another seed replaces the run.
 fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html {
     let (language, session) = (page.language, &run.session);
     if asked.branch(session).is_none() && !is_away {
@@ -77,7 +76,7 @@ fn answer(asked: &Asked, is_away: bool, run: &Run, page: &Page<Action>) -> Html 
     }
 }
 
-/// How much has been counted, and a way to stop.
+/// Draws the progress bar and Stop, while futures are being sampled.
 pub(crate) fn progress(asked: &Asked, page: &Page<Action>) -> Html {
     let Progress::Counting(percent) = asked.progress else { return Html::default() };
     let label = tr!(page.language, "Playing futures…");
@@ -89,7 +88,7 @@ pub(crate) fn progress(asked: &Asked, page: &Page<Action>) -> Html {
     }
 }
 
-/// The ways on from a curve, and how sure it is.
+/// Draws a curve's buttons, and the confidence of its jump.
 fn decided(asked: &Asked, shown: Kind, page: &Page<Action>) -> Html {
     let language = page.language;
     let kind = |kind| toggle(page, language.future_kind(kind), kind == shown, Action::Kind(kind));
@@ -108,7 +107,7 @@ fn decided(asked: &Asked, shown: Kind, page: &Page<Action>) -> Html {
     }
 }
 
-/// What it takes for a fear to come true.
+/// Draws the interventions that reproduce a found failure.
 fn feared(found: &Found, run: &Run, page: &Page<Action>) -> Html {
     let needed = |(nth, (at, choice)): (usize, &Timed)| {
         html! {

@@ -1,7 +1,7 @@
 //! The message that a deciding message raced against.
 //!
-//! If the futures part where a message takes longer than some limit, then often another message
-//! reaches the same node at about that limit, and the order of the two decides the run.
+//! If the outcome depends on whether a message's delay exceeds some limit, another message often
+//! reaches the same node at about that limit. Their order then decides the run.
 
 use lockstep_core::analysis::futures::Chance;
 use lockstep_core::lab::{Event, Session, What};
@@ -9,19 +9,16 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::tools::futures::Asked;
 
-/// How many steps before and after the decision are searched.
+/// The number of steps that are searched before and after the decision.
 const NEARBY_STEPS: u64 = 60;
 
 /// A message that raced against the deciding one to the same node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rival {
-    /// Its sender.
     pub from: NodeId,
     /// The receiver of both messages.
     pub to: NodeId,
-    /// Its send time, in microseconds.
     pub sent_us: u64,
-    /// Its arrival time, in microseconds.
     pub arrived_us: u64,
 }
 

@@ -1,7 +1,7 @@
-//! What an answer about futures says, in words.
+//! The sentences that describe the results of sampling futures.
 //!
-//! Futures are those of this model, with its delays and losses. So a sentence counts them, and
-//! never speaks of causes, probabilities or proofs.
+//! The futures come from this model, with its delays and losses. A sentence therefore only counts
+//! them, and never claims a cause, a probability or a proof.
 
 use lockstep_core::analysis::condition::Occasion;
 use lockstep_core::analysis::futures::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
@@ -18,13 +18,13 @@ use crate::tools::futures::shares::{candidates, support};
 use crate::tools::futures::words::CHOOSE_AN_ANSWER;
 use crate::tools::futures::{Asked, Progress};
 
-/// A guess is right if it is off by less than such a part of the run.
+/// A guess is right if it misses by at most 1/`NEAR` of the run's time up to the question.
 const NEAR: u64 = 25;
-/// How much is said of what a request asks for, in characters.
+/// The maximum length of a quoted command, in characters.
 const LONGEST_COMMAND: usize = 24;
 
 impl Language {
-    /// What may come about, without a full stop.
+    /// Describes an outcome as a clause, without a full stop.
     pub(crate) fn goal(self, session: &Session, outcome: &Outcome) -> String {
         let goal = self.condition(session.config().lab(), session.names(), &outcome.condition());
         match outcome.is_fact_at_any_time() {
@@ -34,7 +34,7 @@ impl Language {
         }
     }
 
-    /// What is counted.
+    /// Describes what the futures are counted for.
     pub(crate) fn counted(self, session: &Session, asked: &Asked) -> String {
         let goal = asked.outcome.as_ref().map(|it| self.goal(session, it)).unwrap_or_default();
         let [at, end] = [asked.at, asked.run.end()].map(|moment| self.brief(moment.time_us));
@@ -53,7 +53,7 @@ impl Language {
         }
     }
 
-    /// The answer, as far as it is known.
+    /// Describes the result so far, or why there is none.
     pub(crate) fn finding_of_futures(self, session: &Session, asked: &Asked) -> String {
         let known = match &asked.finding {
             Some(Finding::Curve(course)) => self.curve(session.names(), course, &asked.events),
@@ -117,7 +117,7 @@ impl Language {
         })
     }
 
-    /// What happened in the step of a jump.
+    /// Describes a jump that no single random draw explains, by the event of its step.
     fn tipped(self, names: Names, course: &Course, jump: &Decision, events: &[Event]) -> String {
         let time = self.seconds(jump.time_us);
         let what = events.iter().find_map(|event| self.event(names, event));
@@ -141,7 +141,8 @@ impl Language {
         )
     }
 
-    /// The draw on which most hung, and what would have had to be otherwise.
+    /// Describes the random draw that decided the outcome, and the value that would have changed
+    /// it.
     fn hung_on(
         self,
         names: Names,
@@ -172,7 +173,7 @@ impl Language {
         sentences([&drawn, &otherwise, besides])
     }
 
-    /// A message or a timer, at the beginning of a sentence.
+    /// Names a message or a timer, as the subject of a sentence.
     fn chance(self, names: Names, chance: Chance, events: &[Event]) -> String {
         let wanted = match chance {
             Chance::Message(id) => id,
@@ -199,7 +200,7 @@ impl Language {
         say!(self, "{from}'s message to {to}{says}")
     }
 
-    /// How a draw would have had to be.
+    /// Describes the alternative to a draw, such as "If it is lost".
     fn other_side(self, decider: Decider) -> String {
         match (decider.limit_us.map(|time_us| precise(self, time_us)), decider.was_shorter()) {
             (Some(limit), true) => say!(self, "If over {limit}"),
@@ -209,7 +210,7 @@ impl Language {
         }
     }
 
-    /// What stands at the two ends of a curve that forks: at this run's, and at the other one.
+    /// Returns the labels for the two ends of a forked curve: this run's, then the other outcome's.
     pub(crate) fn ends(self, jump: &Decision) -> [String; 2] {
         let (own, (had, other)) = match jump.decider {
             Some(it) => (tr!(self, "This run"), (self.other_side(it), it.other_side())),
@@ -218,7 +219,7 @@ impl Language {
         [self.with_label(own, &self.share(jump.after)), self.with_label(&had, &self.share(other))]
     }
 
-    /// What stands where it was decided.
+    /// Returns the label of the deciding moment.
     pub(crate) fn decided_by(self, names: Names, asked: &Asked) -> String {
         match asked.decision().and_then(|jump| jump.decider).map(|it| it.chance) {
             Some(Chance::Message(id)) => {
@@ -235,7 +236,7 @@ impl Language {
         }
     }
 
-    /// How sure the two shares of a jump are.
+    /// Describes the shares before and after a jump, with their confidence intervals.
     pub(crate) fn sureness(self, jump: &Decision) -> String {
         let [before, after] = [jump.before, jump.after].map(|share| {
             let (low, high) = share.limits();
@@ -249,7 +250,7 @@ impl Language {
         )
     }
 
-    /// How far off the reader was who said when it was decided.
+    /// Describes how far the reader's guess is from the deciding time.
     pub(crate) fn tapped(self, asked: &Asked) -> Option<String> {
         let (tapped_us, decided_us) = (asked.tapped_us?, asked.decision()?.time_us);
         let off_us = tapped_us.abs_diff(decided_us);
@@ -264,7 +265,7 @@ impl Language {
         })
     }
 
-    /// What can happen, what the reader has missed, and who cannot be elected.
+    /// Lists the possible answers, the reader's mistakes, and the votes of servers that never lead.
     pub(crate) fn marked(self, asked: &Asked, run: &Run) -> Option<String> {
         let tally = asked.tally()?;
         let list = |answers: Vec<&String>| {
@@ -296,7 +297,7 @@ impl Language {
         Some(sentences(said))
     }
 
-    /// What its log says of a server that leads in no future.
+    /// Describes how many votes a server's log allows, for a server that leads in no future.
     pub(crate) fn support(
         self,
         name: &str,
@@ -308,7 +309,7 @@ impl Language {
         }
     }
 
-    /// In a future that was opened: what is different in it, and at its end, how it has ended.
+    /// Describes how the opened future differs from the run and, if it `is_over`, how it ended.
     pub(crate) fn in_future(self, session: &Session, asked: &Asked, is_over: bool) -> String {
         let (lab, names) = (session.config().lab(), session.names());
         let time = self.seconds(asked.shown.as_ref().map_or(0, |future| future.at.time_us));
@@ -361,13 +362,13 @@ impl Language {
         sentences([differs, say!(self, "In the end: {end}.")])
     }
 
-    /// "81 of 100".
+    /// Formats a share, such as "81 of 100".
     pub(crate) fn share(self, Share { hits, of }: Share) -> String {
         say!(self, "{hits} of {of}", context = "share of futures")
     }
 }
 
-/// What somebody did in the step that decided it, where the future that is shown does without.
+/// Returns the intervention in the deciding step, if the opened future omits it.
 fn left_out<'a>(session: &Session, asked: &'a Asked) -> Option<&'a Choice> {
     let event = asked.events.first()?;
     let What::Chosen(choice) = &event.what else { return None };
@@ -376,7 +377,8 @@ fn left_out<'a>(session: &Session, asked: &'a Asked) -> Option<&'a Choice> {
     (!is_made).then_some(choice)
 }
 
-/// A duration in three digits or more, where so little decides: `2.78 ms`.
+/// Formats a duration with at least three digits, such as `2.78 ms`, since small differences can
+/// decide a run.
 fn precise(language: Language, time_us: u64) -> String {
     let (hundredths, tenths) = ((time_us + 5) / 10, (time_us + 50) / 100);
     match time_us {

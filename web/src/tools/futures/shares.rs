@@ -1,4 +1,4 @@
-//! What can happen from here: each answer with its share of futures, as a list and in the nodes.
+//! Draws each possible answer with its share of futures, as a list and inside the nodes.
 
 use lockstep_core::analysis::futures::{Answered, Share};
 use lockstep_core::lab::NodeName;
@@ -14,7 +14,7 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, tenths};
 use crate::tools::futures::{Action, Asked};
 
-/// The nodes that can be an answer, with their names.
+/// Lists the nodes that can answer the query, with their names.
 pub(crate) fn candidates(asked: &Asked, run: &Run) -> Vec<(NodeId, String)> {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let topic = asked.query().and_then(|query| topic(lab, names, query, false).ok());
@@ -31,15 +31,15 @@ pub(crate) fn candidates(asked: &Asked, run: &Run) -> Vec<(NodeId, String)> {
         .collect()
 }
 
-/// Where the next leader is asked for: the votes that its log allows a server which leads in none
-/// of the futures. A leader would change the logs first.
+/// Returns the votes that a server's log allows, if the query is `leader` and the server leads in
+/// no future. Applies only while there is no leader, because a leader would change the logs first.
 pub(crate) fn support(asked: &Asked, run: &Run, node: NodeId) -> Option<Support> {
     let is_open = asked.is_here(run) && run.scene.view.situation.leader.is_none();
     let never_leads = asked.tally()?.share(&run.session.names().name(node).to_string()).hits == 0;
     run.session.support(node).filter(|_| is_open && never_leads && asked.query() == Some("leader"))
 }
 
-/// A button for each answer, which opens a future that gives it.
+/// Draws a button for each answer, which opens a future with that answer.
 pub(crate) fn buttons(asked: &Asked, page: &Page<Action>) -> Html {
     let Some(tally) = asked.tally() else { return Html::default() };
     let button = |(nth, one): (usize, &Answered)| {
@@ -58,7 +58,7 @@ pub(crate) fn buttons(asked: &Asked, page: &Page<Action>) -> Html {
     html! { <div class="tally">{ for tally.answers.iter().enumerate().map(button) }</div> }
 }
 
-/// The same in the side panel, with why others are not among them.
+/// Draws the answers for the side panel, with the votes of the servers that never lead.
 pub(crate) fn list(asked: &Asked, run: &Run, page: &Page<Action>) -> Html {
     let reason = |(node, name): (NodeId, String)| {
         let text = page.language.support(&name, support(asked, run, node)?);
@@ -72,8 +72,7 @@ pub(crate) fn list(asked: &Asked, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Over the picture: what a story's reader has marked, and once it may be seen, each node filled as
-/// high as its share.
+/// Draws the reader's marks over the picture and, once revealed, fills each node to its share.
 pub(crate) fn in_nodes(asked: &Asked, is_revealed: bool, run: &Run) -> Html {
     let layout = &run.scene.layout;
     let tally = asked.tally().filter(|_| is_revealed);
@@ -104,7 +103,7 @@ pub(crate) fn in_nodes(asked: &Asked, is_revealed: bool, run: &Run) -> Html {
     html! { <g class="shares" aria-hidden="true">{ for nodes }</g> }
 }
 
-/// A disc with a share: in the place of a server, or at the corner of a card.
+/// Draws a disc filled to a share, over a server or at the corner of a card.
 fn filled(body: Body, name: String, Share { hits, of }: Share) -> Html {
     const SMALL: f64 = 19.0;
     let (centre, radius) = match body {
@@ -113,7 +112,8 @@ fn filled(body: Body, name: String, Share { hits, of }: Share) -> Html {
             (Point::new(centre.x + half_width - SMALL, centre.y + half_height - SMALL), SMALL)
         }
     };
-    // The part of the disc below a level. An arc needs two ends, so it is never quite full.
+    // Draw the segment below the level. An arc needs distinct ends, so the disc is never quite
+    // full.
     let level = radius * (1.0 - 2.0 * fraction(0, of, hits).min(0.999));
     let [x, y, r] = [(radius * radius - level * level).sqrt(), level, radius].map(tenths);
     let below = format!("M{x} {y}A{r} {r} 0 {} 1 -{x} {y}z", u8::from(level < 0.0));

@@ -36,7 +36,7 @@ fn asks(model: &mut Model, actions: impl IntoIterator<Item = Action>) {
     actions.into_iter().for_each(|action| does(model, PageAction::Futures(action)));
 }
 
-/// A story at its question about futures.
+/// Opens a story, and advances to its question about futures.
 fn told(name: &str) -> Model {
     let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
     let mut model = page();
@@ -74,7 +74,7 @@ fn the_request_that_lost_the_race_is_found() {
 
 #[test]
 fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
-    // The second one is decided before its first step: its other end is a run of another seed.
+    // The second story is decided before its first step, so its other outcome needs another seed.
     for (name, query) in [("lock-deadlock-decided", "victim"), ("write-in-the-minority", "kept c1")]
     {
         let mut model = told(name);

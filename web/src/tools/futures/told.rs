@@ -18,21 +18,21 @@ use crate::tools::futures::words::CHOOSE_AN_ANSWER;
 use crate::tools::futures::words::NOT_A_PROOF;
 use crate::tools::futures::{Action, Asked, shares};
 
-/// An arrow key moves the guess by such a part of the line.
+/// The number of arrow key presses that move the guess across the whole timeline.
 const KEY_STEPS: u64 = 50;
 
-/// How much room its words need, in pixels.
+/// The room that the guess's label needs among the ticks.
 const GUESS_PX: u64 = 190;
 
-/// A story's timeline, as it is drawn above a curve.
+/// The geometry and the drawing of a story's timeline above a curve.
 pub(crate) struct Lines {
-    /// A line for each node.
+    /// The drawn lines, one per node.
     pub(crate) drawn: Html,
-    /// Where they end, in microseconds.
+    /// The time at the right edge.
     pub(crate) end_us: u64,
-    /// How far down the middle of the first one is, in pixels.
+    /// The vertical centre of the first line, in pixels.
     pub(crate) top: f64,
-    /// From one to the next, in pixels.
+    /// The distance between two lines, in pixels.
     pub(crate) pitch: f64,
 }
 
@@ -45,7 +45,7 @@ impl Lines {
         tenths(self.top + self.pitch * f64::from(node.0))
     }
 
-    /// A line through all lanes, with its words on the side on which there is room.
+    /// Draws a vertical line across all lanes, with its label on the side that has more room.
     fn mark(&self, class: &'static str, time_us: u64, text: Html, y: &'static str) -> Html {
         let (anchor, dx) = if 2 * time_us > self.end_us { ("end", "-6") } else { ("start", "6") };
         let x = self.x(time_us);
@@ -58,7 +58,7 @@ impl Lines {
     }
 }
 
-/// The timeline on which one taps when it was decided; after that, the curve below it.
+/// Draws the timeline on which the reader guesses the deciding time and, once revealed, the curve.
 pub(crate) fn timeline(
     asked: &Asked,
     is_revealed: bool,
@@ -75,10 +75,10 @@ pub(crate) fn timeline(
         let text = format!("{} s", language.brief(time_us));
         html! { <text key={time_us} x={lines.x(time_us)} y="100%" dy="-3">{ text }</text> }
     };
-    // The words of the guess stand in the same row.
+    // The guess's label shares a row with the ticks, so omit the ticks near it.
     let room_us = lines.end_us * GUESS_PX / u64::from(run.window.line_px.max(1));
     let is_free = |at_us: &u64| asked.tapped_us.is_none_or(|it| it.abs_diff(*at_us) > room_us);
-    // The last time needs room for its digits too.
+    // The last tick needs room for its label too.
     let last_us = lines.end_us.saturating_sub(room_us / 2);
     let ticks = (0..last_us.div_ceil(every_us)).map(|nth| nth * every_us).filter(is_free);
     let guess = tr!(language, "your guess");
@@ -104,7 +104,7 @@ pub(crate) fn timeline(
     }
 }
 
-/// Where it was decided, and the message or the timer on which it hung.
+/// Draws the deciding moment, and the message or timer that decided it.
 fn decided(asked: &Asked, lines: &Lines, run: &Run, page: &Page<Action>) -> Option<Html> {
     let decision = asked.decision()?;
     let flight = |class: &'static str, (from, to), sent_us, arrived_us| {
@@ -137,7 +137,7 @@ fn decided(asked: &Asked, lines: &Lines, run: &Run, page: &Page<Action>) -> Opti
     Some(html! { <>{ lines.mark("decisive", decision.time_us, text, "0") }{ for drawn }</> })
 }
 
-/// The curve, with the words for each of its ends beside that end.
+/// Draws the curve, with a label beside each of its ends.
 fn chart(asked: &Asked, end_us: u64, run: &Run, page: &Page<Action>) -> Html {
     let language = page.language;
     let [own, other] = asked.decision().map(|it| language.ends(it)).unwrap_or_default();
@@ -160,7 +160,8 @@ fn chart(asked: &Asked, end_us: u64, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Over the lines: a tap is the guess. Arrows move it, and Enter makes it.
+/// Draws the slider over the lines. A tap submits a guess; arrow keys move it, and Enter submits
+/// it.
 fn tap(asked: &Asked, end_us: u64, page: &Page<Action>) -> Html {
     let last_us = asked.at.time_us;
     let now_us = asked.tapped_us.unwrap_or(last_us / 2);
@@ -194,7 +195,7 @@ fn tap(asked: &Asked, end_us: u64, page: &Page<Action>) -> Html {
     }
 }
 
-/// Below the picture: the answers to mark, and after that the futures of each.
+/// Draws the row below the picture: the answers to mark or, once revealed, their shares.
 pub(crate) fn answers(asked: &Asked, is_revealed: bool, run: &Run, page: &Page<Action>) -> Html {
     let (language, session) = (page.language, &run.session);
     let query = asked.query().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What an action does to a question about futures.
+//! Applies the actions of the futures tool.
 
 use lockstep_core::analysis::futures::{Future, Outcome};
 use lockstep_core::lab::Session;
@@ -11,7 +11,6 @@ use crate::tools::futures::form::fears;
 use crate::tools::futures::{Action, Asked, Form, Futures, Mode, Progress, Request};
 use crate::tools::search::compose::fact;
 
-/// Carries an action out.
 pub(crate) fn update(futures: &mut Futures, run: &mut Run, action: Action) -> Vec<Request> {
     let session = &run.session;
     let form = futures.form.get_or_insert_with(|| blank(session));
@@ -53,8 +52,8 @@ pub(crate) fn update(futures: &mut Futures, run: &mut Run, action: Action) -> Ve
     Vec::new()
 }
 
-/// What it takes to find, at the cursor, the answer to a story's question. Nothing where futures do
-/// not give it.
+/// Returns the actions that compute the answer to a story's question at the cursor. There are none
+/// if the question does not need futures.
 pub(crate) fn actions_for(answer: &Answer, run: &Run) -> Vec<Action> {
     let session = &run.session;
     match answer {
@@ -72,7 +71,7 @@ pub(crate) fn actions_for(answer: &Answer, run: &Run) -> Vec<Action> {
     }
 }
 
-/// A form about what is most telling at the cursor.
+/// Returns a new form about the first failed check, or else about the run's first query.
 fn blank(session: &Session) -> Form {
     let queries = session.queries();
     let query = queries.first().cloned().unwrap_or_default();
@@ -89,14 +88,14 @@ fn blank(session: &Session) -> Form {
     }
 }
 
-/// That the check fails which has failed first, if one has by the cursor.
+/// Returns the earliest check failure up to the cursor, as an outcome.
 pub(crate) fn failure(session: &Session) -> Option<Outcome> {
     let failed = session.checks().into_iter().filter(|it| it.verdict.assumption().is_none());
     let failed = failed.filter_map(|it| Some((it.verdict.failure()?.step, it.check)));
     failed.min().map(|(_, check)| Outcome::Fails(Some(check)))
 }
 
-/// Offers what can be asked where the run has come to rest.
+/// Refreshes the offered queries once the run has stopped at another step.
 pub(crate) fn keep_up(form: &mut Form, run: &Run) {
     let rests = !run.player.playing && !run.player.is_held && !run.session.is_travelling();
     if rests && form.mode == Mode::CanHappen && form.queries_at != run.session.steps() {
@@ -111,7 +110,7 @@ fn aim(form: &mut Form, outcome: &Outcome) {
     (form.draft, form.any_time) = (outcome.condition(), outcome.is_fact_at_any_time());
 }
 
-/// Asks what the form says, at the cursor.
+/// Submits the form's question at the cursor.
 fn ask(futures: &mut Futures, run: &mut Run) -> Option<Request> {
     run.player.playing = false;
     let (form, session) = (futures.form.as_ref()?, &run.session);
@@ -154,7 +153,7 @@ fn count(asked: &mut Asked) -> Request {
     Request::Count(asked.run.encode(), asked.question.clone())
 }
 
-/// Something about the question that was asked last.
+/// Applies an action that concerns the last question.
 fn follow_up(asked: &mut Asked, session: &Session, action: Action) -> Option<Request> {
     let is_counting = matches!(asked.progress, Progress::Counting(_));
     match (action, &mut asked.question) {

@@ -22,7 +22,7 @@ impl Language {
         }
     }
 
-    /// What a curve asks.
+    /// Names a kind of curve by the question that it answers.
     pub(crate) fn future_kind(self, kind: Kind) -> &'static str {
         match kind {
             Kind::Luck => tr!(self, "Was it bad luck?"),
@@ -30,7 +30,6 @@ impl Language {
         }
     }
 
-    /// A family of faults.
     pub(crate) fn family(self, family: Family) -> &'static str {
         match family {
             Family::Crashes => tr!(self, "crashes", context = "kind of fault"),
@@ -45,13 +44,12 @@ impl Language {
         }
     }
 
-    /// When futures answer.
+    /// Labels a delay after which futures answer the query.
     pub(crate) fn later(self, later_us: u64) -> String {
         let time = self.brief(later_us);
         say!(self, "{time} s from now")
     }
 
-    /// A question about what the run says, put to its futures.
     pub(crate) fn possible(self, question: &str) -> String {
         say!(self, "What can happen? {question}")
     }

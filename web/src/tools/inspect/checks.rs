@@ -1,4 +1,4 @@
-//! What the checks say of the run.
+//! The verdicts of the run's checks, as a summary and as a full list.
 
 use std::rc::Rc;
 
@@ -21,11 +21,12 @@ use crate::tools::inspect::{Action, Tab};
 use crate::tools::search::Search;
 use crate::tools::search::view::stop_when_fails;
 
-/// The class of a check that fails.
 const FAILS: &str = "fails";
-/// The class of a check that too many liars have broken. It is void, but listed with the failures.
+/// The CSS class of a check that too many liars have broken. It is void, but listed with the
+/// failures.
 const BROKEN_BY_LIARS: &str = "void by-liars";
-/// The class of a history with a stale local read. It too is void, but listed with the failures.
+/// The CSS class of a history with a stale local read. It too is void, but listed with the
+/// failures.
 const STALE_READ: &str = "void stale";
 
 fn verdict_class(verdict: &Verdict) -> &'static str {
@@ -47,7 +48,7 @@ const fn verdict_word(verdict: &Verdict) -> Text {
     }
 }
 
-/// A verdict as a shape: a tick, a cross, a dash, or an empty set.
+/// Draws a verdict's icon: a tick, a cross, a dash, or an empty set.
 fn verdict_icon(verdict: &Verdict) -> Html {
     mark(match verdict {
         Verdict::Holds => "M-5 .5-1.5 4 5-3.5",
@@ -70,11 +71,11 @@ fn mark(path: &'static str) -> Html {
 struct Entries {
     failed: Vec<Html>,
     others: Vec<Html>,
-    /// How many checks have each verdict, as in "12 hold · 3 not reached".
+    /// The number of checks with each verdict, as in "12 hold · 3 not reached".
     tally: String,
 }
 
-/// The class of the verdict on the clients' history, and its entry.
+/// The CSS class and the list entry of the verdict on the clients' history.
 type History = Option<(&'static str, Html)>;
 
 fn entries(
@@ -107,7 +108,7 @@ struct SummaryProps {
     history: History,
 }
 
-/// What the checks say in a word each, which hardly ever changes while the run is played.
+/// Draws the summary. It is a component because verdicts rarely change, so Yew skips most frames.
 #[component]
 fn Summary(props: &SummaryProps) -> Html {
     let page = &props.page;
@@ -168,7 +169,7 @@ fn stale_read(run: &Run) -> Option<&OperationView> {
     run.watch.last_judged(&run.session)?.stale_read()
 }
 
-/// Returns the reason why a history that is not linearizable fails no check, if there is one.
+/// Returns the broken assumption that excuses a history that is not linearizable, if any.
 fn unpromised(run: &Run) -> Option<Assumption> {
     let judged = run.watch.last_judged(&run.session)?;
     judged.violation().and(judged.unpromised)

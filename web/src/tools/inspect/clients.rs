@@ -1,5 +1,5 @@
-//! The clients' history: each operation as a bar from its call to its answer, in a picture and in a
-//! list, with what the judge says of it.
+//! The clients' history: a chart with a bar from each operation's call to its answer, a table of
+//! the operations, and the checker's verdict.
 
 use std::rc::Rc;
 
@@ -21,15 +21,15 @@ use crate::tools::futures::form::from_when;
 use crate::tools::inspect::Action;
 use crate::tools::search::compose::fact;
 
-/// The width of the picture, and of what stands at the left of it.
+/// The width of the chart, and of its column of names.
 const WIDTH: f64 = 340.0;
 const NAMES: f64 = 24.0;
-/// The distance from one client's line to the next, and the height of a bar on it.
+/// The distance between two clients' lines, and the height of a bar.
 const PITCH: f64 = 34.0;
 const BAR: f64 = 24.0;
 /// The number of operations that the picture shows when there is no violation.
 const DRAWN: usize = 14;
-/// A letter of a bar's text is so wide.
+/// The width of a letter in a bar's label.
 const LETTER: f64 = 6.4;
 
 const fn outcome_class(outcome: OutcomeView) -> &'static str {
@@ -44,7 +44,8 @@ const fn name(operation: &OperationView) -> Picked {
     (operation.client, operation.request)
 }
 
-/// Operations that are equal only to the very same list: they are not compared in every frame.
+/// A list of operations that compares by pointer, so that Yew does not compare its items every
+/// frame.
 #[derive(Clone, Debug)]
 struct Same(Rc<[OperationView]>);
 
@@ -54,21 +55,21 @@ impl PartialEq for Same {
     }
 }
 
-/// What picture and list need besides the operations.
+/// The state that the chart and the table share.
 #[derive(Clone, Debug, PartialEq)]
 struct Marks {
-    /// The operations that cannot be ordered.
+    /// The operations that cannot be linearized.
     detected: Vec<Picked>,
-    /// The one that is looked at.
+    /// The selected operation.
     picked: Option<Picked>,
-    /// Whether the run is played, or follows a finger.
+    /// Whether the run is playing or being scrubbed.
     is_moving: bool,
     page: Page<Action>,
 }
 
 impl Marks {
-    /// The key of an operation's element. While the run moves it is the element's place: new
-    /// elements cost more than new texts.
+    /// Returns the key of an operation's element. While the run moves, the key is the position,
+    /// because creating elements costs more than changing their text.
     fn key(&self, place: usize, operation: &OperationView) -> String {
         match self.is_moving {
             true => place.to_string(),
@@ -77,7 +78,7 @@ impl Marks {
     }
 }
 
-/// The page of the side panel. `operation_outcome`: what became of the operation that is looked at.
+/// Draws the Clients tab. `operation_outcome` is the trace of the selected operation.
 pub(crate) fn list(
     run: &Run,
     operation_outcome: Option<&OperationOutcome>,
@@ -117,7 +118,7 @@ pub(crate) fn list(
     }
 }
 
-/// What the judge says, and the operations that show it.
+/// Draws the checker's verdict, and the operations that violate linearizability.
 fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html {
     let verdict = judged.map(|judged| &judged.verdict);
     let Some(judged) = judged else {
@@ -162,8 +163,8 @@ fn finding(page: &Page<Action>, judged: Option<&Judged>, completed: u64) -> Html
     }
 }
 
-/// Returns the time span of the picture, in microseconds: if there is a violation, its window plus
-/// a margin.
+/// Returns the chart's time span: a violation's window plus a margin, or else the latest
+/// operations.
 fn span(operations: &[OperationView], now_us: u64, detected: Option<Window>) -> Window {
     if let Some(Window { from_us, to_us }) = detected {
         let room = (to_us - from_us) / 2 + 1;
@@ -179,12 +180,12 @@ struct PictureProps {
     operations: Same,
     now_us: u64,
     clients: Vec<NodeName>,
-    /// When the operations were that cannot be ordered.
+    /// The window of the violation, if there is one.
     detected: Option<Window>,
     marks: Marks,
 }
 
-/// A line for each client, with the operations of the shown time.
+/// Draws a line for each client, with its operations in the chart's time span.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     let PictureProps { operations: Same(operations), clients, marks, .. } = props;
@@ -241,7 +242,7 @@ fn Picture(props: &PictureProps) -> Html {
     }
 }
 
-/// An operation: closed where it was answered, open where it was not.
+/// Draws an operation's bar, with the longest label that fits.
 fn bar(
     marks: &Marks,
     place: usize,
@@ -286,7 +287,7 @@ fn bar(
     }
 }
 
-/// The operation that is looked at, and ways to its two ends.
+/// Draws the selected operation, with buttons that jump to its call and its answer.
 fn picked(run: &Run, operation_outcome: Option<&OperationOutcome>, page: &Page<Action>) -> Html {
     let mut operations = run.scene.operations.rows.iter();
     let Some(operation) = operations.find(|one| run.watch.picked == Some(name(one))) else {
@@ -316,7 +317,7 @@ fn picked(run: &Run, operation_outcome: Option<&OperationOutcome>, page: &Page<A
     }
 }
 
-/// What became of an operation, and ways to what decided it.
+/// Draws an operation's outcome, with a button for each of its milestones.
 fn became(
     run: &Run,
     page: &Page<Action>,
@@ -349,7 +350,7 @@ struct RowsProps {
     marks: Marks,
 }
 
-/// The list, the newest first.
+/// Draws the table of operations, newest first.
 #[component]
 fn Rows(props: &RowsProps) -> Html {
     let rows = props.operations.0.iter().rev().enumerate();

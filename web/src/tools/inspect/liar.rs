@@ -13,15 +13,14 @@ use crate::shared::ui::Page;
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::{Language, say, tr, words};
 
-/// The number of entries that are shown of the end of a Raft log.
+/// The number of entries that are shown from the end of a Raft log.
 const LAST_ENTRIES: usize = 3;
-/// The text of a field without a value. A row with no other text is left out.
+/// The placeholder for a missing value. A row with only placeholders is omitted.
 const NO_VALUE: &str = "—";
 
 /// The labels and values that describe one copy.
 type Facts = Vec<(&'static str, String)>;
 
-/// Draws the section.
 pub(crate) fn section(run: &Run, page: &Page<Action>, liar: &LiarView) -> Html {
     let (language, name) = (page.language, liar.name);
     let can_write = liar.sides.is_some() && !run.scene.view.clients.is_empty();
@@ -61,7 +60,7 @@ fn explanation(language: Language, liar: NodeName) -> String {
     )
 }
 
-/// Draws a table with a column for each copy. The rows in which they differ stand out.
+/// Draws a table with a column for each copy, and highlights the rows that differ.
 fn comparison(run: &Run, language: Language, liar: &LiarView, sides: &[Vec<NodeName>; 2]) -> Html {
     let facts = raft_facts(run, language, liar).or_else(|| declared_facts(run, language, liar));
     let [first, second] = facts.unwrap_or_default();

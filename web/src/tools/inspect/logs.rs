@@ -8,10 +8,10 @@ use crate::shared::ui::Page;
 use crate::shared::words::{text, tr};
 use crate::tools::inspect::Action;
 
-/// How many columns there is room for.
+/// The number of log indexes that fit in the panel.
 const COLUMNS: u64 = 12;
 
-/// The logs of a cluster.
+/// Draws the last entries of every server's log.
 pub(crate) fn matrix(page: &Page<Action>, view: &LabView) -> Html {
     if view.last_index == 0 {
         return html! {
@@ -34,7 +34,7 @@ struct Row {
     newest: Option<(u64, String)>,
 }
 
-/// The table: each entry is the term in which a leader received it.
+/// Draws the table and its legend. Each cell shows the term of its entry.
 fn table(page: &Page<Action>, indexes: &[u64], rows: &[Row]) -> Html {
     let column = |index: &u64| html! { <th key={*index} scope="col">{ index }</th> };
     let row = |row: &Row| {

@@ -1,4 +1,4 @@
-//! The protocol's rules: which have just fired and at which node, and the code of each.
+//! The Rules tab: the protocol's rules with links to their code, and the ones that have just fired.
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::cluster::Rule as RaftRule;
@@ -12,7 +12,7 @@ use crate::shared::words::{Language, tr, words};
 use crate::tools::inspect::Action;
 use crate::tools::search;
 
-/// Draws the rules of the last step, which stay in view, and below them all rules in their groups.
+/// Draws the rules of the last step, which stay in view, and below them all rules by group.
 pub(crate) fn panel(run: &Run, page: &Page<Action>) -> Html {
     let (language, fired) = (page.language, run.fired_rules());
     let name = |node| run.session.names().name(node).to_string();
@@ -70,7 +70,8 @@ fn groups(run: &Run, language: Language) -> Vec<(&'static str, Vec<Rule>)> {
         .collect()
 }
 
-/// Draws a rule, with the node at which it has just fired. A rule of Raft leads to its next firing.
+/// Draws a rule, with the node at which it has just fired. A click on a Raft rule jumps to its next
+/// firing.
 fn item(page: &Page<Action>, rule: Rule, node: Option<String>) -> Html {
     let language = page.language;
     let (file, function, section) = match rule {

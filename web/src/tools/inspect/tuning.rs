@@ -21,7 +21,7 @@ pub(crate) fn round_trips(run: &Run, language: Language, server: &ServerView) ->
         let samples = measured.round_trips.samples().map(|(_, round_trip_us)| round_trip_us);
         samples.chain([2 * measured.timeout_us])
     });
-    // The last dot needs some room, too.
+    // Add 5 %, so that the last dot is not cut off.
     let scale_us = longest.max().unwrap_or(0) * 21 / 20 + 1;
     let row = |(follower, measured): &(&ServerView, &Measured)| {
         let sums = measured.round_trips.sums();

@@ -1,4 +1,4 @@
-//! What is selected, inside out: a server, a client or a message.
+//! The Inspect tab: the details of the selected server, client or message.
 
 use lockstep_core::analysis::timeline_data::Arrow;
 use lockstep_core::check::LaneState;
@@ -22,8 +22,8 @@ use crate::shared::words::{Language, Text, say, text, tr};
 use crate::tools::inspect::{Action, tuning};
 use crate::tools::search::{Search, why};
 
-/// The selected thing, if there is one. `own`: what the lab adds, which is what a server carries,
-/// or a whole node that is neither server nor client.
+/// Draws the selection, if any. `own` is the lab's addition to a server's details, or the whole
+/// view of a node that is neither a server nor a client.
 pub(crate) fn selected(
     run: &Run,
     timeline: &Timeline,
@@ -65,7 +65,7 @@ pub(crate) fn selected(
     })
 }
 
-/// What is inspected, and a button that lets go of it.
+/// Draws the selection's title, and the button that clears the selection.
 pub(crate) fn title<A>(page: &Page<A>, mark: Html, name: String, remark: &str) -> Html {
     html! {
         <div class="inspect-title">
@@ -83,7 +83,7 @@ pub(crate) fn title<A>(page: &Page<A>, mark: Html, name: String, remark: &str) -
     }
 }
 
-/// One line: a name as the paper has it, its value, and a remark.
+/// Draws one row: a name, its value, and a remark.
 fn line(name: &'static str, value: String, remark: &'static str) -> Html {
     html! {
         <div key={name}>
@@ -94,7 +94,7 @@ fn line(name: &'static str, value: String, remark: &'static str) -> Html {
     }
 }
 
-/// A server. `carried`: what only its lab knows of it.
+/// Draws a Raft server's state, with the paper's names. `carried` is the lab's own section.
 fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html) -> Html {
     let view = &*run.scene.view;
     let durable = tr!(page.language, "durable");
@@ -154,7 +154,7 @@ fn of_server(run: &Run, page: &Page<Action>, server: &ServerView, carried: Html)
     }
 }
 
-/// What only a leader has: a successor, members to be, a lease, reads that wait.
+/// Draws the rows that only a leader has: transfer target, next members, lease and held reads.
 fn of_leader(page: &Page<Action>, server: &ServerView) -> Vec<Html> {
     let read = |read: &ReadView| {
         let index = read.index.map_or_else(String::new, |index| format!(" ≥ {index}"));
@@ -174,7 +174,7 @@ fn of_leader(page: &Page<Action>, server: &ServerView) -> Vec<Html> {
     facts.into_iter().filter_map(fact).collect()
 }
 
-/// What a server remembers of its clients: the last command of each, and its answer.
+/// Draws a server's client sessions: each client's last request, and its answer.
 fn sessions(page: &Page<Action>, sessions: &[SessionView]) -> Html {
     let rows = sessions.iter().map(|session| {
         let name = format!("{}#{}", session.client, session.request);
@@ -183,7 +183,7 @@ fn sessions(page: &Page<Action>, sessions: &[SessionView]) -> Html {
     listed(tr!(page.language, "Sessions"), &rows.collect::<Vec<_>>())
 }
 
-/// The role, and since when.
+/// Describes a server's role, and since when it has had that role.
 fn standing(language: Language, server: &ServerView) -> String {
     let state = server::state(server);
     let role = language.lane_state(state);
@@ -194,7 +194,8 @@ fn standing(language: Language, server: &ServerView) -> String {
     say!(language, "{role} since {since} s")
 }
 
-/// The timers that run on a node: what is left of each, and a button that makes it run out.
+/// Draws a row for each running timer of a node, with its remaining time and a button that fires
+/// it.
 pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId) -> Vec<Html> {
     let now_us = run.scene.view.time_us;
     let timer = |(timer, Countdown { set_us, due_us }): (Timer, Countdown)| {
@@ -230,14 +231,14 @@ pub(crate) fn timers(run: &Run, page: &Page<interventions::Action>, node: NodeId
     run.session.timers(node).into_iter().map(timer).collect()
 }
 
-/// What a leader knows about the others: how much of the log each stores.
+/// Draws a leader's replication progress for each peer.
 fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
     let LabView { time_us: now_us, last_index, .. } = view;
     if server.peers.is_empty() {
         return html! { <div class="no-peers" /> };
     }
     let row = |peer: &PeerView| {
-        // A split leader can be told of entries that only its other copy has.
+        // A split leader can receive acknowledgements of entries that only its other copy has.
         let share = (peer.match_index.min(*last_index) * 100).checked_div(*last_index).unwrap_or(0);
         let heard = peer.heard_us.map_or_else(
             || tr!(page.language, "never").to_owned(),
@@ -273,8 +274,7 @@ fn peers(page: &Page<Action>, view: &LabView, server: &ServerView) -> Html {
     }
 }
 
-/// The next entry for a follower; with how many batches are on their way to it, or that it gets the
-/// snapshot.
+/// Formats a peer's next index, with its batches in flight or a sign that it needs a snapshot.
 fn next(peer: &PeerView) -> String {
     let next = peer.next_index;
     match peer.in_flight {
@@ -288,7 +288,7 @@ fn store(page: &Page<Action>, store: &[(String, String)]) -> Html {
     listed(tr!(page.language, "Store"), store)
 }
 
-/// Names and values under a title; nothing where there are none.
+/// Draws a titled list of keys and values, unless it is empty.
 fn listed(title: &'static str, pairs: &[(String, String)]) -> Html {
     if pairs.is_empty() {
         return html! { <div class="no-store" /> };
@@ -305,7 +305,6 @@ fn listed(title: &'static str, pairs: &[(String, String)]) -> Html {
     }
 }
 
-/// A client.
 fn of_client(run: &Run, page: &Page<Action>, client: &ClientView) -> Html {
     let state = match (client.up, client.paused) {
         (false, _) => LaneState::Down,
@@ -334,7 +333,7 @@ fn of_client(run: &Run, page: &Page<Action>, client: &ClientView) -> Html {
     }
 }
 
-/// A message that is not on its way any more: what became of it, and what it said.
+/// Draws a message that is no longer in flight: its outcome and its fields.
 fn of_gone(
     run: &Run,
     page: &Page<Action>,
@@ -353,7 +352,7 @@ fn of_gone(
     }
 }
 
-/// A message: what it says, with the names of the paper's figure 2.
+/// Draws a message in flight: its times, and its fields with the names of the paper's figure 2.
 fn of_message(
     run: &Run,
     page: &Page<Action>,

@@ -4,7 +4,6 @@ use crate::shared::words::{Language, plural, say, text, tr};
 use crate::tools::inspect::Tab;
 
 impl Language {
-    /// The name of a page of the side panel.
     #[must_use]
     pub fn tab(self, tab: Tab) -> &'static str {
         self.translate(match tab {
@@ -19,7 +18,7 @@ impl Language {
         })
     }
 
-    /// Returns the numbers of checks that fail, hold, are not reached and are not applicable.
+    /// Formats the numbers of checks that fail, hold, are not reached and are not applicable.
     pub(crate) fn tally(self, [fail, hold, not_reached, void]: [usize; 4]) -> String {
         let counted = [
             // Translators: The number of checks that fail.

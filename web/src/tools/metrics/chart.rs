@@ -1,7 +1,7 @@
-//! A chart: a figure over a window of time, as paths.
+//! Converts a metric over a time window to SVG paths.
 //!
-//! Time is cut into columns of equal width, which begin at fixed times, so that nothing flickers
-//! when the window moves. Each line is level within a column and breaks off where nothing is known.
+//! Time is divided into columns of equal width. They start at fixed times, so that nothing flickers
+//! when the window moves. A line is flat within a column, and has a gap where there is no value.
 
 use lockstep_core::lab::metrics::{Kind, Record, Series, Split, Spread};
 use lockstep_core::sim::time::{SECOND_US, Window};
@@ -9,24 +9,25 @@ use lockstep_core::sim::time::{SECOND_US, Window};
 use crate::player::timeline::strokes;
 use crate::shared::words::number::real;
 
-/// How wide a chart is drawn. It is stretched to its place; its lines keep their thickness.
+/// The width of a chart in SVG units. The chart is stretched to fit, but its lines keep their
+/// thickness.
 pub const WIDTH: f64 = 300.0;
-/// How high it is drawn.
+/// The height of a chart in SVG units.
 pub const HEIGHT: f64 = 60.0;
-/// Above the highest value there is a little room, so that its line is seen whole.
+/// The margin above the highest value, so that its line is not clipped.
 const ROOM: f64 = 2.0;
 
-/// A figure, drawn.
+/// The drawing of one metric.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
-    /// A path for each line.
+    /// The SVG path of each line.
     pub lines: Vec<String>,
     /// The value at the upper edge: a round number. The lower edge is zero.
     pub top: f64,
 }
 
-/// Into how many columns a window is cut, at least. Of what happens seldom, a column has to hold
-/// several for a rate or a percentile to say something.
+/// Returns the minimum number of columns per window. Rates and percentiles get fewer, because a
+/// column must hold several samples to be meaningful.
 const fn columns(kind: Kind) -> u64 {
     match kind {
         Kind::Count | Kind::Level | Kind::Age => 150,
@@ -35,26 +36,25 @@ const fn columns(kind: Kind) -> u64 {
     }
 }
 
-/// How wide a column is, in microseconds: so many whole buckets of the record.
+/// Returns the width of a column, which is a whole number of the record's buckets.
 fn stretch_us(record: &Record, kind: Kind, window: Window) -> u64 {
     let width_us = record.width_us();
     (window.length_us() / columns(kind) / width_us).max(1) * width_us
 }
 
-/// Whether too little of a column is over to be drawn: what is counted in its beginning says little
-/// about a second.
+/// Tells whether too little of a column has elapsed for its rate or percentile to be meaningful.
 const fn is_short(length_us: u64, stretch_us: u64) -> bool {
     length_us < stretch_us / 3
 }
 
-/// Whether each line of a figure has a word for its name, such as `answered` and `unknown`.
+/// Tells whether a metric's lines are split by label, such as `answered` and `unknown`.
 #[must_use]
 pub const fn is_told_apart(series: &Series) -> bool {
     matches!(series.metric().split, Split::Label(..))
 }
 
-/// What a figure was between two times, a number for each of its lines: how often in a second, how
-/// many percent, how much at the end, or microseconds. Nothing where nothing is known.
+/// Returns each line's value between two times: a rate per second, a percentage, the final level,
+/// or microseconds. A value is `None` if it is unknown.
 fn values(record: &Record, series: &Series, from_us: u64, to_us: u64) -> Vec<Option<f64>> {
     let lines = 0..series.lines();
     let grown = |line| real(record.growth(series, line, from_us, to_us));
@@ -68,7 +68,7 @@ fn values(record: &Record, series: &Series, from_us: u64, to_us: u64) -> Vec<Opt
             let all: f64 = lines.map(grown).sum();
             vec![(all > 0.0).then(|| grown(0) * 100.0 / all)]
         }
-        // What was counted by node is told of all together.
+        // Counts per node are summed into one line.
         Kind::Count if !is_told_apart(series) => vec![Some(lines.map(last).sum())],
         Kind::Count => lines.map(|line| Some(last(line))).collect(),
         Kind::Level => lines.map(|line| series.has_value(line).then(|| last(line))).collect(),
@@ -83,8 +83,8 @@ fn values(record: &Record, series: &Series, from_us: u64, to_us: u64) -> Vec<Opt
     }
 }
 
-/// What a figure was at a time, as its chart shows it. How long things took is told of the last
-/// ones before.
+/// Returns the values that the chart shows at `time_us`. Shares and durations fall back to the last
+/// column that has samples.
 #[must_use]
 pub fn at(record: &Record, series: &Series, window: Window, time_us: u64) -> Vec<Option<f64>> {
     let kind = series.metric().kind;
@@ -94,7 +94,7 @@ pub fn at(record: &Record, series: &Series, window: Window, time_us: u64) -> Vec
         let to_us = (from_us + stretch_us).min(record.end_us()).max(from_us + 1);
         values(record, series, from_us, to_us)
     };
-    // The last column that is drawn.
+    // Use the previous column if the last one is too short to be drawn.
     let is_short =
         |nth: u64| is_short(record.end_us().saturating_sub(nth * stretch_us), stretch_us);
     let nth = time_us / stretch_us;
@@ -110,8 +110,8 @@ pub fn at(record: &Record, series: &Series, window: Window, time_us: u64) -> Vec
     }
 }
 
-/// Draws a figure in a window, up to a time. Its upper edge stands for `least_top` at least: so two
-/// charts get the same scale.
+/// Draws a metric in `window`, up to `end_us`. The upper edge is at least `least_top`, which lets
+/// two charts share a scale.
 #[must_use]
 pub fn chart(
     record: &Record,
@@ -156,7 +156,7 @@ pub fn chart(
     Chart { lines: (0..count).map(line).collect(), top }
 }
 
-/// The next round number: 1, 2 or 5, with zeros.
+/// Rounds up to 1, 2 or 5 times a power of ten.
 fn round(highest: f64) -> f64 {
     let mut decade = 1.0;
     loop {
@@ -179,7 +179,7 @@ mod tests {
 
     use super::*;
 
-    /// A run whose first leader crashes, and its figures.
+    /// Returns a run whose first leader crashes, and its metrics.
     fn measured() -> (Session, Survey) {
         let mut session = Story::LeaderCrash.scenario().open();
         session.go(Goal::Moment(Moment::after(4_000_000)));

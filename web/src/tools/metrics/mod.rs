@@ -1,17 +1,13 @@
-//! Metrics: the figures of a run as small charts, over the time that the timeline shows.
+//! The metrics of a run, as small charts over the timeline's window.
 //!
-//! What is drawn comes from a [`Survey`] of the core, which replays the run and measures it. That
-//! is done while the charts are open or two branches are compared, one slice per frame; what
-//! has been measured is drawn already. Where the run becomes another (a choice in the past, another
-//! branch), the old survey is shown as far as it still holds, until the new one has caught up.
-//! Two branches that are compared are both measured, and their charts stand beside each other.
+//! The data comes from the core's [`Survey`], which replays the run and measures it. It works one
+//! slice per frame while the charts are open or two branches are compared, and partial results are
+//! drawn at once. After a change to the run's past or a switch of branch, the old survey is shown
+//! as far as it is still valid, until the new one has caught up. Compared branches are both
+//! measured, and their charts stand side by side.
 //!
-//! - [`mod@chart`]: a figure, as paths;
-//! - `readings`: the numbers beside a chart;
-//! - `terms`: the terms of a compared run, above its lanes;
-//! - `totals`: the result of a comparison, as a table;
-//! - `update`: what an action does, and how a run is measured;
-//! - `view`: what is drawn.
+//! [`mod@chart`] builds the paths, and `readings` the numbers beside them. For a comparison,
+//! `terms` draws the terms above the lanes, and `totals` the table of differences.
 
 pub mod chart;
 mod readings;
@@ -26,36 +22,35 @@ pub(crate) mod words;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Record, Survey};
 
-/// The metrics, as far as the page has measured them.
+/// The state of the charts, and the measurements so far.
 #[derive(Debug, Default)]
 pub struct Metrics {
-    /// Whether the charts take the place of the stage's drawing.
+    /// Whether the charts replace the stage's drawing.
     pub is_open: bool,
-    /// The time that is pointed at on one of the charts, in microseconds.
+    /// The time under the pointer on one of the charts.
     pub pointed_us: Option<u64>,
-    /// Of the cursor's branch, and of the one that it is compared with.
+    /// The measurements of the current branch, and of the compared one.
     sides: [Side; 2],
 }
 
-/// What has been measured of one branch.
+/// The measurements of one branch: the survey that is shown, and the one that will replace it.
 #[derive(Debug, Default)]
 struct Side {
     shown: Option<Box<Survey>>,
     coming: Option<Box<Survey>>,
 }
 
-/// Something that happens to the charts.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Action {
-    /// They open or close.
+    /// Opens or closes the charts.
     Toggle,
-    /// A place on a chart is pointed at, as a share of its width; or none any more.
+    /// The pointer is at this fraction of a chart's width, or has left it.
     Point(Option<f64>),
-    /// The run goes to the time at a place of a chart.
+    /// Moves the cursor to the time at this fraction of a chart's width.
     Go(f64),
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Go to this time, in microseconds.
@@ -63,14 +58,14 @@ pub enum Request {
 }
 
 impl Metrics {
-    /// The metrics of another run: nothing is measured yet.
+    /// Returns the state for a new run, which keeps only whether the charts are open.
     #[must_use]
     pub fn cleared(&self) -> Self {
         Self { is_open: self.is_open, ..Self::default() }
     }
 
-    /// What has been measured of a branch, and up to when it tells what happens there, in
-    /// microseconds. The branch is the cursor's, or the one that it is compared with.
+    /// Returns the record of the current or the compared branch, and the time up to which it is
+    /// valid, in microseconds.
     #[must_use]
     pub fn measured(&self, session: &Session, branch: usize) -> Option<(&Record, u64)> {
         let survey = self.sides[usize::from(branch != session.current_branch())].shown.as_ref()?;
@@ -79,8 +74,8 @@ impl Metrics {
         Some((record, end_us.min(session.branch_edge(branch).time_us)))
     }
 
-    /// Measures on, by at most `most` steps of the cursor's branch and of the `other` one. `true`:
-    /// there is more to be measured.
+    /// Measures up to `most` more steps of the current branch, and of `other`. Returns `true` if
+    /// work remains.
     pub fn work(&mut self, session: &Session, other: Option<usize>, most: u64) -> bool {
         let [own, compared] = &mut self.sides;
         let more = other.is_some_and(|other| compared.work(session, other, most));
@@ -101,7 +96,7 @@ impl Side {
             coming = Some(Box::new(Survey::of(session, branch)));
         }
         let is_done = coming.as_mut().is_some_and(|coming| coming.work(session, most));
-        // The first one is shown as it grows.
+        // With no older survey to show, the new one is shown while it grows.
         let place =
             if is_done || self.shown.is_none() { &mut self.shown } else { &mut self.coming };
         *place = coming;

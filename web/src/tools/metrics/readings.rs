@@ -1,4 +1,4 @@
-//! The numbers beside a chart: each line with its name, or one figure for all nodes.
+//! The numbers beside a chart: one for each line, or a summary over all nodes.
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Kind, Series, Split};
@@ -6,7 +6,7 @@ use lockstep_core::lab::metrics::{Kind, Series, Split};
 use crate::shared::words::{Language, text};
 use crate::tools::metrics::chart::is_told_apart;
 
-/// The most nodes whose lines have their own colours and numbers.
+/// The maximum number of nodes whose lines get their own colours and numbers.
 pub(super) const MAX_TOLD: usize = 3;
 /// The text of a value that does not exist, such as the latency of no request.
 pub(super) const NO_VALUE: &str = "–";
@@ -15,7 +15,7 @@ pub(super) const NO_VALUE: &str = "–";
 #[derive(Debug)]
 pub(super) struct Reading {
     pub(super) name: String,
-    /// The class that gives it the colour of its line.
+    /// The CSS class that gives the number the colour of its line.
     pub(super) class: String,
     pub(super) text: String,
 }
@@ -26,7 +26,7 @@ pub(super) fn shown_lines(series: &Series, count: usize) -> Vec<usize> {
     (0..count).filter(is_shown).collect()
 }
 
-/// Words the values of a chart's lines, or only that of the `picked` line.
+/// Formats the values of a chart's lines, or only that of the `picked` line.
 pub(super) fn readings(
     language: Language,
     session: &Session,
@@ -67,7 +67,7 @@ pub(super) fn readings(
         };
         return vec![reading(language.translate(word).to_owned(), String::new(), text)];
     }
-    // A long list leaves its zeros out.
+    // Omit the zeros from a long list.
     let told = lines.into_iter().enumerate();
     let told = told.filter(|(_, line)| !is_long || values[*line] != Some(0.0));
     told.map(|(nth, line)| reading(name(line), format!("nth-{nth}"), text(line))).collect()

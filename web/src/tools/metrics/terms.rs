@@ -14,7 +14,7 @@ const METRIC: &str = "term";
 const SAMPLE_PX: usize = 4;
 /// The width of a digit, in pixels.
 const DIGIT_PX: u32 = 8;
-/// The least space between two numbers, in pixels.
+/// The minimum space between two numbers, in pixels.
 const GAP_PX: u32 = 12;
 
 /// Returns the position in pixels and the number of each term that has room in the frame, or `None`
@@ -38,7 +38,7 @@ pub(crate) fn changes(record: &Record, end_us: u64, frame: &Frame) -> Option<Vec
     Some(changes)
 }
 
-/// Draws the row of `branch`, once that is measured.
+/// Draws the row for `branch`, once it has been measured.
 pub(crate) fn row(
     metrics: &Metrics,
     run: &Run,

@@ -1,4 +1,4 @@
-//! Charts without a browser: what is measured on the whole page, and where a press leads.
+//! Tests of the charts through the whole page: their measurements, and seeking by a press.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::sim::process::NodeId;

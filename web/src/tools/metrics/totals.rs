@@ -1,5 +1,5 @@
-//! The result of a comparison: each metric of two branches, summed up from the start of the run to
-//! the cursor.
+//! The table that compares two branches: each metric, aggregated from the start of the run to the
+//! cursor.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
@@ -17,9 +17,9 @@ const RANKS: usize = 4;
 /// A row of the result: a label, and the values of the current and the other branch.
 pub(crate) type Row = (String, [String; 2]);
 
-/// Returns the rows in which the two branches differ at the cursor, or `None` until both are
-/// measured that far. While the run plays, the rows cover what is measured so far. The most telling
-/// rows come first.
+/// Returns the rows in which the two branches differ at the cursor, the most informative first.
+/// Returns `None` until both are measured that far; during playback, it uses the part measured so
+/// far.
 pub(crate) fn differences(
     metrics: &Metrics,
     run: &Run,
@@ -31,8 +31,8 @@ pub(crate) fn differences(
     rows.into_iter().map(|(label, values)| Some((label, values.try_into().ok()?))).collect()
 }
 
-/// Does the same for any runs of the lab of `run`. Each has a record, and the time up to which that
-/// is valid, in microseconds.
+/// Works like [`differences`], for any runs of the same lab as `run`. `measured` has each run's
+/// record, and the time up to which that is valid, in microseconds.
 pub(crate) fn differing(
     measured: &[(&Record, u64)],
     run: &Run,
@@ -73,7 +73,7 @@ fn rank(metric: &Metric, line: usize) -> usize {
     }
 }
 
-/// Sums up one metric until `until_us`, as labels with values. Each run has the same labels.
+/// Aggregates one metric up to `until_us`, as labelled values. All runs yield the same labels.
 pub(super) fn total(
     record: &Record,
     series: &Series,

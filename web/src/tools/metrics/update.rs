@@ -1,4 +1,4 @@
-//! What an action does to the charts, and how a run is measured.
+//! Applies the charts' actions, and measures the run in slices.
 
 use lockstep_core::sim::time::Window;
 
@@ -6,10 +6,10 @@ use crate::shared::run::Run;
 use crate::shared::words::number::{microseconds, real};
 use crate::tools::metrics::{Action, Metrics, Request};
 
-/// How many steps a frame measures at most: some milliseconds of work.
+/// The maximum number of steps that are measured per frame, which take a few milliseconds.
 const MEASURED_STEPS: u64 = 3_000;
 
-/// Carries an action out. The charts show this part of time.
+/// Applies an action. `window` is the time span of the charts.
 pub(crate) fn update(
     metrics: &mut Metrics,
     run: &Run,
@@ -18,7 +18,7 @@ pub(crate) fn update(
 ) -> Option<Request> {
     let time_us = |share: f64| window.from_us + microseconds(share * real(window.length_us()));
     match action {
-        // A story has a stage that says what its sentences are about.
+        // A story keeps its stage, because its sentences refer to the picture.
         Action::Toggle if run.is_told() => {}
         Action::Toggle => metrics.is_open ^= true,
         Action::Point(share) => metrics.pointed_us = share.map(time_us),

@@ -1,8 +1,7 @@
-//! Metrics: a chart for each figure, in the place of the stage's drawing.
+//! Draws a chart for each metric, in place of the stage's drawing.
 //!
-//! All charts show the time that the timeline shows, and one line goes through all of them: where
-//! the run stands, or what is pointed at. The numbers beside them are those of that moment, as text
-//! that a screen reader finds too; the drawing adds nothing to them but the course.
+//! All charts share the timeline's window, and one vertical line marks the cursor or the pointer.
+//! The values at that moment are also shown as text, so screen readers can skip the drawings.
 
 use lockstep_core::lab::metrics::{Record, Series, Split};
 use lockstep_core::sim::time::Window;
@@ -20,7 +19,7 @@ use crate::tools::metrics::chart::{Chart, HEIGHT, WIDTH, at, chart, is_told_apar
 use crate::tools::metrics::readings::{MAX_TOLD, Reading, readings, shown_lines};
 use crate::tools::metrics::{Action, Metrics};
 
-/// The button that opens it.
+/// Draws the button that toggles the charts.
 pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
     html! {
         <button
@@ -34,22 +33,21 @@ pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
     }
 }
 
-/// What the charts of a branch are drawn from.
+/// The data for one branch's charts.
 #[derive(Clone, Copy, Debug)]
 struct Measured<'a> {
     run: &'a Run,
-    /// What the branch is called, where there are two.
+    /// The branch's name, if two branches are compared.
     name: Option<&'a str>,
     record: &'a Record,
-    /// Up to when it has been measured, in microseconds.
+    /// The time up to which the branch has been measured.
     end_us: u64,
-    /// The part of time that is shown.
     window: Window,
-    /// The time that is pointed at, in microseconds.
+    /// The time under the pointer.
     pointed_us: Option<u64>,
 }
 
-/// All charts, over a part of time. `other`: the branch that the cursor's is compared with.
+/// Draws all charts over `window`. `other` is the compared branch, if any.
 pub(crate) fn charts(
     metrics: &Metrics,
     run: &Run,
@@ -87,7 +85,7 @@ pub(crate) fn charts(
     }
 }
 
-/// One figure: its name and its chart, and beside that the other branch's on the same scale.
+/// Draws one metric: its name, its chart, and the other branch's chart on the same scale.
 fn figure(own: Measured<'_>, other: Option<Measured<'_>>, page: &Page<Action>, nth: usize) -> Html {
     let draw = |Measured { record, window, end_us, .. }, least_top| {
         chart(record, &record.series()[nth], window, end_us, least_top)
@@ -110,7 +108,7 @@ fn figure(own: Measured<'_>, other: Option<Measured<'_>>, page: &Page<Action>, n
     }
 }
 
-/// On the lanes of the timeline, the time that is pointed at on a chart.
+/// Marks the time under a chart's pointer on the timeline's lanes.
 pub(crate) fn pointed(pointed_us: Option<u64>, frame: &Frame, language: Language) -> Html {
     let time_us = pointed_us.filter(|time_us| frame.shows(*time_us));
     let mark = |time_us: u64| {
@@ -127,7 +125,7 @@ pub(crate) fn pointed(pointed_us: Option<u64>, frame: &Frame, language: Language
     html! { <g class="pointed">{ for time_us.map(mark) }</g> }
 }
 
-/// A figure of one branch: its values at a moment, and its course.
+/// Draws one branch's chart of a metric, and its values at the cursor or the pointer.
 fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) -> Html {
     let Measured { run, name, record, end_us, window, pointed_us } = *measured;
     let series = &record.series()[nth];
@@ -207,7 +205,7 @@ fn values(
     readings.into_iter().map(reading).collect()
 }
 
-/// What a pointer does.
+/// A pointer event on a chart.
 #[derive(Clone, Copy, Debug)]
 enum Gesture {
     Press,
@@ -215,8 +213,8 @@ enum Gesture {
     Leave,
 }
 
-/// Says where the pointer is on a chart, and what it does there: a press goes to that time, and so
-/// does a drag.
+/// Returns a chart's pointer callback. A press or a drag moves the cursor, and hovering shows the
+/// values.
 fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -230,7 +228,7 @@ fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
         let is_held = event.buttons() & 1 == 1;
         let action = match gesture {
             Gesture::Press => {
-                // The drag goes on where the pointer leaves the chart.
+                // Capture the pointer, so that a drag continues outside the chart.
                 let _ = plot.set_pointer_capture(event.pointer_id());
                 Action::Go(share)
             }

@@ -1,4 +1,4 @@
-//! What is said of metrics.
+//! The names of metrics, and the formatting of their values.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::metrics::{Kind, Metric};
@@ -7,7 +7,7 @@ use crate::shared::words::number::{grouped, microseconds, tenths};
 use crate::shared::words::{Language, tr, words};
 
 impl Language {
-    /// Writes the lowest and the highest of some values, or one number if they are equal.
+    /// Formats the range of `values`, or one number if its ends are equal.
     pub(super) fn metric_range(self, metric: &Metric, values: &[f64]) -> Option<String> {
         let [low, high] = [f64::min, f64::max].map(|pick| {
             values.iter().copied().reduce(pick).map(|value| self.metric_value(metric, value))
@@ -15,17 +15,17 @@ impl Language {
         if low == high { low } else { Some(format!("{}–{}", low?, high?)) }
     }
 
-    /// What a metric is called, or one of the values that it is told apart by.
+    /// Translates the name of a metric, or of one of its labels.
     #[must_use]
     pub fn metric(self, lab: Lab, name: &'static str) -> &'static str {
         match self.known_metric(lab, name) {
-            // Whoever knows Prometheus can read the name itself.
+            // Fall back to the Prometheus name.
             "" => name,
             said => said,
         }
     }
 
-    /// The same; nothing where there are no words for it.
+    /// Translates a name, or returns an empty string if it has no text.
     fn known_metric(self, lab: Lab, name: &str) -> &'static str {
         match name {
             "messages_sent" => tr!(self, "Messages sent"),
@@ -44,7 +44,7 @@ impl Language {
             "unknown" => {
                 tr!(self, "unknown", context = "outcome of a request")
             }
-            // Why messages were lost.
+            // The reasons for losing a message.
             "chance" => tr!(self, "at random"),
             "cut" => tr!(self, "link cut"),
             "choice" => tr!(self, "by hand", context = "why a message was lost"),
@@ -54,7 +54,7 @@ impl Language {
         }
     }
 
-    /// A value of a metric, with its unit.
+    /// Formats a metric's value with its unit.
     #[must_use]
     pub fn metric_value(self, metric: &Metric, value: f64) -> String {
         let count = |value: f64| match value {
@@ -92,7 +92,7 @@ mod tests {
                 names.sort_unstable();
                 names.dedup();
                 assert_eq!(names.len(), series.len(), "{lab:?}");
-                // The labels of what is drawn line by line are said beside it.
+                // The labels of separately drawn lines are shown beside the chart.
                 let drawn = series.iter().map(|series| series.metric());
                 for metric in drawn.filter(|one| matches!(one.kind, Kind::Rate | Kind::Level)) {
                     if let Split::Label(_, values) = metric.split {

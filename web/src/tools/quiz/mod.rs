@@ -1,12 +1,9 @@
-//! Find the planted bug: a rule of the protocol is broken, and a person is to find out which.
+//! The quiz "Find the planted bug": one rule of the protocol is broken, and the user must find out
+//! which.
 //!
-//! The bug is planted in the run like any other, and so in its link; the page only keeps silent
-//! about it until the person has named the missing rule, or has given up. To name it they must
-//! first break the cluster: a check has to fail.
-//!
-//! - `update`: what an action does, and what the page is asked for;
-//! - `view`: what is drawn;
-//! - `words`: what is said, in every language.
+//! The bug is planted like any other, so it is also in the run's link. The page only hides it until
+//! the user has named the broken rule or given up. The user may answer only after making a check
+//! fail.
 
 #[cfg(test)]
 pub(crate) mod tests;
@@ -23,92 +20,84 @@ use lockstep_core::scenario::Scenario;
 
 use crate::shared::table::Table;
 
-/// How long such a run is worth watching, in microseconds.
+/// The length of a quiz's run.
 const UNTIL_US: u64 = 20_000_000;
 
-/// What is to be found in a lab.
+/// A lab's part of the quiz.
 pub trait LabQuiz: Sync {
-    /// The bugs that can be named where one is to be found: Raft's, in whatever stands on it.
+    /// Returns the bugs that are offered as answers. The default is Raft's, for the labs that run
+    /// on it.
     fn guessed(&self) -> Vec<AnyBug> {
         GUESSED.into_iter().map(AnyBug::Raft).collect()
     }
 
-    /// A run in which a bug is to be found: what it needs to show is there.
+    /// Returns a configuration with `bug` planted, and with the features that it needs to show.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig;
 }
 
 /// Each lab's quiz, loaded with the lazy UI chunk.
 pub static LABS: Table<dyn LabQuiz> = Table::new();
 
-/// A search for a planted bug.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quiz {
     planted: Vec<AnyBug>,
-    /// The check that failed first, or none where it was the clients' history; and when, in
-    /// microseconds.
+    /// The first failure and its time in microseconds. The check is `None` for the clients'
+    /// history.
     pub broken: Option<(Option<Check>, u64)>,
-    /// The rule that is chosen.
+    /// The selected answer.
     pub picked: Option<AnyBug>,
     /// The last wrong answer.
     pub wrong: Option<AnyBug>,
-    /// How many answers were given.
+    /// The number of submitted answers.
     pub tries: u32,
-    /// Whether it is told what the rule is about.
     pub hinted: bool,
-    /// How it ended, if it did.
+    /// The result, once the quiz is over.
     pub end: Option<End>,
 }
 
-/// How a search ended.
+/// The result of a quiz.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The rule was named.
     Found,
-    /// The person gave up.
     GivenUp,
 }
 
-/// Something that happens to the search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A new one is wanted.
     Begin,
-    /// This was drawn for it.
+    /// Delivers the random number for a new quiz.
     Drawn(u64),
-    /// Where the answer is given is to be seen.
+    /// Shows the quiz's card.
     Show,
-    /// A rule is chosen, or none.
+    /// Selects an answer, or clears the selection.
     Pick(Option<AnyBug>),
-    /// It is the answer.
+    /// Submits the selected answer.
     Answer,
-    /// A hint is wanted.
     Hint,
-    /// The person gives up.
     GiveUp,
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
-    /// Draw a number, which comes back as [`Action::Drawn`].
+    /// Draw a random number, which comes back as [`Action::Drawn`].
     Draw,
-    /// Show this run.
     Open(Box<Scenario>),
-    /// Show where the answer is given.
+    /// Show the quiz's card.
     Show,
-    /// Say that something is broken.
+    /// Show the notice that a check has failed.
     SayBroken,
-    /// Say so no longer.
+    /// Dismiss that notice.
     Hush,
 }
 
 impl Quiz {
-    /// The search that a scenario asks for, if it does, and its bugs are among those that can be
-    /// named in answer.
+    /// Creates the quiz of a scenario, if it asks for one and its bugs are among the offered
+    /// answers.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
         let planted: Vec<AnyBug> = scenario.config.all_bugs().collect();
-        // Only a quiz may ask for the candidates, which load with the lazy UI chunk.
+        // Look up the answers only for a quiz, because they load with the lazy UI chunk.
         let can_be_named = || planted.iter().all(|bug| Self::guessed(bug.lab()).contains(bug));
         (scenario.quiz && can_be_named() && !planted.is_empty()).then_some(Self {
             planted,
@@ -121,13 +110,13 @@ impl Quiz {
         })
     }
 
-    /// The bugs that can be named in answer, in a lab.
+    /// Returns the bugs that are offered as answers in `lab`.
     #[must_use]
     pub fn guessed(lab: Lab) -> Vec<AnyBug> {
         LABS.of(lab).guessed()
     }
 
-    /// A run to search in: one bug at random.
+    /// Builds a quiz's scenario. The random number `drawn` selects the bug and the seed.
     #[must_use]
     pub fn scenario(lab: Lab, drawn: u64) -> Scenario {
         let guessed = Self::guessed(lab);
@@ -138,25 +127,26 @@ impl Quiz {
         Scenario { config, seed, until_us: UNTIL_US, quiz: true, ..Scenario::default() }
     }
 
-    /// The lab whose bugs can be named.
+    /// Returns the lab that the planted bug belongs to.
     #[must_use]
     pub fn lab(&self) -> Lab {
         self.planted.first().map_or(Lab::Raft, |bug| bug.lab())
     }
 
-    /// The bug, once it may be told.
+    /// Returns the planted bug, once the quiz is over.
     #[must_use]
     pub fn told(&self) -> Option<AnyBug> {
         self.end.and(self.planted.first().copied())
     }
 
-    /// The bug of which a hint tells what it is about.
+    /// Returns the planted bug, if the user has asked for a hint.
     #[must_use]
     pub fn hint(&self) -> Option<AnyBug> {
         self.planted.first().copied().filter(|_| self.hinted)
     }
 
-    /// The chosen rule is the answer.
+    /// Submits the selected answer. Does nothing before a check has failed, or after the quiz has
+    /// ended.
     pub fn answer(&mut self) {
         let Some(picked) = self.picked.filter(|_| self.end.is_none() && self.broken.is_some())
         else {
@@ -170,7 +160,7 @@ impl Quiz {
         }
     }
 
-    /// When it was broken, in microseconds.
+    /// Returns the time of the first failure.
     #[must_use]
     pub fn broken_at_us(&self) -> Option<u64> {
         self.broken.map(|(_, time_us)| time_us)

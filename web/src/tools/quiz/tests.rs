@@ -1,4 +1,4 @@
-//! Finding a planted bug without a browser: on the whole page.
+//! Tests of the quiz through the whole page.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
@@ -40,7 +40,8 @@ fn does(model: &mut Model, actions: &[QuizAction]) {
     act(model, actions.iter().map(|action| Action::Quiz(*action)));
 }
 
-/// Two servers campaign in one term, neither hears of the other, and everybody votes for both.
+/// Returns a quiz with a failed check: two candidates of one term are cut off from each other, and
+/// the other servers vote for both.
 fn broken() -> Model {
     let mut model = with(Bug::VoteTwice);
     let fire = |node| Action::Interventions(Act::Fire(NodeId(node), Timer::Election));
@@ -98,7 +99,7 @@ fn another_bug_is_another_run_and_every_one_comes_up() {
         .flat_map(|drawn| Quiz::scenario(Lab::Raft, drawn).config.bugs)
         .collect();
     assert_eq!(bugs, GUESSED);
-    // Whatever is on with one bug is on with others, too: the settings do not name it.
+    // Several bugs share each set of features, so the settings do not reveal the bug.
     let all = GUESSED.len() as u64;
     for scenario in (0..2 * all).map(|drawn| Quiz::scenario(Lab::Raft, drawn)) {
         let alike = |drawn: &u64| {
@@ -120,7 +121,7 @@ fn in_the_cache_lab_a_rule_of_the_cache_is_broken() {
         let planted: Vec<AnyBug> = scenario.config.all_bugs().collect();
         assert_eq!(planted, [bugs[usize::try_from(drawn % all).unwrap()]]);
         assert_eq!(Quiz::of(&scenario).map(|quiz| quiz.lab()), Some(Lab::Cache));
-        // Whatever is on with one bug is on with others, too.
+        // The features must not reveal the bug.
         let features = |scenario: &Scenario| scenario.config.cache().map(|own| own.features);
         let alike =
             |other: &u64| features(&Quiz::scenario(Lab::Cache, *other)) == features(&scenario);

@@ -1,4 +1,4 @@
-//! What an action does to the search, and when the cluster is broken.
+//! Applies the quiz's actions, and watches for the first failed check.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::Lab;
@@ -7,7 +7,7 @@ use crate::shared::run::Run;
 use crate::shared::run::history::Judged;
 use crate::tools::quiz::{Action, End, Quiz, Request};
 
-/// Carries an action out. A new search is one in this lab.
+/// Applies an action. A new quiz is started in `lab`.
 pub(crate) fn update(quiz: &mut Option<Quiz>, lab: Lab, action: Action) -> Vec<Request> {
     match action {
         // A user's code has no planted bug.
@@ -29,7 +29,7 @@ pub(crate) fn update(quiz: &mut Option<Quiz>, lab: Lab, action: Action) -> Vec<R
     if quiz.end.is_some() { vec![Request::Hush] } else { Vec::new() }
 }
 
-/// Takes down that the cluster is broken, stops there, and says so: once.
+/// Records the first failure, pauses the run, and requests a notice. Acts only once per quiz.
 pub(crate) fn watch(quiz: &mut Option<Quiz>, run: &mut Run) -> Vec<Request> {
     let Some(quiz) = quiz.as_mut().filter(|quiz| quiz.broken.is_none()) else { return Vec::new() };
     if run.session.is_travelling() {

@@ -1,4 +1,4 @@
-//! What is to be done, how it stands, and where the answer is given.
+//! The quiz's card: the instructions, the status, and the form for the answer.
 
 use lockstep_core::lab::numbered::AnyBug;
 use web_sys::HtmlSelectElement;
@@ -8,7 +8,6 @@ use crate::shared::ui::Page;
 use crate::shared::words::{Text, text, tr, words};
 use crate::tools::quiz::{Action, Quiz};
 
-/// The search.
 pub(crate) fn card(quiz: &Quiz, page: &Page<Action>) -> Html {
     let language = page.language;
     let over = quiz.end.is_some();
@@ -63,7 +62,7 @@ fn button(page: &Page<Action>, word: Text, action: Action) -> Html {
     }
 }
 
-/// The list of rules, and the answer.
+/// Draws the list of possible answers, and the Submit button.
 fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
     let dispatch = page.dispatch.clone();
     let (guessed, picked) = (Quiz::guessed(quiz.lab()), quiz.picked);

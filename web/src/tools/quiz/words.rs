@@ -1,4 +1,4 @@
-//! The quiz in words.
+//! The status and the hint of the quiz.
 
 use lockstep_core::lab::numbered::AnyBug;
 
@@ -6,7 +6,6 @@ use crate::shared::words::{Language, append_sentence, say, tr, words};
 use crate::tools::quiz::{End, Quiz};
 
 impl Language {
-    /// How the search stands.
     #[must_use]
     pub fn quiz_status(self, quiz: &Quiz) -> String {
         let tries = quiz.tries;
@@ -32,7 +31,7 @@ impl Language {
         }
     }
 
-    /// A hint.
+    /// Names the part of the protocol that contains `bug`.
     #[must_use]
     pub fn quiz_hint(self, bug: AnyBug) -> String {
         let areas = words(bug.lab()).areas(self);

@@ -1,4 +1,4 @@
-//! The run as a file for other programs.
+//! Exports the run as a file for other programs.
 
 use lockstep_core::scenario::export::Format;
 
@@ -8,7 +8,7 @@ use crate::shared::run::{Origin, Run};
 use crate::shared::words::{Language, tr};
 use crate::shared::worker::Errand;
 
-/// What the timeline shows, as a picture: the file's name and its text.
+/// Renders the timeline as an SVG file, and returns its name and contents.
 pub(crate) fn drawing(run: &Run, picture: &Picture, language: Language) -> (String, String) {
     let frame = picture.frame;
     let marks = marks(run.session.choices(), &run.scene.checks, &frame);
@@ -21,7 +21,7 @@ pub(crate) fn drawing(run: &Run, picture: &Picture, language: Language) -> (Stri
         (at, text, kind.is_fault())
     };
     let mut marks: Vec<_> = marks.into_iter().map(mark).collect();
-    // As on the page, a label is written where there is room before the next mark.
+    // As on the page, drop a label that does not fit before the next mark.
     for nth in 1..marks.len() {
         let length = label_length(&marks[nth - 1].1).max(file::LABEL);
         if marks[nth].0 - marks[nth - 1].0 <= length {
@@ -42,7 +42,7 @@ pub(crate) fn errand(run: &Run, link: String, format: Format, language: Language
     Errand::Export { name, format, link, intent: intent(run, language) }
 }
 
-/// What a file says of itself.
+/// Returns the title of an exported file.
 fn intent(run: &Run, language: Language) -> String {
     match run.origin {
         Origin::Gallery(story) => language.story_question(story),

@@ -1,12 +1,11 @@
-//! Links that are handed on: what is in one, how long it may be, and the code that puts its moment
-//! into another page.
+//! Helpers for shared links: their contents, their length limit, and the HTML that embeds one.
 
 use lockstep_core::scenario::Scenario;
 
-/// The longest link that travels everywhere, in characters: some programs cut longer ones.
+/// The maximum length of a link that is safe to send anywhere. Some programs truncate longer ones.
 pub const LONGEST_LINK: usize = 2_000;
 
-/// Returns whether only this computer can open `address`: a file, or a loopback host.
+/// Tells whether only this computer can open `address`: a file, or a loopback host.
 pub(crate) fn is_local(address: &str) -> bool {
     let Some((scheme, rest)) = address.split_once("://") else { return false };
     let authority = rest.split('/').next().unwrap_or_default();
@@ -24,19 +23,16 @@ pub(crate) fn is_local(address: &str) -> bool {
         || authority.starts_with("[::]")
 }
 
-/// How much is in a link.
+/// The number of interventions, branches and notes in a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Inside {
-    /// Interventions.
     pub choices: usize,
-    /// Branches.
     pub branches: usize,
-    /// Notes.
     pub notes: usize,
 }
 
 impl Inside {
-    /// What is in a scenario.
+    /// Counts the contents of a scenario, over all its branches.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let grown = scenario.branches.iter().map(|branch| branch.choices.len());
@@ -48,12 +44,12 @@ impl Inside {
     }
 }
 
-/// The code that puts a link's moment into another page.
+/// Returns the `iframe` that embeds a link in another page.
 #[must_use]
 pub fn embed_code(link: &str) -> String {
     let (address, fragment) = link.split_once('#').unwrap_or((link, ""));
     let address = address.split('?').next().unwrap_or(address);
-    // An address may hold what an attribute may not.
+    // Escape the characters that an HTML attribute may not contain.
     let address = address.replace('&', "&amp;").replace('"', "%22");
     let fragment = fragment.replace('&', "&amp;");
     format!(

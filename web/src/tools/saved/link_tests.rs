@@ -1,4 +1,4 @@
-//! A link opens with what its sender saw and did.
+//! Tests that a link restores its sender's view and moves.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, TourPart};

@@ -1,16 +1,12 @@
-//! Runs that are saved: in the browser, as a link, as a file.
+//! Saving and sharing runs: in the browser, as a link, or as a file.
 //!
-//! A run is kept as the fragment of its link, so what is kept is as small and as lasting as a link
-//! is. The browser's memory holds it under its name ([`browser::memory`](crate::browser::memory));
-//! the state here holds the list, read anew whenever it is shown, because another window may change
-//! it. What a person did and did not keep is kept by the page itself: see
-//! [`crate::tools::saved::trail`].
+//! A run is stored as the fragment of its link, so it is as small and as durable as a link.
+//! [`browser::memory`](crate::browser::memory) stores it under its name. The list here is read
+//! again whenever it is shown, because another window may have changed it. Runs that the user did
+//! not save are autosaved by [`crate::tools::saved::trail`].
 //!
-//! - `update`: what an action does, and what the page is asked for;
-//! - `view`: what is in the dialogs;
-//! - `export`: the run as a file for other programs;
-//! - `received`: what the sender of a link did by hand;
-//! - `words`: what is said, in every language.
+//! `export` writes files for other programs, and `received` describes the changes that a link's
+//! sender made.
 
 pub(crate) mod export;
 pub mod link;
@@ -30,187 +26,169 @@ use crate::shared::run::Origin;
 use crate::tools::saved::link::Inside;
 use crate::tools::saved::trail::Last;
 
-/// The longest name of a run, in characters.
+/// The maximum length of a run's name, in characters.
 pub const LONGEST_NAME: usize = 60;
 
-/// What the page knows of runs that are saved.
+/// The state of the save and share dialogs.
 #[derive(Debug, Default)]
 pub struct Saved {
-    /// The runs in the browser's memory, the newest first.
+    /// The runs that the user has saved, newest first.
     pub kept: Vec<Kept>,
-    /// The runs that the browser keeps by itself, the newest first.
+    /// The autosaved runs, newest first.
     pub last: Vec<Last>,
-    /// The name under which the run is to be kept.
+    /// The name under which the current run will be saved.
     pub name: String,
-    /// The kept run of this name is being renamed or deleted.
+    /// The name of the saved run that is being renamed or deleted, and that edit.
     pub editing: Option<(String, Edit)>,
     /// The web worker's progress in writing a file, in percent.
     pub writing: Option<u64>,
-    /// The page's address as others can open it, without a fragment.
+    /// The page's public address, without a fragment.
     pub address: String,
-    /// What is in the link that was made last.
+    /// The contents of the last link that was made.
     pub inside: Inside,
-    /// Whether the share dialog is wanted, even where the link is short and in the clipboard.
+    /// Whether to open the share dialog even if the link is short and was copied.
     pub wants_details: bool,
 }
 
-/// A run in the browser's memory.
+/// A run that is saved in the browser.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// Its name.
     pub name: String,
-    /// When it was kept, by the person's clock: `2026-11-25 14:30:12.345`. Earlier versions of the
-    /// page left out what follows the minute.
+    /// The local time of saving, such as `2026-11-25 14:30:12.345`. Earlier versions of the page
+    /// stored it only to the minute.
     pub date: String,
-    /// Its link's fragment.
+    /// The fragment of the run's link.
     pub fragment: String,
 }
 
-/// What is being done to a kept run.
+/// A pending change to a saved run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// It gets another name: as far as it is typed.
+    /// A renaming, with the name typed so far.
     Rename(String),
-    /// It goes, if the person is sure.
+    /// A deletion that awaits confirmation.
     Delete,
 }
 
-/// Something that happens to saved runs.
+/// An input from the dialogs or from the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// The dialog is to be shown.
     Show,
-    /// These runs are in the browser's memory: those that were kept, and the last ones.
+    /// Delivers the saved and the autosaved runs from the storage.
     Listed(Vec<Kept>, Vec<Last>),
-    /// The browser's memory is full, or there is none.
+    /// The browser's storage is full or blocked.
     Refused,
-    /// One of the last runs is to be opened.
+    /// Opens an autosaved run.
     Resume(Last),
-    /// The run is to be kept under another name.
+    /// Sets the text of the name field.
     Name(String),
-    /// The run is to be kept.
     Save,
-    /// A kept run is to be opened: its name and fragment.
+    /// Opens a saved run.
     Open(Kept),
-    /// A kept run is to be renamed or deleted, or not any longer.
+    /// Starts or updates a renaming or a deletion. `None` cancels it.
     Edit(Option<(String, Edit)>),
-    /// What was begun with [`Action::Edit`] is to be done.
+    /// Carries out the change that [`Action::Edit`] started.
     Confirm,
-    /// The run is to be written to a file.
+    /// Exports the run in this format.
     Write(Format),
-    /// What the timeline shows is to be written to a file, as a picture.
+    /// Exports the timeline as a picture.
     Draw,
-    /// So much of it is written, in percent.
+    /// Reports the export's progress, in percent.
     Progress(u64),
-    /// It is written, or cannot be.
+    /// The export has finished or failed.
     Written,
-    /// It is not to be written after all.
     StopWriting,
-    /// A text is to be copied.
     Copy(String),
-    /// A text is in the clipboard, or is not.
+    /// Reports whether a text was copied to the clipboard.
     Copied(bool),
-    /// The share dialog is wanted.
+    /// Opens the share dialog.
     Details,
-    /// This moment is wanted in a window of its own.
+    /// Opens the current moment in a new window.
     OpenAlone,
 }
 
-/// What only the page can do. It makes the links: what is in one is of all features.
+/// A request to the rest of the page. The page makes the links, because they hold state from all
+/// features.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
-    /// Show the dialog.
     Show,
-    /// Say something.
+    /// Show a notice.
     Say(Said),
-    /// Ask the browser's memory.
+    /// Access the browser's storage.
     Ask(Memory),
-    /// Keep the run under this name.
+    /// Save the run under this name.
     Keep(String),
-    /// Open a link. If it can be opened, the run has this name.
+    /// Open the run with the fragment `link`.
     Open {
-        /// The link's fragment.
         link: String,
-        /// Where the run comes from.
         origin: Origin,
-        /// Its name, if it was kept under one.
+        /// The name under which the run was saved, if any. It is adopted if the link opens.
         name: Option<String>,
     },
-    /// Write the run down.
+    /// Export the run in this format.
     Write(Format),
-    /// Draw what the timeline shows.
+    /// Export the timeline as a picture.
     Draw,
-    /// Write no further.
     StopWriting,
-    /// Copy a text.
     Copy(String),
     /// Make a link, and copy it.
     Share,
-    /// Open this moment in a window of its own.
+    /// Open the current moment in a new window.
     OpenAlone,
 }
 
-/// What the browser's memory is asked for.
+/// An operation on the browser's storage. Each is answered with the list of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Memory {
-    /// The list of runs, which is given after all others too.
+    /// Only list the runs.
     List,
-    /// A run is kept under a name, in place of one that had it.
+    /// Save a run, replacing any run with the same name.
     Put {
-        /// The name.
         name: String,
-        /// The fragment.
         fragment: String,
     },
-    /// A run is forgotten.
+    /// Delete the run with this name.
     Remove(String),
-    /// A run gets another name.
     Rename {
-        /// The name that it has.
         from: String,
-        /// The name that it gets.
         to: String,
     },
 }
 
-/// What there is to say of it.
+/// A notice about saving or copying.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Said {
-    /// The run is kept.
     Kept,
-    /// The browser's memory is full, or there is none.
+    /// The browser's storage is full or blocked.
     Refused,
-    /// Another run has this name.
+    /// Another saved run already has the name.
     NameTaken,
-    /// A text was copied.
     Copied,
-    /// A text could not be copied.
     NotCopied,
 }
 
 impl Said {
-    /// Whether it says that something went wrong.
+    /// Tells whether the notice is shown as an error.
     #[must_use]
     pub const fn is_trouble(self) -> bool {
         matches!(self, Self::Refused | Self::NotCopied)
     }
 }
 
-/// A name as it is kept: without space around it, and not too long.
+/// Trims a typed name, and truncates it to [`LONGEST_NAME`].
 #[must_use]
 pub fn clean_name(typed: &str) -> String {
     typed.trim().chars().take(LONGEST_NAME).collect::<String>().trim_end().to_owned()
 }
 
 impl Saved {
-    /// Whether a kept run has this name.
     #[must_use]
     pub fn has(&self, name: &str) -> bool {
         self.kept.iter().any(|kept| kept.name == name)
     }
 }
 
-/// A date as it is shown: to the minute.
+/// Truncates a stored date to the minute, for display.
 #[must_use]
 pub fn to_the_minute(date: &str) -> &str {
     date.get(..16).unwrap_or(date)

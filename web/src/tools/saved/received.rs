@@ -1,4 +1,4 @@
-//! The changes that the sender of a link made by hand, which its receiver is told about.
+//! The notice that tells a link's receiver which changes its sender made by hand.
 
 use lockstep_core::lab::{Choice, Names, Session, Timed};
 use lockstep_core::scenario::Scenario;
@@ -17,13 +17,13 @@ pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
         |at: Moment| session.has_acted(at, Moment { taken: at.taken.saturating_add(1), ..at });
     let before = session.choices().iter().take_while(|(at, _)| *at < cursor.at);
     let changes: Vec<_> = before.filter(|(at, _)| is_by_hand(*at)).cloned().collect();
-    // The taps of a run that was led by hand are the run itself, and its strip lists them.
+    // In a manual run, the taps are the run itself, and its strip already lists them.
     let is_led = changes.iter().any(|(_, choice)| matches!(choice, Choice::Manual(true)));
     if is_led { Vec::new() } else { changes }
 }
 
 impl Language {
-    /// Says what the sender did, and when.
+    /// Describes the sender's changes, with their times.
     #[must_use]
     pub fn received(self, names: Names, changes: &[Timed]) -> String {
         let mut text = say!(self, "The sender changed this run.");

@@ -1,4 +1,4 @@
-//! Saving runs without a browser: on the whole page.
+//! Tests of saving runs through the whole page.
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::export::Format;

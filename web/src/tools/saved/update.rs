@@ -1,10 +1,10 @@
-//! What an action does to saved runs.
+//! Applies the actions of the save and share dialogs.
 
 use crate::shared::run::{Origin, Run};
 use crate::tools::saved::trail::{Last, Place};
 use crate::tools::saved::{Action, Edit, Memory, Request, Said, Saved, clean_name};
 
-/// Carries an action out. `here`: the run as the browser holds it, which is no earlier one.
+/// Applies an action. `here` is the current run's autosave, which is left out of the recent runs.
 pub(crate) fn update(
     saved: &mut Saved,
     run: &mut Run,

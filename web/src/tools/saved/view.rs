@@ -1,5 +1,5 @@
-//! What is in the dialogs for saving runs and handing them on. The page draws their frames, and
-//! what it puts into them: its buttons for scenario files.
+//! The contents of the save and share dialogs. The page draws their frames, and passes in its
+//! buttons for scenario files.
 
 use lockstep_core::scenario::export::Format;
 use web_sys::HtmlInputElement;
@@ -12,7 +12,7 @@ use crate::tools::saved::link::{LONGEST_LINK, embed_code};
 use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Action, Edit, Kept, LONGEST_NAME, Saved, clean_name};
 
-/// Runs that are kept, files, and exports.
+/// Draws the save dialog: saved runs, recent runs, scenario files and exports.
 pub(crate) fn dialog(saved: &Saved, page: &Page<Action>, files: Html) -> Html {
     html! {
         <>
@@ -58,7 +58,7 @@ fn button(page: &Page<Action>, keep: Action, text: &str) -> Html {
     }
 }
 
-/// The runs in the browser's memory, and the way there.
+/// Draws the form that saves the run, and the list of saved runs.
 fn keep(saved: &Saved, page: &Page<Action>) -> Html {
     let taken = saved.has(&clean_name(&saved.name));
     let save = if taken { text!("Overwrite") } else { text!("Save") };
@@ -86,7 +86,7 @@ fn keep(saved: &Saved, page: &Page<Action>) -> Html {
     }
 }
 
-/// One of the last runs: what it was, and a button that opens it.
+/// Draws an autosaved run, named after its origin.
 fn resume(page: &Page<Action>, last: &Last) -> Html {
     let name = match last.place.origin {
         Origin::Gallery(story) => page.language.story(story),
@@ -101,7 +101,7 @@ fn resume(page: &Page<Action>, last: &Last) -> Html {
     }
 }
 
-/// A button that opens a run.
+/// Draws the button that opens a saved or an autosaved run.
 fn kept_run(page: &Page<Action>, keep: Action, name: &str, about: String) -> Html {
     html! {
         <button class="kept-run" onclick={page.on::<MouseEvent>(keep)}>
@@ -111,7 +111,7 @@ fn kept_run(page: &Page<Action>, keep: Action, name: &str, about: String) -> Htm
     }
 }
 
-/// A field for a run's name.
+/// Draws the field for a run's name.
 fn name(page: &Page<Action>, value: &str, typed: impl Fn(String) -> Action + 'static) -> Html {
     let dispatch = page.dispatch.clone();
     let oninput = Callback::from(move |event: InputEvent| {
@@ -139,7 +139,7 @@ fn submit(page: &Page<Action>, keep: Action) -> Callback<SubmitEvent> {
     })
 }
 
-/// A kept run: open, rename, delete.
+/// Draws a saved run with its buttons, or the form that renames or deletes it.
 fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Html {
     let begin = |edit, text| {
         let label = page.language.with_label(&page.language.translate(text), &kept.name);
@@ -185,7 +185,7 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
     html! { <li key={kept.name.clone()}>{ content }</li> }
 }
 
-/// The run as a file for other programs; while one is written, how far it is.
+/// Draws the export buttons, or the progress of a running export.
 fn exports(saved: &Saved, page: &Page<Action>) -> Html {
     if let Some(percent) = saved.writing {
         let percent = percent.to_string();
@@ -213,7 +213,7 @@ fn exports(saved: &Saved, page: &Page<Action>) -> Html {
     }
 }
 
-/// A link, what is in it, and the code that puts its moment into another page.
+/// Draws the share dialog: the link, its contents, and the code that embeds it.
 pub(crate) fn link(
     saved: &Saved,
     page: &Page<Action>,
@@ -261,7 +261,7 @@ pub(crate) fn link(
     }
 }
 
-/// A text that is copied by a button, or by hand: going into its field selects it.
+/// Draws a read-only field with a Copy button. Focusing the field selects its text.
 fn copyable(page: &Page<Action>, label: &'static str, text: &str) -> Html {
     let select = Callback::from(|event: FocusEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {

@@ -1,4 +1,4 @@
-//! Saved runs in words.
+//! The texts of the save and share dialogs.
 
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, tr};
@@ -7,7 +7,6 @@ use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Kept, Said, to_the_minute};
 
 impl Language {
-    /// What there is to say of keeping runs.
     #[must_use]
     pub fn said(self, said: Said) -> &'static str {
         match said {
@@ -25,21 +24,21 @@ impl Language {
         }
     }
 
-    /// How long a link is, of those that travel everywhere.
+    /// States a link's length, and the limit that is safe to send.
     #[must_use]
     pub fn link_length(self, characters: usize) -> String {
         let [characters, most] = [characters, LONGEST_LINK].map(|count| grouped(count as u64));
         say!(self, "{characters} characters; up to {most} is safe to send anywhere.")
     }
 
-    /// What is in a link.
+    /// Lists the contents of a link.
     #[must_use]
     pub fn inside(self, inside: Inside) -> String {
         let Inside { choices, branches, notes } = inside;
         say!(self, "Interventions: {choices}, branches: {branches}, notes: {notes}.")
     }
 
-    /// When a run was kept, and how long its link is.
+    /// Describes a saved run by its date and the length of its link.
     #[must_use]
     pub fn kept(self, kept: &Kept) -> String {
         let date = to_the_minute(&kept.date);
@@ -47,7 +46,7 @@ impl Language {
         say!(self, "{date} · {characters} characters")
     }
 
-    /// When one of the last runs was left, and what it was.
+    /// Describes an autosaved run by its date, lab, time and interventions.
     #[must_use]
     pub fn last_run(self, last: &Last) -> String {
         let (date, lab) = (to_the_minute(&last.date), self.lab(last.lab));

@@ -1,5 +1,5 @@
-//! The form in which a condition is put together: what, how it stands to which answer, for how long
-//! and how often. Whatever is chosen is a whole condition at any time, and is read aloud.
+//! The form that composes a condition: its subject, relation, answer, duration and count. Every
+//! edit yields a complete condition, which is also shown as a sentence.
 
 use lockstep_core::analysis::condition::scope::Scope;
 use lockstep_core::analysis::condition::{Condition, Fact, MAX_TIMES, Occasion, Relation};
@@ -19,14 +19,14 @@ use crate::tools::search::{Action, Search};
 /// A change to the condition of a form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
-    /// It is this one now.
+    /// Replaces the condition.
     Whole(Condition),
-    /// It is what the run says to this query.
+    /// Replaces the condition with this query's current answer, as a fact.
     Query(String),
 }
 
 impl Edit {
-    /// The condition after it.
+    /// Returns the condition that results from the edit.
     pub(crate) fn condition(self, session: &Session) -> Condition {
         match self {
             Self::Whole(condition) => condition,
@@ -44,31 +44,30 @@ impl From<Edit> for Action {
     }
 }
 
-/// A fact to begin with: what the run says at the cursor.
+/// Returns the condition that `query` has the answer that it has at the cursor.
 pub(crate) fn fact(session: &Session, query: String) -> Condition {
     let answer = session.answer(&query);
     let occasion = Occasion::Fact(Fact { query, relation: Relation::Is, answer });
     Condition { occasion, for_us: 0, times: 0 }
 }
 
-/// The first query about something. Where there is nothing yet that it could be about, there is
-/// none.
+/// Returns the first query on `topic`, or `None` if the run has no subject for it yet.
 fn first_query(topic: &Topic, subjects: &Subjects, scope: &Scope<'_>) -> Option<String> {
     let mut words = vec![topic.word.to_owned()];
     for (place, subject) in topic.about.iter().enumerate() {
         let mut names = scope.fitting(topic, place, subjects.of(*subject)).into_iter();
-        // No node has an opinion of itself.
+        // The subjects must differ: no node has an opinion of itself.
         words.push(names.find(|name| !words[1..].contains(name))?);
     }
     Some(words.join(" "))
 }
 
-/// Whether a condition can be waited for: what was typed may be no answer.
+/// Tells whether a condition is valid. A typed answer may be one that the query never gives.
 pub(crate) fn is_whole(condition: &Condition, session: &Session) -> bool {
     session.scope().check(condition).is_ok()
 }
 
-/// The way into the form, or the form.
+/// Draws the form, or the button that opens it.
 pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let session = &run.session;
     let Some(draft) = &search.draft else {
@@ -105,7 +104,7 @@ pub(crate) fn form(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// The fields of a condition, the condition read aloud, and why it is refused if it is.
+/// Draws a condition's fields, the condition as a sentence, and its error if it is invalid.
 pub(crate) fn fields(draft: &Condition, run: &Run, page: &Page<Edit>) -> Html {
     let subjects = run.session.subjects();
     let (lab, names) = (run.session.config().lab(), run.session.names());
@@ -124,7 +123,7 @@ pub(crate) fn fields(draft: &Condition, run: &Run, page: &Page<Edit>) -> Html {
     }
 }
 
-/// What the condition is about: everything that can be asked, and everything that happens.
+/// Draws the `select` for a condition's subject, which lists all queries and all kinds of events.
 fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit>) -> Html {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let scope = run.session.scope();
@@ -135,7 +134,7 @@ fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit
             Occasion::Fact(fact) if fact.query.split(' ').next() == Some(topic.word) => Some(fact),
             _ => None,
         };
-        // A draft may be about what the run does not have yet.
+        // The draft may refer to a subject that the run does not have yet.
         let (query, is_it) = (query.or_else(|| Some(own?.query.clone()))?, own.is_some());
         Some((page.language.question(lab, &open), is_it, Edit::Query(query)))
     });
@@ -171,7 +170,7 @@ fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit
     }
 }
 
-/// Whom a fact is about, and how the answer stands to which.
+/// Draws the fields for a fact's subjects, relation and answer.
 fn details(
     draft: &Condition,
     fact: &Fact,
@@ -234,13 +233,13 @@ fn details(
     }
 }
 
-/// The answers to choose from; none where one is typed.
+/// Lists the answers to choose from. An empty list means that the answer is typed.
 fn answers(topic: &Topic, fact: &Fact, subjects: &Subjects) -> Vec<String> {
     if matches!(fact.relation, Relation::AtLeast | Relation::AtMost) {
         return Vec::new();
     }
     let mut answers = topic.choices(subjects);
-    // What the run says may be more than can be guessed: several holders, a state on the way.
+    // The run's answer may not be among the choices, such as several holders or a transient state.
     if !answers.is_empty() && !answers.contains(&fact.answer) {
         answers.push(fact.answer.clone());
     }
@@ -273,7 +272,7 @@ fn subject_name(subject: Subject, name: &str, page: &Page<Edit>) -> String {
     }
 }
 
-/// For how long, and how often.
+/// Draws the fields for the duration and the occurrence number.
 fn span(draft: &Condition, page: &Page<Edit>) -> Html {
     let shown = |number: u64| if number == 0 { String::new() } else { number.to_string() };
     let (one, other) = (draft.clone(), draft.clone());
@@ -306,7 +305,7 @@ fn span(draft: &Condition, page: &Page<Edit>) -> Html {
     }
 }
 
-/// A choice that changes the draft.
+/// Draws a `select` that edits the draft.
 fn select(
     label: &'static str,
     all: &[String],
@@ -323,7 +322,7 @@ fn select(
     }
 }
 
-/// Renders a text field that edits the draft. Invalid text leaves the draft unchanged and stays in
+/// Draws a text field that edits the draft. Invalid text leaves the draft unchanged, and stays in
 /// the field for the user to fix.
 fn typed(
     label: &'static str,

@@ -1,4 +1,5 @@
-//! What happened, the newest step first, in words: filtered, following the cursor or browsed.
+//! The Events tab: a filtered list of events, newest step first, which follows the cursor or is
+//! paged.
 
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::sim::event::EventId;
@@ -15,7 +16,7 @@ use crate::tools::search::filter::Sieve;
 use crate::tools::search::listing::Listing;
 use crate::tools::search::{Action, Filter, Kind, SEARCH_FIELD};
 
-/// The list, with what filters it.
+/// Draws the filters, the list and the paging buttons.
 pub(crate) fn panel(listing: &Listing, run: &Run, page: &Page<Action>) -> Html {
     let names = run.session.names();
     let cursor = run.scene.steps();
@@ -29,7 +30,7 @@ pub(crate) fn panel(listing: &Listing, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Why no row is shown, or all of them.
+/// Draws the rows, or the reason why there are none.
 fn rows(run: &Run, page: &Page<Action>, listing: &Listing) -> Html {
     if !listing.rows().is_empty() {
         let sieve = listing.filter.sieve(page.language, run.session.names());
@@ -59,7 +60,7 @@ fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_firs
     let is_now = id.step() == run.scene.steps();
     let class =
         classes!(is_root.then_some("root"), is_now.then_some("now"), chosen.then_some("selected"),);
-    // A line that was picked out may stand without the one whose time it shares.
+    // A filter may hide the other rows of the step, so then every row shows its time.
     let picked = sieve.picks_out();
     let (sentence, fields) = sieve.line(event);
     let time =
@@ -85,7 +86,7 @@ fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_firs
     }
 }
 
-/// A text in which what was found stands out.
+/// Draws a text with its search matches highlighted.
 fn marked(text: &str) -> Html {
     let mut parts = text.split(FROM);
     let before = parts.next().unwrap_or_default().to_owned();
@@ -96,12 +97,12 @@ fn marked(text: &str) -> Html {
     html! { <>{ before }{ for found }</> }
 }
 
-/// Names an event within a list.
+/// Returns the Yew key of an event.
 pub(crate) fn key(id: EventId) -> String {
     format!("{}.{}", id.step(), id.ordinal())
 }
 
-/// Whether an event is selected, or what is selected is in it.
+/// Tells whether an event is selected, or concerns the selected message.
 fn is_selected(selection: Option<Selection>, event: &Event) -> bool {
     match selection {
         Some(Selection::Event(id)) => id == event.id,
@@ -115,7 +116,7 @@ fn is_selected(selection: Option<Selection>, event: &Event) -> bool {
     }
 }
 
-/// More of the run's events.
+/// Draws the button for earlier or later events, if `there` are any.
 fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
     let word = if backwards {
         text!("Earlier", context = "events")
@@ -137,7 +138,7 @@ fn more(page: &Page<Action>, backwards: bool, there: bool) -> Html {
     }
 }
 
-/// What is listed: of which node, of which kind, with which text; and whether the list follows.
+/// Draws the filters by node, kind and text, and the toggles for details and following.
 fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Html {
     let filter = &listing.filter;
     let node = |(node, name): (NodeId, _)| {
@@ -193,12 +194,10 @@ fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Ht
     }
 }
 
-/// A choice of a list.
 pub(crate) fn option(value: &str, text: String, selected: bool) -> Html {
     html! { <option key={value.to_owned()} value={value.to_owned()} {selected}>{ text }</option> }
 }
 
-/// A button that is pressed or not.
 pub(crate) fn toggle<A: Clone + 'static>(
     page: &Page<A>,
     text: &'static str,
@@ -216,7 +215,7 @@ pub(crate) fn toggle<A: Clone + 'static>(
     }
 }
 
-/// Does something with what was chosen of a list.
+/// Returns the `onchange` callback of a `select`, which maps the chosen value to an action.
 pub(crate) fn chosen<A: 'static>(
     page: &Page<A>,
     action: impl Fn(String) -> Option<A> + 'static,

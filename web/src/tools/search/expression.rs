@@ -1,29 +1,30 @@
-//! Regular expressions, to search the events with as with grep.
+//! Regular expressions for searching the events.
 //!
-//! The browser has them, so the page brings none along. Natively, where the page is only tested,
-//! the command line's take their place.
+//! The page uses the browser's engine, so it need not download one. Native tests use the `regex`
+//! crate instead.
 
-/// Stands before each place that matches, in a text that was searched.
+/// The marker that [`Expression::mark`] inserts before each match.
 pub const FROM: char = '\u{2}';
-/// Stands after it.
+/// The marker after each match.
 pub const TO: char = '\u{3}';
 
-/// A regular expression. Capitals and small letters are the same to it.
+/// A case-insensitive regular expression.
 #[derive(Clone, Debug)]
 pub struct Expression(engine::Engine);
 
 impl Expression {
-    /// An expression that somebody wrote.
+    /// Compiles an expression.
     ///
     /// # Errors
-    /// What is wrong with it, in the engine's words.
+    ///
+    /// Returns the engine's message if the expression is invalid.
     pub fn new(text: &str) -> Result<Self, String> {
         let engine = engine::compile(text);
-        // Before the reason stands what the expression is, which the reader sees.
+        // Drop the start of the message, which repeats the expression.
         engine.map(Self).map_err(|error| error.rsplit(": ").next().unwrap_or_default().to_owned())
     }
 
-    /// A text with marks around whatever matches; `None` if nothing does.
+    /// Returns `text` with markers around each match, or `None` if nothing matches.
     #[must_use]
     pub fn mark(&self, text: &str) -> Option<String> {
         let marked = engine::replace(&self.0, text, &format!("{FROM}$&{TO}"));
@@ -38,7 +39,7 @@ mod engine {
 
     pub(crate) type Engine = RegExp;
 
-    /// `new RegExp(text, "gi")`, by a way that survives what it throws.
+    /// Calls `new RegExp(text, "gi")` through `Reflect`, which catches a syntax error.
     pub(crate) fn compile(text: &str) -> Result<Engine, String> {
         let made =
             Reflect::get(&js_sys::global(), &JsValue::from_str("RegExp")).and_then(|class| {
@@ -66,7 +67,7 @@ mod engine {
     }
 
     pub(crate) fn replace(engine: &Engine, text: &str, by: &str) -> String {
-        // What a browser calls `$&` is `$0` here.
+        // JavaScript's `$&` is `${0}` in the `regex` crate.
         engine.replace_all(text, by.replace('&', "{0}")).into_owned()
     }
 }

@@ -1,4 +1,4 @@
-//! Which events the list shows: of which node, of which kind, with which text.
+//! The filter of the event list: by node, kind and text.
 
 use lockstep_core::lab::view::message_fields;
 use lockstep_core::lab::{Event, Lab, Names, What};
@@ -8,29 +8,28 @@ use lockstep_core::sim::process::NodeId;
 use crate::shared::words::Language;
 use crate::tools::search::expression::Expression;
 
-/// The kinds of events, as they are told apart in the list.
+/// A category of events in the filter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Messages: sent, delivered, lost; and the connections that they travel on.
+    /// Sent, delivered and lost messages, and their connections.
     Messages,
-    /// Roles and votes.
+    /// Role changes and votes.
     Elections,
-    /// Who belongs to the cluster.
     Members,
-    /// Entries: proposed, stored, committed, applied.
+    /// Log entries that are proposed, stored, committed or applied.
     Entries,
-    /// What clients ask and hear.
+    /// Client requests and answers, and a lab's own trace events.
     Clients,
-    /// Timers that run out.
+    /// Expired timers.
     Timers,
-    /// What is on disk.
+    /// Disk writes and syncs.
     Disk,
-    /// What somebody did to the run.
+    /// Interventions.
     Choices,
 }
 
 impl Kind {
-    /// Every kind, in the order in which they are listed.
+    /// All kinds, in display order.
     pub const ALL: [Self; 8] = [
         Self::Messages,
         Self::Elections,
@@ -42,14 +41,13 @@ impl Kind {
         Self::Choices,
     ];
 
-    /// Whether there are events of this kind in a lab.
+    /// Tells whether `lab` has events of this kind.
     #[must_use]
     pub const fn is_of(self, lab: Lab) -> bool {
         let of_raft = matches!(self, Self::Elections | Self::Members | Self::Entries | Self::Disk);
         lab.has_raft() || !of_raft
     }
 
-    /// The kind of an event.
     #[must_use]
     pub const fn of(event: &Event) -> Self {
         match &event.what {
@@ -72,29 +70,30 @@ impl Kind {
     }
 }
 
-/// Which events are listed.
+/// The criteria for listing an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    /// Those of this node, or of every one.
+    /// The node, or `None` for all.
     pub node: Option<NodeId>,
-    /// Those of this kind, or of every one.
+    /// The kind, or `None` for all.
     pub kind: Option<Kind>,
-    /// Those that this [expression](Expression) matches. One that is wrong leaves nothing out.
+    /// The [expression](Expression) to match. An invalid one matches everything.
     pub text: String,
-    /// Whether messages that leave and writes that begin are listed too.
+    /// Whether message sends and the starts of disk writes are listed too.
     pub details: bool,
 }
 
 impl Filter {
-    /// What the text says, if there is any.
+    /// Compiles the text, unless it is empty.
     ///
     /// # Errors
-    /// What is wrong with it.
+    ///
+    /// Returns the engine's message if the expression is invalid.
     pub fn expression(&self) -> Result<Option<Expression>, String> {
         (!self.text.is_empty()).then(|| Expression::new(&self.text)).transpose()
     }
 
-    /// Makes it ready for many events.
+    /// Compiles the filter, to apply it to many events.
     #[must_use]
     pub fn sieve(&self, language: Language, names: Names) -> Sieve<'_> {
         let expression = self.expression().unwrap_or_default();
@@ -102,7 +101,7 @@ impl Filter {
     }
 }
 
-/// A filter at work.
+/// A compiled filter.
 #[derive(Clone, Debug)]
 pub struct Sieve<'a> {
     filter: &'a Filter,
@@ -112,14 +111,14 @@ pub struct Sieve<'a> {
 }
 
 impl Sieve<'_> {
-    /// Whether only events of a node, of a kind or with a text are listed.
+    /// Tells whether the filter restricts the node, the kind or the text.
     #[must_use]
     pub const fn picks_out(&self) -> bool {
         let Filter { node, kind, text, .. } = self.filter;
         node.is_some() || kind.is_some() || !text.is_empty()
     }
 
-    /// Whether an event is listed.
+    /// Tells whether an event passes the filter.
     #[must_use]
     pub fn admits(&self, event: &Event) -> bool {
         let filter = self.filter;
@@ -130,8 +129,8 @@ impl Sieve<'_> {
             && (self.expression.is_none() || self.found(event).is_some())
     }
 
-    /// The line of an event, with [marks](Expression::mark) around what was found. Where that is
-    /// not in its sentence but in what its message is called or says, that follows, field by field.
+    /// Returns an event's sentence, with [markers](Expression::mark) around the matches. If only
+    /// its message's name or fields match, also returns those with markers.
     #[must_use]
     pub fn line(&self, event: &Event) -> (String, Option<String>) {
         let sentence = || self.language.sentence(self.names, event);

@@ -1,5 +1,5 @@
-//! A transaction that is followed: its messages up to the cursor, in order, each with when it was
-//! sent and when it arrived. They are those of the timeline, read off the run's events.
+//! The messages of the followed transaction up to the cursor, with their send and arrival times.
+//! They come from the timeline's data.
 
 use lockstep_core::analysis::timeline_data::{Arrow, End, TimelineData};
 use lockstep_core::analysis::trail::trail;
@@ -21,7 +21,7 @@ pub(crate) fn hops(
         .map_or_else(Vec::new, |timeline_data| trail(timeline_data, transaction, run.scene.steps()))
 }
 
-/// These messages as a table.
+/// Draws the messages as a table.
 pub(crate) fn messages(hops: &[Arrow], run: &Run, page: &Page<Action>) -> Html {
     html! {
         <table class="peers figures left">
@@ -30,10 +30,10 @@ pub(crate) fn messages(hops: &[Arrow], run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// One message; pressing what it says goes to its arrival, or to its sending while it is under way.
+/// Draws one message. A click jumps to its arrival, or to its sending while it is in flight.
 fn row(run: &Run, page: &Page<Action>, hop: &Arrow) -> Html {
     let names = run.session.names();
-    // In milliseconds.
+    // Formats a time in milliseconds, with one decimal.
     let time = |time_us: u64| page.language.tenths(time_us / 100);
     let ended = hop.ended_by(run.scene.steps());
     let until = match ended {

@@ -1,8 +1,8 @@
-//! The list of events: a window of at most some rows on a run of any length.
+//! The data of the event list: a bounded window of rows over a run of any length.
 //!
-//! The list holds the events that a filter admits of one stretch of steps. It grows backwards from
-//! where it begins, in chunks, until it is full; following the cursor it grows forwards and lets go
-//! of what is old. The run is read a little in each frame.
+//! The list holds the filtered events of one range of steps. It grows backwards in chunks until it
+//! is full. While it follows the cursor, it grows forwards and drops its oldest rows. The run is
+//! read in slices, one per frame.
 
 use lockstep_core::analysis::walk::{Pace, Walk};
 use lockstep_core::lab::{Event, Names, Session};
@@ -10,45 +10,43 @@ use lockstep_core::lab::{Event, Names, Session};
 use crate::shared::words::Language;
 use crate::tools::search::Filter;
 
-/// How many rows the list has at most.
 pub const MAX_ROWS: usize = 150;
-/// How many rows come at once where the list is browsed.
+/// The number of rows that one press of Earlier or Later adds.
 const PAGE: usize = 75;
-/// A cursor that is further ahead than this many steps is jumped to.
+/// The maximum number of steps to read forwards. If the cursor is further ahead, the list restarts
+/// there.
 const LONGEST_CATCH_UP: u64 = 2_000;
 
-/// What is being read.
+/// A read in progress.
 #[derive(Clone, Debug)]
 struct Reading {
     walk: Walk,
     backwards: bool,
-    /// How many rows are wanted.
+    /// The number of rows that are still wanted.
     room: usize,
-    /// The rows of the chunk that is being read, and its first step.
+    /// The rows of the current chunk. `first` is its first step.
     chunk: Vec<Event>,
     first: Option<u64>,
-    /// Forwards: the last step that is wanted.
+    /// The last step to read.
     until: u64,
 }
 
-/// The list.
 #[derive(Clone, Debug, Default)]
 pub struct Listing {
-    /// What is listed.
     pub filter: Filter,
-    /// Whether it stays where it is while the cursor moves.
+    /// Whether the list stays in place instead of following the cursor.
     pub stays: bool,
-    /// The rows, the newest last.
+    /// The rows, oldest first.
     rows: Vec<Event>,
-    /// The steps that were looked at: from, to.
+    /// The first and the last step that have been read.
     stretch: Option<(u64, u64)>,
     reading: Option<Reading>,
-    /// Whether the rows are those of this count and branch.
+    /// The session's revision and branch for which the rows are valid.
     version: (u64, usize),
 }
 
 impl Listing {
-    /// The rows, the newest last.
+    /// Returns the rows, oldest first.
     #[must_use]
     pub fn rows(&self) -> &[Event] {
         &self.rows
@@ -60,31 +58,31 @@ impl Listing {
         self.rows.chunk_by(|one, other| one.id.step() == other.id.step()).rev()
     }
 
-    /// Whether it is being read: the step that it is at.
+    /// Returns the step that a read in progress has reached.
     #[must_use]
     pub fn progress(&self) -> Option<u64> {
         self.reading.as_ref().map(|reading| reading.walk.steps())
     }
 
-    /// Whether there is more before it.
+    /// Tells whether there are steps before the listed range.
     #[must_use]
     pub fn has_earlier(&self) -> bool {
         self.stretch.is_some_and(|(first, _)| first > 0)
     }
 
-    /// Whether there is more after it, up to the cursor.
+    /// Tells whether there are steps between the listed range and the cursor.
     #[must_use]
     pub fn has_later(&self, cursor: u64) -> bool {
         self.stretch.is_some_and(|(_, last)| last < cursor)
     }
 
-    /// The last step that it has looked at.
+    /// Returns the last step that has been read.
     #[must_use]
     pub fn last(&self) -> Option<u64> {
         self.stretch.map(|(_, last)| last)
     }
 
-    /// Shows the events up to a step, from now on.
+    /// Clears the list, and starts reading backwards from `step`.
     pub fn show(&mut self, session: &Session, step: u64) {
         self.rows.clear();
         self.stretch = None;
@@ -105,7 +103,7 @@ impl Listing {
         self.reading = Some(Reading { walk, backwards: false, room, chunk, first, until });
     }
 
-    /// Shows what came before or after.
+    /// Starts reading the previous or the next page, and stops following the cursor.
     pub fn browse(&mut self, session: &Session, backwards: bool) {
         self.stays = true;
         match self.stretch {
@@ -115,7 +113,7 @@ impl Listing {
         }
     }
 
-    /// Keeps to the cursor, where it should.
+    /// Restarts the list if the run has changed, and follows the cursor unless the list `stays`.
     pub fn keep_up(&mut self, session: &Session) {
         let cursor = session.steps();
         if self.version != (session.revision(), session.current_branch()) {
@@ -150,7 +148,7 @@ impl Listing {
         }
     }
 
-    /// Reads on, by at most `most` steps.
+    /// Reads at most `most` more steps.
     pub fn work(&mut self, session: &Session, language: Language, names: Names, most: u64) {
         let Some(mut reading) = self.reading.take() else { return };
         let filter = self.filter.clone();
@@ -178,11 +176,11 @@ impl Listing {
         self.stretch = Some((first, last));
         let is_done = pace == Pace::Ended || *room == 0 || self.stays && last >= *until;
         self.drop_oldest();
-        // Where the list follows, the walk waits for the cursor to go on.
+        // While the list follows the cursor, keep the walk for the cursor's next move.
         self.reading = Some(reading).filter(|_| !is_done);
     }
 
-    /// Whether reading goes on by itself.
+    /// Tells whether the read has steps left, and so needs another frame.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         let last = self.stretch.map_or(0, |(_, last)| last);
@@ -209,7 +207,7 @@ impl Listing {
         let mut from = first.take().unwrap_or(0);
         let surplus = chunk.len().saturating_sub(*room);
         if surplus > 0 {
-            // Whole steps, so that the next page begins where this one ends.
+            // Cut at a step boundary, so that the next page begins where this one ends.
             from = chunk[surplus - 1].id.step() + 1;
             chunk.retain(|event| event.id.step() >= from);
         }
@@ -264,7 +262,7 @@ mod tests {
         panic!("the list is never done");
     }
 
-    /// What the list should hold: the newest of all events that the filter admits.
+    /// Returns all events up to `last` that the filter admits.
     fn expected(session: &Session, filter: &Filter, last: u64) -> Vec<EventId> {
         let events = session.events(0, last).into_iter();
         let sieve = filter.sieve(Language::ENGLISH, session.names());

@@ -1,17 +1,12 @@
-//! Search: what a person looks for in a run, and what the page has found of it.
+//! Searching a run: stepping to events, breakpoints, the event list, and the causes of an event.
 //!
-//! Steps to the next commit, breakpoints, the list of events, why something happened, cause and
-//! effect. All of it is found by reading the run in slices, a little in each frame; the cursor is
-//! moved only once something is found.
+//! Every search reads the run in slices, one per frame. The cursor moves only once something is
+//! found.
 //!
-//! - `update`: what an action does, and how the run is read;
-//! - [`target`]: what can be gone to, and stopped at;
-//! - `events`: the list of events, with what [filters](mod@filter) and [reads](listing) it;
-//! - `why`: the selected event, and what led to it;
-//! - `followed`: the messages of a transaction;
-//! - `view`: the step buttons, and the breakpoints;
-//! - `compose`: the form in which a condition is put together;
-//! - `sentence`: conditions, read aloud.
+//! `view` draws the step buttons and the breakpoints, and [`target`] defines what they stop at.
+//! `compose` edits a condition, and `sentence` describes one. `events` draws the event list, which
+//! [`listing`] reads and [`filter`](mod@filter) narrows. `why` explains the selected event, and
+//! `followed` lists a transaction's messages.
 
 pub(crate) mod compose;
 pub(crate) mod events;
@@ -47,45 +42,44 @@ pub use crate::tools::search::target::Target;
 use crate::shared::run;
 use crate::tools::search::listing::Listing;
 
-/// The field in which the search of the list is written.
+/// The id of the event list's search field.
 pub const SEARCH_FIELD: &str = "search-events";
 
-/// What the page looks for, and what it has found.
+/// The state of all searches in the run.
 #[derive(Clone, Debug, Default)]
 pub struct Search {
-    /// What the step buttons go to.
+    /// The kind of event that the step buttons jump to.
     pub target: Target,
-    /// A search that is under way.
+    /// The search in progress, if any.
     pub quest: Option<Quest>,
-    /// What playing stops at.
+    /// The conditions that pause playback.
     pub breakpoints: Vec<Condition>,
-    /// A condition that is being put together, to stop at or to go to.
+    /// The condition that is being edited in the form.
     pub draft: Option<Condition>,
-    /// Looks for breakpoints ahead of the cursor while the run plays.
+    /// The search for breakpoints ahead of the cursor during playback.
     pub scout: Option<condition::search::Search>,
-    /// The list of events.
     pub listing: Listing,
-    /// Looks for the causes of the selected event.
+    /// The search for the causes of the selected event.
     pub inquiry: Option<Inquiry>,
-    /// What it has found, once it is done.
+    /// The result of `inquiry`, once it has finished.
     pub reason: Option<Rc<Reason>>,
-    /// Counts the clocks of the selected event.
+    /// The computation of the selected event's logical clocks.
     pub clocks: Option<Clocks>,
-    /// Follows the operation that is looked at.
+    /// The trace of the selected operation.
     pub trace: Option<Trace>,
-    /// What has become of it, as far as was read.
+    /// The result of `trace` so far.
     pub operation_outcome: Option<Rc<OperationOutcome>>,
-    /// Whether the cone of the selected event is asked for.
+    /// Whether to show the causal cone of the selected event.
     pub cone_wanted: bool,
-    /// The cone of the selected event, in a stretch of the run around it.
+    /// The selected event's causal cone, within the steps of `cone_of`.
     pub cone: Option<Rc<Cone>>,
-    /// The steps of that stretch: from, to.
+    /// The first and the last step that `cone` covers.
     pub cone_of: (u64, u64),
 }
 
 impl Search {
-    /// The search in another run: for the same, as far as there is such a thing. Nothing that was
-    /// found holds of it.
+    /// Returns the state for a newly opened run. Keeps the target and the filter where they still
+    /// apply, and drops all results.
     #[must_use]
     pub fn of_another(&self, session: &Session, breakpoints: &[Condition]) -> Self {
         let names = session.names();
@@ -101,113 +95,100 @@ impl Search {
     }
 }
 
-/// A search, and what it is for.
+/// A search for a condition, and what to do with its result.
 #[derive(Clone, Debug)]
 pub struct Quest {
-    /// The search.
     pub search: condition::search::Search,
-    /// Which way it goes.
     pub backwards: bool,
-    /// Whether the cursor goes to what it finds; else it is only selected.
+    /// Whether the cursor moves to the result. Otherwise the result is only selected.
     pub goes: bool,
 }
 
-/// A list of the side panel that is read as long as it is open.
+/// A list in the side panel that is kept up to date while it is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum List {
-    /// What happened.
     Events,
-    /// What clients asked for.
+    /// The clients' operations.
     Operations,
 }
 
-/// Something that was asked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The step buttons go to something else.
+    /// Sets the target of the step buttons.
     Target(Target),
-    /// To the nearest of what the step buttons go to.
+    /// Jumps to the nearest occurrence of that target.
     Step {
-        /// Which way.
         backwards: bool,
     },
-    /// To the next of something.
+    /// Jumps to the next landmark of this kind.
     Next(Landmark),
-    /// To the next place at which a condition comes true, or back to the last one.
+    /// Jumps to the next or the previous moment at which a condition becomes true.
     GoTo {
-        /// The condition.
         condition: Condition,
-        /// Which way.
         backwards: bool,
     },
-    /// Goes back to the last landmark of a kind before this moment.
+    /// Jumps to the previous landmark of this kind.
     Previous(Landmark),
-    /// Why a server is what it is: its last change of role is selected.
+    /// Selects a server's last role change, to explain its role.
     WhyRole(NodeId),
-    /// A breakpoint is set, or taken away.
+    /// Toggles a breakpoint.
     Breakpoint(Condition),
-    /// A condition is put together otherwise, or no longer.
+    /// Sets the form's condition. `None` closes the form.
     Draft(Option<Condition>),
-    /// A condition is put together that begins with what the run says to this query; to the most
-    /// telling one, where none is given.
+    /// Starts a condition from this query's current answer. `None` uses the run's first query.
     Compose(Option<String>),
-    /// To an event, which is selected.
+    /// Selects an event, and jumps to it.
     Visit(EventId),
-    /// Why an event happened.
+    /// Selects an event, and shows its causes.
     Why(EventId),
-    /// Both clocks of the selected event.
+    /// Computes the Lamport and vector clocks of the selected event.
     Clocks,
-    /// Its cone, or no longer.
+    /// Shows or hides the selected event's causal cone.
     Cone(bool),
-    /// The list shows other events.
     Filter(Filter),
-    /// Somebody wants to search the list.
+    /// Opens the event list, and focuses its search field.
     Search,
-    /// The list keeps to the cursor, or stays where it is.
+    /// Sets whether the event list follows the cursor.
     Follow(bool),
-    /// The list shows what came before or after.
+    /// Shows the previous or the next page of events.
     Browse {
-        /// Which way.
         backwards: bool,
     },
 }
 
-/// What only the page can do.
+/// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Say this.
+    /// Show a finding as a notice.
     Say(Finding),
-    /// Say why it cannot be done.
+    /// Tell the user why the action is not possible.
     SayWhyNot(run::Reason),
-    /// Say nothing any more.
+    /// Dismiss the notice.
     Hush,
-    /// Close the dialog: what is looked for is to be seen.
+    /// Close the dialog, so that the result is visible.
     CloseDialog,
-    /// Show what is selected, in the side panel.
+    /// Show the selection in the side panel.
     Inspect,
-    /// Pull the side panel up, where it is a sheet.
+    /// Open the side panel, if it is a bottom sheet.
     OpenPanel,
-    /// Show the list of events, with the cursor in its [field](SEARCH_FIELD).
+    /// Show the event list, and focus its [search field](SEARCH_FIELD).
     SearchEvents,
 }
 
-/// What the page has to say about it.
+/// The status or the result of a search, for a notice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// A search has come so far.
+    /// The search is still running.
     Searching {
-        /// The step that it is at.
+        /// The step that it has reached.
         step: u64,
     },
-    /// There is none.
-    Nothing {
-        /// Which way was looked.
-        backwards: bool,
-    },
-    /// The cursor went to this event.
+    /// The search found nothing in this direction.
+    Nothing { backwards: bool },
+    /// The cursor has moved to this event.
     Found(Box<Event>),
-    /// The cursor went to where a condition has come true, by no event.
+    /// The cursor has moved to where a condition became true without an event.
     Reached(Condition),
-    /// Playing stopped at a breakpoint.
+    /// Playback has paused at a breakpoint.
     Stopped(Condition, Option<Box<Event>>),
 }

@@ -1,11 +1,11 @@
-//! Why a condition is refused, and what is possible instead, in words.
+//! The error messages for invalid conditions, with suggested alternatives.
 
 use lockstep_core::scenario::{Kind, Problem, Wrong};
 
 use crate::shared::words::{Language, say};
 
 impl Language {
-    /// Says why a condition or a query cannot be meant, as a clause without a full stop.
+    /// Explains why a condition or a query is invalid, as a clause without a full stop.
     #[must_use]
     pub fn why_refused(self, Problem { wrong, instead, .. }: &Problem) -> String {
         let why = match wrong {

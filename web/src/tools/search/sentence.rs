@@ -1,4 +1,4 @@
-//! Conditions, read aloud: "nobody leads for 500 ms", "commit, for the 3rd time".
+//! Describes conditions in words, such as "nobody leads for 500 ms" or "commit, for the 3rd time".
 
 use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::lab::query::NOBODY;
@@ -7,7 +7,7 @@ use lockstep_core::lab::{Lab, Names};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// A condition as a sentence without a full stop, or as the name of what happens.
+    /// Describes a condition as a clause without a full stop, or as the name of its event.
     #[must_use]
     pub fn condition(self, lab: Lab, names: Names, condition: &Condition) -> String {
         let Condition { occasion, for_us, times, .. } = condition;
@@ -23,7 +23,7 @@ impl Language {
         if *times > 0 { self.repeated(&condition, *times) } else { condition }
     }
 
-    /// Says which occurrence of a condition is meant. Each English ordinal ending has a text.
+    /// Adds the occurrence number to a condition. Each English ordinal suffix needs its own text.
     fn repeated(self, condition: &str, count: u32) -> String {
         match (count % 10, count % 100 / 10 == 1) {
             (1, false) => say!(self, "{condition}, for the {count}st time"),
@@ -39,7 +39,7 @@ impl Language {
             Relation::IsNot if answer == NOBODY => {
                 // Translators: This stands in a clause in place of a node's name.
                 let some_node = tr!(self, "some node");
-                // In an answer, a plain space separates the names of several nodes.
+                // Use no-break spaces, because a plain space separates node names in an answer.
                 self.statement(lab, query, &some_node.replace(' ', "\u{a0}"))
             }
             Relation::IsNot => {
@@ -54,7 +54,7 @@ impl Language {
         }
     }
 
-    /// How an answer stands to another.
+    /// Names a relation, such as "at least".
     #[must_use]
     pub fn relation(self, relation: Relation) -> &'static str {
         match relation {

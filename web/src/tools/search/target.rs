@@ -1,34 +1,31 @@
-//! What can be gone to: by the step buttons, and by playing, which stops at breakpoints.
+//! The targets of the step buttons, and the events that can be breakpoints.
 
 use lockstep_core::analysis::landmark::{Landmark, OwnLandmark};
 use lockstep_core::check::Check;
 use lockstep_core::lab::{Lab, Names};
 use lockstep_core::sim::process::NodeId;
 
-/// What the step buttons go to.
+/// A kind of event that the step buttons jump to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Target {
-    /// A commit.
     #[default]
     Commit,
     /// The election of a leader.
     Leader,
-    /// A server's change of role.
+    /// Any server's role change.
     Role,
-    /// The selected server's change of role.
+    /// The selected server's role change.
     RoleHere,
     /// A message that arrives at the selected node.
     Message,
-    /// A fault.
     Fault,
-    /// The failure of a check.
     Failure,
-    /// Something that only one lab has.
+    /// An event that is specific to one lab.
     Own(OwnLandmark),
 }
 
 impl Target {
-    /// Every target, in the order in which they are listed.
+    /// Lists all targets, in display order.
     pub fn all() -> impl Iterator<Item = Self> {
         let shared = [
             Self::Commit,
@@ -42,7 +39,7 @@ impl Target {
         shared.into_iter().chain(OwnLandmark::all().map(Self::Own))
     }
 
-    /// Whether there is such a thing in a lab.
+    /// Tells whether `lab` has events of this kind.
     #[must_use]
     pub fn is_of(self, lab: Lab) -> bool {
         match self {
@@ -52,14 +49,15 @@ impl Target {
         }
     }
 
-    /// This target, or the first that a lab has where it has no such thing.
+    /// Returns this target if `lab` has it, or else the lab's first target.
     #[must_use]
     pub fn within(self, lab: Lab) -> Self {
         let first = || Self::all().find(|other| other.is_of(lab));
         if self.is_of(lab) { self } else { first().unwrap_or_default() }
     }
 
-    /// What to look for, with this node selected; `None` if it takes a node.
+    /// Returns the landmark to search for, or `None` if the target needs a node and none is
+    /// selected.
     #[must_use]
     pub fn landmark(self, node: Option<NodeId>) -> Option<Landmark> {
         Some(match self {
@@ -75,7 +73,7 @@ impl Target {
     }
 }
 
-/// What a breakpoint can be set on, in the order in which it is offered.
+/// Lists the events that can be breakpoints, in display order.
 #[must_use]
 pub fn breakpoints(lab: Lab, names: Names) -> Vec<Landmark> {
     let has_roles = lab.has_raft();
@@ -89,7 +87,7 @@ pub fn breakpoints(lab: Lab, names: Names) -> Vec<Landmark> {
     all
 }
 
-/// The breakpoint of one check.
+/// Returns the landmark for the failure of one check.
 #[must_use]
 pub const fn failure_of(check: Check) -> Landmark {
     Landmark::Failure(Some(check))

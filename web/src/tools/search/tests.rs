@@ -1,4 +1,4 @@
-//! Searching a run without a browser: on the whole page.
+//! Tests of searching a run through the whole page.
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::check::Verdict;
@@ -127,7 +127,7 @@ fn a_breakpoint_of_a_check_stops_where_it_fails() {
         panic!("the check fails in this story")
     };
     assert_eq!(model.run.scene.steps(), failure.step);
-    // Taken away, it stops nobody.
+    // A removed breakpoint no longer pauses playback.
     does(&mut model, SearchAction::Breakpoint(failure_of(check.into()).into()));
     seek(&mut model, 0);
     act(&mut model, [Action::Play(Play::Start)]);
@@ -287,7 +287,7 @@ fn an_event_stays_selected_only_on_a_branch_that_has_it() {
         settle(&mut model);
         assert_eq!(model.run.selection == Some(event), stays, "at {time_us} us");
     }
-    // Where a choice grows a branch, what was ahead is not of that one either.
+    // An intervention forks a branch that lacks the later event, so the selection is cleared.
     let event = Selection::Event(at(&model, 1_000_000));
     act(&mut model, [Action::Select(Some(event))]);
     seek(&mut model, 700_000);

@@ -1,8 +1,7 @@
-//! What an action does to the search, and how the run is read for what is looked for.
+//! Applies the search's actions, and advances its reads of the run.
 //!
-//! Reading a run takes long, so it is done in slices, one in each frame, while the page goes on.
-//! After every action [`keep_up`] looks at what the page now shows, and sets out for what is
-//! missing.
+//! Reading a run is slow, so it is done in slices, one per frame, and the page stays responsive.
+//! After every action, [`keep_up`] starts the reads for whatever the page now shows.
 
 use std::rc::Rc;
 
@@ -27,18 +26,17 @@ use crate::shared::words::Language;
 use crate::tools::search::compose::fact;
 use crate::tools::search::{Action, Finding, List, Quest, Request, Search};
 
-/// How many steps a frame reads at most: some milliseconds of work.
+/// The maximum number of steps that are read per frame, which take a few milliseconds.
 const READ_STEPS: u64 = 8_000;
-/// How many steps ahead of the cursor a frame looks for breakpoints at most.
+/// The maximum number of steps that are searched for breakpoints per frame.
 const SCOUTED_STEPS: u64 = 6_000;
-/// How many steps around the selected event its cone is looked for.
+/// The number of steps before and after the selected event that its cone covers by default.
 const CONE_STEPS: u64 = 400;
-/// The same in a run of users' code.
+/// The same range in a run of users' code, whose steps are slower.
 const CODE_CONE_STEPS: u64 = 150;
-/// A cone of more steps is not looked for.
+/// The maximum number of steps that a cone covers.
 const MAX_CONE_STEPS: u64 = 12_000;
 
-/// Carries an action out.
 pub(crate) fn update(search: &mut Search, run: &mut Run, action: Action) -> Vec<Request> {
     match action {
         Action::Target(target) => search.target = target,
@@ -107,7 +105,7 @@ pub(crate) fn update(search: &mut Search, run: &mut Run, action: Action) -> Vec<
     Vec::new()
 }
 
-/// Sets out for the nearest place at which a condition comes true.
+/// Starts searching for the nearest moment at which `condition` becomes true.
 fn look_for(
     search: &mut Search,
     run: &mut Run,
@@ -129,13 +127,13 @@ fn look_for(
     asked
 }
 
-/// A search begins with what can be read at once: most are done by then.
+/// Starts a search and reads its first slice at once, which finishes most searches.
 fn begin(search: &mut Search, run: &mut Run, quest: Quest) -> Vec<Request> {
     search.quest = Some(quest);
     look_on(search, run)
 }
 
-/// The last change of a server's role, up to where the cursor is, is selected.
+/// Selects a server's last role change up to the cursor.
 fn why_role(search: &mut Search, run: &mut Run, node: NodeId) -> Vec<Request> {
     let session = &run.session;
     let wanted = vec![Landmark::RoleChange(Some(node))];
@@ -143,11 +141,11 @@ fn why_role(search: &mut Search, run: &mut Run, node: NodeId) -> Vec<Request> {
     begin(search, run, Quest { search: reader, backwards: true, goes: false })
 }
 
-/// Goes on with what is looked for, until it is found or there is none.
+/// Reads the next slice of the search in progress, and acts on its result.
 fn look_on(search: &mut Search, run: &mut Run) -> Vec<Request> {
     let Some(quest) = &mut search.quest else { return Vec::new() };
     if !quest.search.is_up_to_date(&run.session) {
-        // It would say that there is none, of a run that is no longer looked at.
+        // The run has changed, so any result would be about the old one.
         search.quest = None;
         return vec![Request::Hush];
     }
@@ -182,13 +180,13 @@ fn event_of(run: &Run, id: EventId) -> Option<Box<Event>> {
     events.into_iter().find(|event| event.id == id).map(Box::new)
 }
 
-/// The cursor goes to where a step has just been taken.
+/// Moves the cursor to just after `step`.
 fn go(run: &mut Run, step: u64) {
     let goal = if step == 0 { Goal::Moment(Moment::START) } else { Goal::Steps(step) };
     playback::set_out(run, goal);
 }
 
-/// How far playing may go towards a time: up to the first breakpoint, at which it stops.
+/// Returns how far playback may advance towards `to_us`, and the breakpoint that stops it, if any.
 pub(crate) fn goal(run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>) {
     let session = &run.session;
     let free = Goal::Moment(Moment::after(to_us));
@@ -210,7 +208,7 @@ pub(crate) fn goal(run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Opt
             return stop_at(run, found, search.breakpoints[found.place].clone());
         }
         Progress::Going if scout.moment().time_us <= to_us => {
-            // It may still read what came before the cursor.
+            // The scout may still be behind the cursor.
             let steps = scout.steps().max(session.steps());
             search.scout = Some(scout);
             return (Goal::Steps(steps), None);
@@ -226,7 +224,7 @@ fn stop_at(run: &mut Run, found: Found, condition: Condition) -> (Goal, Option<F
     (found.goal(), Some(Finding::Stopped(condition, event)))
 }
 
-/// Goes on with everything that is under way, in a frame. `open`: the list that is shown.
+/// Advances all reads by one frame. `open` is the list that the side panel shows.
 pub(crate) fn work(
     search: &mut Search,
     run: &mut Run,
@@ -248,7 +246,7 @@ pub(crate) fn work(
     asked
 }
 
-/// Reads on for what led to the selected event, until it is known.
+/// Reads the next slice for the selected event's causes, until they are known.
 fn find_reason(search: &mut Search, session: &Session) {
     if let Some(inquiry) = &mut search.inquiry
         && search.reason.is_none()
@@ -258,7 +256,7 @@ fn find_reason(search: &mut Search, session: &Session) {
     }
 }
 
-/// Follows the operation that is looked at, where that is shown.
+/// Traces the selected operation while the list of operations is open.
 fn trace(search: &mut Search, run: &Run, open: Option<List>) {
     let picked = run.watch.picked.filter(|_| open == Some(List::Operations));
     let Some((client, request)) = picked else {
@@ -281,8 +279,8 @@ fn trace(search: &mut Search, run: &Run, open: Option<List>) {
     }
 }
 
-/// After every action: sets out for what the page should now show. `true`: that goes on in the next
-/// frame.
+/// Starts the reads for the current selection and list. Called after every action. Returns `true`
+/// if work remains for the next frame.
 pub(crate) fn keep_up(
     search: &mut Search,
     run: &Run,
@@ -326,7 +324,7 @@ pub(crate) fn find_cone(
 ) -> bool {
     let session = &run.session;
     let selected = match run.selection {
-        // Of what has not been seen, there is no cone to read, however often.
+        // An event beyond the played part has no cone, so do not retry in every frame.
         Some(Selection::Event(event))
             if search.cone_wanted
                 && event.step() <= session.edge_steps(session.current_branch()) =>
@@ -336,7 +334,7 @@ pub(crate) fn find_cone(
         _ => return search.cone.take().is_some(),
     };
     let step = selected.step();
-    // The events are replayed at once, and a step of users' code takes much longer.
+    // The events are replayed in one go, and a step of users' code takes much longer.
     let (near, most) = match session.config().program() {
         Some(_) => (CODE_CONE_STEPS, 2 * CODE_CONE_STEPS),
         None => (CONE_STEPS, MAX_CONE_STEPS),
@@ -365,7 +363,7 @@ pub(crate) fn find_cone(
     changed
 }
 
-/// Whether something is being looked for.
+/// Tells whether any read is unfinished.
 pub(crate) fn is_busy(search: &Search, run: &Run, open: Option<List>) -> bool {
     let session = &run.session;
     let counts = |clocks: &Clocks| clocks.stamp().is_none() && !clocks.is_done(session);

@@ -1,4 +1,4 @@
-//! The step buttons, which go to the next commit, say, and the breakpoints.
+//! The step buttons, which jump to events such as the next commit, and the list of breakpoints.
 
 use lockstep_core::analysis::condition::Condition;
 use lockstep_core::check::{Check, Kind};
@@ -13,7 +13,7 @@ use crate::tools::search::events::{chosen, option, toggle};
 use crate::tools::search::target::{breakpoints, failure_of};
 use crate::tools::search::{Action, Search, Target};
 
-/// Back and on to the nearest of something.
+/// Draws the target's `select`, and the buttons for its previous and next occurrence.
 pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
     let name = page.language.target(target);
     let button = |word, picture, backwards| {
@@ -51,7 +51,7 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Stops playing when a check fails.
+/// Draws the toggle for a breakpoint on a check's failure, if the check can fail.
 pub(crate) fn stop_when_fails(search: &Search, page: &Page<Action>, check: Check) -> Html {
     if check.kind() == Kind::Sometimes {
         return Html::default();
@@ -62,7 +62,7 @@ pub(crate) fn stop_when_fails(search: &Search, page: &Page<Action>, check: Check
     toggle(page, text, pressed, Action::Breakpoint(condition))
 }
 
-/// What playing stops at.
+/// Draws the breakpoints, and the controls that add one.
 pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let (lab, names) = (run.session.config().lab(), run.session.names());
     let set = &search.breakpoints;

@@ -1,4 +1,4 @@
-//! The selected event: what led to it, and what it can have led to.
+//! The details of the selected event: its causes, its causal cone and its logical clocks.
 
 use lockstep_core::analysis::causality::{MAX_NODES, Stamp};
 use lockstep_core::analysis::silence::Silence;
@@ -17,7 +17,7 @@ use crate::shared::words::{say, tr};
 use crate::tools::search::events::{key, toggle};
 use crate::tools::search::{Action, Search};
 
-/// The selected event: what it is, and why it happened. `title` draws a title and a remark.
+/// Draws the selected event and its causes. `title` draws a title with a remark.
 pub(crate) fn of_event(
     search: &Search,
     run: &Run,
@@ -77,7 +77,7 @@ pub(crate) fn of_event(
     }
 }
 
-/// Asks why a server is what it is.
+/// Draws the button that explains a server's role.
 pub(crate) fn role(page: &Page<Action>, node: NodeId) -> Html {
     let ask = Action::WhyRole(node);
     html! {
@@ -111,7 +111,7 @@ fn lies(run: &Run, page: &Page<Action>, chain: &Chain) -> Vec<Html> {
     periods.filter(takes_part).enumerate().map(sentence).collect()
 }
 
-/// A chain, what began it first.
+/// Draws a chain of causes, earliest first.
 fn chain_of(page: &Page<Action>, run: &Run, chain: &Chain) -> Html {
     let names = run.session.names();
     let item = |link: &Link| {
@@ -139,7 +139,7 @@ fn chain_of(page: &Page<Action>, run: &Run, chain: &Chain) -> Html {
     }
 }
 
-/// What a timer had waited for, and what kept that: each is an event to go to.
+/// Draws what an expired timer was waiting for, and the obstacles. Each row jumps to its event.
 fn silence(page: &Page<Action>, names: Names, node: NodeId, silence: &Silence) -> Html {
     let part = |event: &Event, text: String| {
         let visit = Action::Visit(event.id);
@@ -161,7 +161,7 @@ fn silence(page: &Page<Action>, names: Names, node: NodeId, silence: &Silence) -
     }
 }
 
-/// An event of a chain: when, what, and in a lab with Raft its section of the Raft paper.
+/// Draws one event of a chain: its time, its sentence and, in a Raft lab, its section of the paper.
 fn line(page: &Page<Action>, run: &Run, event: &Event) -> Html {
     let (names, visit) = (run.session.names(), Action::Visit(event.id));
     let section = section_of(event).filter(|_| run.scene.lab.has_raft());
@@ -176,7 +176,7 @@ fn line(page: &Page<Action>, run: &Run, event: &Event) -> Html {
     }
 }
 
-/// A member of a majority: its part, and behind it what led to that.
+/// Draws one server's contribution to a majority, which expands to its chain of causes.
 fn member(page: &Page<Action>, run: &Run, chain: &Chain) -> Option<Html> {
     let (names, event) = (run.session.names(), &chain.links.last()?.event);
     let time = page.language.seconds(event.time_us);
@@ -191,13 +191,13 @@ fn member(page: &Page<Action>, run: &Run, chain: &Chain) -> Option<Html> {
     })
 }
 
-/// How many events there are in its past, in its future, and beside it.
+/// Draws the numbers of events before, after and concurrent with the selected one.
 fn cone(search: &Search, page: &Page<Action>) -> Html {
     let counts = search.cone.as_ref().map(|cone| page.language.counts(cone.counts()));
     html! { <p class="cone-counts" role="status">{ counts }</p> }
 }
 
-/// Its Lamport clock and its vector clock.
+/// Draws the selected event's Lamport and vector clocks, or the progress of computing them.
 fn clocks(search: &Search, run: &Run, page: &Page<Action>) -> Html {
     let text = search.clocks.as_ref().map(|clocks| {
         clocks.stamp().map_or_else(

@@ -1,4 +1,4 @@
-//! Words for what a person looks for: steps to something, breakpoints, filters, reasons.
+//! The texts of the search: targets, breakpoints, filters and causes.
 
 use lockstep_core::analysis::causality::Counts;
 use lockstep_core::analysis::landmark::Landmark;
@@ -11,13 +11,12 @@ use crate::shared::words::{Language, append_sentence, plural, say, tr, words};
 use crate::tools::search::{Finding, Kind, Target};
 
 impl Language {
-    /// A text that is no regular expression.
+    /// Returns the error message for an invalid regular expression.
     #[must_use]
     pub fn wrong_expression(self, why: &str) -> String {
         say!(self, "Invalid regular expression ({why}): showing everything.")
     }
 
-    /// What the step buttons go to.
     #[must_use]
     pub fn target(self, target: Target) -> String {
         let text = match target {
@@ -33,7 +32,7 @@ impl Language {
         text.to_owned()
     }
 
-    /// What a breakpoint is set on.
+    /// Names a landmark, such as the event of a breakpoint.
     #[must_use]
     pub fn landmark(self, names: Names, landmark: Landmark) -> String {
         match landmark {
@@ -60,7 +59,7 @@ impl Language {
         }
     }
 
-    /// A kind of event in a lab.
+    /// Names a kind of event in `lab`.
     #[must_use]
     pub fn event_kind(self, lab: Lab, kind: Kind) -> &'static str {
         match kind {
@@ -78,7 +77,7 @@ impl Language {
         }
     }
 
-    /// An event in a sentence, details included.
+    /// Describes any event, including the sends and disk writes that only the detailed list shows.
     #[must_use]
     pub fn sentence(self, names: Names, event: &Event) -> String {
         if let Some(sentence) = self.event(names, event) {
@@ -95,7 +94,7 @@ impl Language {
         }
     }
 
-    /// What a node's timer had waited for, and since when.
+    /// Describes what a node's timer was waiting for, and since when.
     #[must_use]
     pub fn silence(self, names: Names, node: NodeId, silence: &Silence) -> String {
         let (node, since) = (names.name(node), self.seconds(silence.since.time_us));
@@ -133,7 +132,7 @@ impl Language {
         }
     }
 
-    /// What kept that from coming: the end of the sentence.
+    /// Describes an obstacle, as the clause that ends the sentence of [`Self::silence`].
     #[must_use]
     pub fn obstacle(self, names: Names, obstacle: &Obstacle) -> String {
         let (from, to) = (names.name(obstacle.from), names.name(obstacle.to));
@@ -185,7 +184,7 @@ impl Language {
         }
     }
 
-    /// What a search or a breakpoint has to say.
+    /// Describes the result of a search or a breakpoint.
     #[must_use]
     pub fn search_result(self, lab: Lab, names: Names, finding: &Finding) -> String {
         match finding {
@@ -217,7 +216,7 @@ impl Language {
         }
     }
 
-    /// What a cone comes to.
+    /// Describes the numbers of events in a causal cone.
     #[must_use]
     pub fn counts(self, counts: Counts) -> String {
         let Counts { past, future, concurrent } = counts;

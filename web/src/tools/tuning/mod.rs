@@ -1,7 +1,8 @@
-//! "Find better settings": a dialog that searches for Raft's timeouts in the scenario that is open.
+//! "Find better settings": a dialog that searches for better Raft timeouts for the open scenario.
 //!
-//! The search ([`lockstep_core::tuning`]) runs in a web worker of its own, so it goes on while the
-//! dialog is closed and holds up no file. Its results stay until another scenario is searched.
+//! The search ([`lockstep_core::tuning`]) has its own web worker, so it continues while the dialog
+//! is closed and does not block file operations. Its results are kept until another scenario is
+//! searched.
 
 #[cfg(test)]
 mod tests;
@@ -27,7 +28,7 @@ pub struct Tuning {
     link: String,
     /// The [identity](update::identity) of that scenario's run.
     identity: String,
-    /// The identity of the point's run that was opened last; empty if there is none.
+    /// The identity of the last example run that was opened, or empty if there is none.
     visited: String,
     /// The limit on heartbeat traffic, one of [`TRAFFIC`].
     traffic: u64,
@@ -64,31 +65,30 @@ impl Tuning {
         Some((index, report.points.get(index)?))
     }
 
-    /// Writes the selected setting as etcd's flags, or else as fields of a scenario file.
+    /// Formats the selected setting as etcd's flags, or else as fields of a scenario file.
     fn selected_text(&self) -> Option<String> {
         let setting = self.selection()?.1.setting();
         Some(self.report()?.plan.etcd_flags(setting).unwrap_or_else(|| setting.fields()))
     }
 }
 
-/// An input to the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Opens the dialog for the run that is shown, and searches unless there are results for it.
+    /// Opens the dialog, and starts a search unless there are results for the current run.
     Show,
-    /// Opens the dialog with the results that it had.
+    /// Reopens the dialog with its earlier results.
     Return,
     /// Searches again, with this limit on heartbeat traffic.
     Search(u64),
     /// Stops the search and keeps its results.
     Stop,
-    /// Takes a packed finding of the web worker.
+    /// Delivers a packed finding from the web worker.
     Found(String),
-    /// Notes that the web worker has finished, or has failed (`false`).
+    /// The web worker has finished (`true`) or failed.
     Ended(bool),
     /// Selects the point with this index.
     Select(usize),
-    /// Lists every setting in the table, or only the front.
+    /// Switches the table between all settings and the Pareto front.
     ToggleAll,
     /// Opens the example run of the selected point.
     OpenRun,
@@ -98,18 +98,16 @@ pub enum Action {
     Copy,
 }
 
-/// Work that the search needs from the rest of the page.
+/// A request to the rest of the page.
 #[derive(Debug)]
 pub(crate) enum Request {
-    /// Show the dialog.
     Show,
-    /// Give this errand to the search's web worker, in place of any earlier one.
+    /// Start this search in the web worker, replacing any earlier one.
     Search(Errand),
-    /// End that web worker.
+    /// Terminate the web worker.
     Stop,
-    /// Open a scenario in the laboratory, and say what it is.
+    /// Open a scenario in the laboratory, with a notice that describes it.
     Open(Box<Scenario>, Opened),
-    /// Put a text into the clipboard.
     Copy(String),
 }
 
@@ -117,6 +115,6 @@ pub(crate) enum Request {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Opened {
     setting: Setting,
-    /// The point's example. `None`: the run is the user's scenario with the new setting.
+    /// The point's example run, or `None` for the user's scenario with the new setting.
     example: Option<Example>,
 }

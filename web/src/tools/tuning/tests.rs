@@ -39,7 +39,7 @@ fn searching(story: Story) -> (Model, Vec<Action>) {
     searching_in(model)
 }
 
-/// Does the same for the run that is open.
+/// Works like [`searching`], for the run that is open.
 fn searching_in(mut model: Model) -> (Model, Vec<Action>) {
     let effects = tune(&mut model, [Action::Show]);
     let (link, options) = asked(&effects).unwrap();

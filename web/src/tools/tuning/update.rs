@@ -1,4 +1,4 @@
-//! The search's actions.
+//! Applies the actions of the search for better settings.
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
@@ -9,12 +9,12 @@ use crate::shared::worker::Errand;
 use crate::shared::worker::futures::{pack, unpack};
 use crate::tools::tuning::{Action, DEFAULT_TRAFFIC, Opened, Request, Status, Tuning};
 
-/// Returns a text that is equal for runs with the same configuration, seed and choices.
+/// Returns a key that is equal for runs with the same configuration, seed and choices.
 pub(super) fn identity(session: &Session) -> String {
     Scenario { cursor: None, ..Scenario::of_branch(session) }.encode()
 }
 
-/// Shows the results that belong to `run`, or begins a search of its `scenario`.
+/// Shows the existing results for `run`, or starts a search of its `scenario`.
 pub(crate) fn show(
     tuning: &mut Option<Box<Tuning>>,
     scenario: &Scenario,
@@ -37,12 +37,11 @@ pub(crate) fn show(
     vec![Request::Show, search(tuning, scenario)]
 }
 
-/// Tells whether `run` is the searched one again, after a point's run.
+/// Tells whether the user has returned to the searched run from an example run.
 pub(crate) fn comes_back(tuning: &Tuning, run: &Run) -> bool {
     !tuning.visited.is_empty() && tuning.identity == identity(&run.session)
 }
 
-/// Applies an action.
 pub(crate) fn update(tuning: &mut Tuning, action: Action) -> Vec<Request> {
     let mut request = None;
     match action {
@@ -51,7 +50,7 @@ pub(crate) fn update(tuning: &mut Tuning, action: Action) -> Vec<Request> {
             tuning.traffic = traffic;
             request = Scenario::decode(&tuning.link).ok().map(|it| search(tuning, &it));
         }
-        // A finding may have been on its way when the search was stopped.
+        // Ignore a finding that was already in flight when the search stopped.
         Action::Stop | Action::Found(_) | Action::Ended(_) if tuning.status != Status::Running => {}
         Action::Stop => (tuning.status, request) = (Status::Stopped, Some(Request::Stop)),
         Action::Found(packed) => tuning.finding = unpack(&packed),
@@ -65,11 +64,11 @@ pub(crate) fn update(tuning: &mut Tuning, action: Action) -> Vec<Request> {
     request.into_iter().collect()
 }
 
-/// Forgets the results, and asks for new ones.
+/// Discards the results, and requests a new search.
 fn search(tuning: &mut Tuning, scenario: &Scenario) -> Request {
     (tuning.status, tuning.finding, tuning.selected) = (Status::Running, None, None);
     if !scenario.config.lab().has_raft() {
-        // This answer does not need the web worker's download.
+        // Answer here, to avoid downloading the web worker.
         (tuning.status, tuning.finding) = (Status::Done, Some(Err(Unsearchable::NoRaft)));
         return Request::Stop;
     }

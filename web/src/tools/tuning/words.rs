@@ -48,14 +48,14 @@ pub(super) const CAVEAT: Text = text!(
 pub(super) const PLOT: Text =
     text!("Plot of outage against needless elections. The table lists the same settings.");
 
-/// Writes a measured time in whole milliseconds.
+/// Formats a measured time in whole milliseconds.
 pub(super) fn milliseconds(time_us: u64) -> String {
     let digits = grouped((time_us + MILLISECOND_US / 2) / MILLISECOND_US);
     // A line must not break between the groups of digits.
     format!("{}\u{a0}ms", digits.replace('\u{2009}', "\u{202f}"))
 }
 
-/// Writes a setting's range of election timeouts and its heartbeat interval, exactly.
+/// Formats a setting's range of election timeouts and its heartbeat interval, without rounding.
 fn timeouts(language: Language, timeouts: Timeouts) -> [String; 2] {
     let Timeouts { election_min_us, election_max_us, heartbeat_us } = timeouts;
     let [min, max, heartbeat] = [election_min_us, election_max_us, heartbeat_us]
@@ -69,7 +69,7 @@ fn with_switches(language: Language, timeouts: &str, setting: Setting) -> String
     language.clauses([timeouts].into_iter().chain(switches))
 }
 
-/// Writes a setting for a row of the table.
+/// Formats a setting for a row of the table.
 pub(super) fn label(language: Language, setting: Setting) -> String {
     with_switches(language, &language.clauses(timeouts(language, setting.timeouts)), setting)
 }
@@ -175,8 +175,8 @@ fn verdict(language: Language, report: &Report, verdict: Verdict) -> (String, Ve
     (headline, paragraphs)
 }
 
-/// Says how the present setting fares when a stall hits its leader, which setting keeps the leader,
-/// and what that costs after a crash.
+/// Describes how the present setting fares when a stall hits its leader, which setting keeps the
+/// leader, and what that costs after a crash.
 fn stall_advice(language: Language, report: &Report, stall: Stall) -> String {
     let (length, yours) = (milliseconds(stall.length_us), report.points[0].metrics());
     let (kept, runs) = (yours.kept_leader_runs.unwrap_or(0), yours.runs);
@@ -219,15 +219,15 @@ fn trade_off(language: Language, report: &Report, index: usize) -> String {
     sentences([steadier, with_it(language, point)])
 }
 
-/// Gives the results of a setting that has just been named.
+/// Describes the results of a setting that the previous sentence has named.
 fn with_it(language: Language, point: &Point) -> String {
     let results = summary(language, point.metrics());
     // Translators: the results are whole sentences, about a setting that has just been named.
     say!(language, "With it: {results}")
 }
 
-/// Sums up a setting's metrics: the watched runs, the whole script, and the slowest majority. The
-/// first sentence begins in lower case.
+/// Summarises a setting's metrics: the watched runs, the whole script, and the slowest majority.
+/// The first sentence begins in lower case.
 fn summary(language: Language, metrics: &Metrics) -> String {
     let Metrics { needless, runs, failed_runs, majority_failed_runs: failed, .. } = *metrics;
     let seconds = metrics.watched_us / SECOND_US;
@@ -287,7 +287,7 @@ pub(super) fn remarks(language: Language, report: &Report, index: usize) -> Stri
     sentences(all)
 }
 
-/// Tells whether a majority may not elect because a timer can expire before its votes arrive.
+/// Tells whether a majority may fail to elect because a timer can expire before the votes arrive.
 fn lacks_time(point: &Point, plan: &Plan) -> bool {
     point.objection == Some(Objection::Majority)
         && point.timeouts.election_min_us < plan.round_trip_us
@@ -300,7 +300,6 @@ pub(super) fn plotted_seeds(language: Language, report: &Report) -> String {
     say!(language, "on the search's {seeds} seeds")
 }
 
-/// Captions the table.
 pub(super) fn caption(language: Language, report: &Report) -> String {
     let [seeds, fresh] = report.plan.seed_counts();
     match report.points[0].fresh {
@@ -322,7 +321,7 @@ pub(super) fn script(language: Language, plan: &Plan) -> Option<String> {
     ))
 }
 
-/// Defines the metrics and the rule of the recommendation.
+/// Explains the metrics, and the rule for a recommendation.
 pub(super) fn method(language: Language, report: &Report) -> [String; 2] {
     let (plan, [seeds, _]) = (&report.plan, report.plan.seed_counts());
     let (watch, margin) = (language.brief(plan.watch_us), plan.margin);

@@ -1,4 +1,4 @@
-//! The search's dialog, and the buttons that lead to it.
+//! The dialog of the search for better settings, and the buttons that open it.
 
 mod plot;
 mod table;
@@ -11,7 +11,7 @@ use crate::shared::ui::Page;
 use crate::shared::words::{Text, tr};
 use crate::tools::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning, words};
 
-/// Draws the button that opens the search for the run that is shown.
+/// Draws the button that opens the search for the current run.
 pub(crate) fn way_in(page: &Page<Action>, class: &'static str) -> Html {
     html! {
         <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(Action::Show)}>
@@ -30,7 +30,6 @@ fn button(page: &Page<Action>, class: &'static str, text: Text, action: Action) 
     html! { <button {class} {onclick}>{ page.language.translate(text) }</button> }
 }
 
-/// Draws the dialog's contents.
 pub(crate) fn dialog(tuning: &Tuning, page: &Page<Action>) -> Html {
     if let Some(Err(why)) = tuning.finding {
         return html! { <p role="status">{ page.language.translate(words::unsearchable(why)) }</p> };

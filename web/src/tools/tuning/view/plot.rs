@@ -10,9 +10,9 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::{grouped, real, tenths};
 use crate::tools::tuning::{Action, words};
 
-/// The heights of the line for zero and of the lowest and highest rate, in percent from the top.
+/// The vertical positions of zero, the lowest rate and the highest rate, in percent from the top.
 const HEIGHTS: (f64, f64, f64) = (95.0, 80.0, 4.0);
-/// The most labels of an axis.
+/// The maximum number of labels on an axis.
 const MAX_TICKS: usize = 5;
 
 /// A logarithmic scale.
@@ -36,7 +36,7 @@ impl Scale {
         (real(value) / real(self.low)).ln() / (real(self.high) / real(self.low)).ln()
     }
 
-    /// Returns round values within the scale, as many as have room.
+    /// Returns as many round values within the scale as fit.
     fn ticks(self) -> Vec<u64> {
         let of = |factors: &[u64]| -> Vec<u64> {
             let values =
@@ -86,7 +86,7 @@ pub(super) fn plot(report: &Report, selected: usize, page: &Page<Action>) -> Htm
             </>
         }
     };
-    // Each point of the front is joined to the next quieter one.
+    // Join each point of the front to the one with the next longer outage.
     let front = (0..points.len()).filter(|index| points[*index].on_front).filter_map(costs);
     let edges = front.clone().filter_map(|from| {
         let to = front.clone().filter(|to| to.0 > from.0).min()?;
@@ -105,7 +105,7 @@ pub(super) fn plot(report: &Report, selected: usize, page: &Page<Action>) -> Htm
             </svg>
         })
     };
-    // The important marks lie on top.
+    // Draw the important marks last, so that they are on top.
     let marks = Kind::ALL.into_iter().flat_map(|wanted| {
         (0..points.len()).filter(move |index| kind(report, *index) == wanted).filter_map(&mark)
     });
@@ -127,7 +127,6 @@ pub(super) fn plot(report: &Report, selected: usize, page: &Page<Action>) -> Htm
     }
 }
 
-/// A kind of mark.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Other,

@@ -1,4 +1,4 @@
-//! The table of the front, which also serves keyboards and screen readers in place of the plot.
+//! The table of the Pareto front, which replaces the plot for keyboards and screen readers.
 
 use lockstep_core::tuning::{Objection, Report};
 use yew::prelude::*;
