@@ -11,16 +11,19 @@ const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name
 
 export default defineConfig([
   js.configs.recommended,
-  { files: ["web/start.js", "web/language.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   {
-    files: ["web/service-worker.js"],
+    files: ["web/runtime/{start,language}.js"],
+    languageOptions: { sourceType: "script", globals: globals.browser },
+  },
+  {
+    files: ["web/runtime/service-worker.js"],
     languageOptions: { sourceType: "script", globals: globals.serviceworker },
   },
   {
-    files: ["web/engine.js", "web/pairs.js", "web/parts.js", "web/streams.js", "web/editor/*.js", "web/film/*.js"],
+    files: ["web/runtime/{engine,pairs,parts,streams}.js", "web/editor/*.js", "web/film/*.js"],
     languageOptions: { globals: globals.browser },
   },
-  { files: ["web/worker.js"], languageOptions: { globals: globals.worker } },
+  { files: ["web/runtime/worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
   // Functions that a test hands to the page run there.
   { files: ["tests/browser/*.mjs"], languageOptions: { globals: globals.browser } },

@@ -1,7 +1,7 @@
 //! Selects between the page's two builds.
 //!
-//! The published page is split after it is linked (see `split.mjs`). That needs relocations, which
-//! the linker leaves out unless it is asked. The development build is not split, and has
+//! The published page is split after it is linked (see `build/split.mjs`). That needs relocations,
+//! which the linker leaves out unless it is asked. The development build is not split, and has
 //! `cfg(development)`.
 
 use std::env;

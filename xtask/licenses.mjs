@@ -1,4 +1,4 @@
-// Writes the licence notices of a program from the packages that it is built of. web/write-licenses.mjs does so for the page.
+// Writes the licence notices of a program from the packages that it is built of. web/build/write-licenses.mjs does so for the page.
 // For the command line:
 //
 //   node xtask/licenses.mjs TARGET > licenses.txt

@@ -1,4 +1,4 @@
-// Runs of users' code in the page: web/engine.js, web/src/labs/code.
+// Runs of users' code in the page: web/runtime/engine.js, web/src/labs/code.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-// The licence notices of the page and of the command line: xtask/licenses.mjs, web/write-licenses.mjs.
+// The licence notices of the page and of the command line: xtask/licenses.mjs, web/build/write-licenses.mjs.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -1,4 +1,4 @@
-// The page without a network, and while new versions of it come: web/service-worker.js, web/list-files.mjs.
+// The page without a network, and while new versions of it come: web/runtime/service-worker.js, web/build/list-files.mjs.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -244,8 +244,8 @@ async function withListed(index, names, use, contents = {}) {
     await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="" data-texts="">${index}`);
     await mkdir(join(folder, "texts"));
     await writeFile(join(folder, "texts/index.json"), JSON.stringify({ languages: [], parts: [] }));
-    await copyFile("web/service-worker.js", join(folder, "service-worker.js"));
-    execFileSync("node", ["web/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
+    await copyFile("web/runtime/service-worker.js", join(folder, "service-worker.js"));
+    execFileSync("node", ["web/build/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
     const worker = await read(join(folder, "service-worker.js"), "utf8");
     const listed = JSON.parse(/const FILES = (\[.*?\]);/.exec(worker)[1]);
     return await use(listed, await readdir(folder, { recursive: true }), await read(join(folder, "index.html"), "utf8"));

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { fromPairs, toPairs } from "../../web/pairs.js";
-import { fromStreams, toStreams } from "../../web/streams.js";
+import { fromPairs, toPairs } from "../../web/runtime/pairs.js";
+import { fromStreams, toStreams } from "../../web/runtime/streams.js";
 import { chooseLab, hold, open, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
 import { build, builds, withHost } from "./host.mjs";
 

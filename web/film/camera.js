@@ -1,5 +1,5 @@
 // The camera: makes a film of the stage, picture by picture, or a still. The page (web/src/browser/camera.rs) loads it on first
-// use, and calls it whenever the run has come to the next picture. web/bundle-film.mjs makes one file of it and its encoder.
+// use, and calls it whenever the run has come to the next picture. web/build/bundle-film.mjs makes one file of it and its encoder.
 import { Encoder } from "modern-gif";
 
 // The longer side of the drawing with its margins, in pixels.

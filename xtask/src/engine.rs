@@ -6,7 +6,7 @@ use lockstep_sandbox::{ENGINE_FILE, meter};
 use std::fs;
 use std::path::Path;
 
-/// The environment variable that tells `web/finish.sh` of a file that is written already.
+/// The environment variable that tells `web/build/finish.sh` of a file that is written already.
 pub(crate) const VARIABLE: &str = "LOCKSTEP_METERED_ENGINE";
 
 /// Writes the metered engine to `file`, unless that is up to date.

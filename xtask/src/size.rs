@@ -228,7 +228,7 @@ fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
     let load = |what: String, parts: &[&str], budget_bytes| {
         let is_loaded = |Weight { name, first, .. }: &&Weight| {
             let users = files.get(name.as_str()).into_iter().flatten();
-            // Every part comes with the small parts and the labs' styles (web/parts.js).
+            // Every part comes with the small parts and the labs' styles (web/runtime/parts.js).
             let is_for_all = name.ends_with("_pack.wasm") || name.starts_with("labs-");
             *first || is_for_all || users.into_iter().any(|user| parts.contains(user))
         };

@@ -8,7 +8,8 @@
 //!
 //! A part is a value with functions ([`LazyUi`], [`LabPage`] and the core's own
 //! [parts](lockstep_core::lab::parts)); code reachable only through them goes into the part's file.
-//! `main.rs` names the functions that return the parts, and `web/split.mjs` splits the program.
+//! `main.rs` names the functions that return the parts, and `web/build/split.mjs` splits the
+//! program.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
 

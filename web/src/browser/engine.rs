@@ -1,4 +1,4 @@
-//! The sandbox's host in a browser: `web/engine.js` runs the engine as WebAssembly.
+//! The sandbox's host in a browser: `web/runtime/engine.js` runs the engine as WebAssembly.
 
 use js_sys::{Promise, Reflect};
 use lockstep_sandbox::{Counters, Export, Instance, REJECTION_IMPORT};

@@ -5,8 +5,8 @@
 //! from earlier versions lack that prefix. They are still read, and are left in place for those
 //! versions.
 //!
-//! `web/start.js` reads the keys of the preferences before the first paint, and `web/language.js`
-//! reads and writes that of the language.
+//! `web/runtime/start.js` reads the keys of the preferences before the first paint, and
+//! `web/runtime/language.js` reads and writes that of the language.
 //!
 //! A saved run's key is `run:` and its name; its value is the date, a space, and its link's
 //! fragment. An autosaved run's key is `last:` and its [`Place`]; its value is the date when it was
@@ -55,7 +55,7 @@ fn recalled(name: &str) -> impl Iterator<Item = String> {
     PREFIXES.into_iter().filter_map(recall)
 }
 
-/// Returns the stored preferences. `web/language.js` has chosen the language.
+/// Returns the stored preferences. `web/runtime/language.js` has chosen the language.
 #[must_use]
 pub fn recall() -> Preferences {
     let is_open = |part| recalled(part).next().is_some_and(|state| state == OPEN);

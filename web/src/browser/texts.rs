@@ -1,4 +1,4 @@
-//! Translations: `web/language.js` chooses the language and fetches its tables.
+//! Translations: `web/runtime/language.js` chooses the language and fetches its tables.
 
 use js_sys::{Array, Promise};
 use wasm_bindgen::prelude::*;

@@ -236,8 +236,8 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
     }
 }
 
-/// Returns the hash of the web worker's files, which the build (`web/list-files.mjs`) writes into
-/// the page so that the page never loads the worker of another build.
+/// Returns the hash of the web worker's files, which the build (`web/build/list-files.mjs`) writes
+/// into the page so that the page never loads the worker of another build.
 pub(crate) fn build() -> String {
     let document = web_sys::window().and_then(|window| window.document());
     let root = document.and_then(|document| document.document_element());

@@ -12,7 +12,7 @@ const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
 /// The start of a comment that is meant for translators.
 const HINT: &str = "Translators:";
 /// The files whose texts show before the program has loaded.
-pub(super) const SHELL: [&str; 2] = ["index.html", "web/start.js"];
+pub(super) const SHELL: [&str; 2] = ["index.html", "web/runtime/start.js"];
 
 /// An English text with all its uses.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -122,7 +122,7 @@ fn the_shell_says_what_the_first_story_begins_with() {
     assert!(shell.contains(&format!("class=\"sentence\" data-text=\"story\">{said}<")), "{said}");
     let asked = tr!(Language::ENGLISH, "How does a cluster get its first leader?");
     assert!(shell.contains(&format!("class=\"asked\" data-text=\"\">{asked}<")), "{asked}");
-    assert!(include_str!("../../../language.js").contains(&format!(".length > {LONG})")));
+    assert!(include_str!("../../../runtime/language.js").contains(&format!(".length > {LONG})")));
 }
 
 /// Returns a page that has opened the link of `scenario`.

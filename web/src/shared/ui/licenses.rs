@@ -1,4 +1,4 @@
-//! The link to the licence notices, which `web/write-licenses.mjs` puts beside the page.
+//! The link to the licence notices, which `web/build/write-licenses.mjs` puts beside the page.
 
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 // (web/src/main.rs says which). Trunk knows nothing of that: what it has staged is made again here, out of what cargo
 // linked.
 //
-// All files get the stem of the name that Trunk gave the program. web/list-files.mjs then replaces the hash in it.
+// All files get the stem of the name that Trunk gave the program. web/build/list-files.mjs then replaces the hash in it.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { Worker } from "node:worker_threads";
 import { minified } from "./minify.mjs";
 import { shortLoader, withOneImport } from "./shorten-loader.mjs";
 import { CODE, sections } from "./sections.mjs";
-import { fromStreams, toStreams } from "./streams.js";
+import { fromStreams, toStreams } from "../runtime/streams.js";
 
 const PROGRAM = "lockstep-web";
 
@@ -33,7 +33,7 @@ const withNumbers = (script, program) => {
   return [script, program].map((text) => text.replace(hashes, number));
 };
 
-// Rearranges the first chunk's file for compression (web/streams.js).
+// Rearranges the first chunk's file for compression (web/runtime/streams.js).
 const rearrange = (file) => {
   const module = readFileSync(file);
   const code = sections(module).find(({ kind }) => kind === CODE).content;
@@ -47,7 +47,7 @@ const rearrange = (file) => {
 const withRestoring = (script) => {
   const load = "__wbg_load(await module_or_path, imports)";
   if (!script.includes(load)) throw new Error(`the script of wasm-bindgen no longer calls ${load}`);
-  const sources = ["pairs.js", "streams.js"].map((name) => readFileSync(new URL(name, import.meta.url), "utf8"));
+  const sources = ["pairs.js", "streams.js"].map((name) => readFileSync(new URL(`../runtime/${name}`, import.meta.url), "utf8"));
   const streams = sources.join("").replace(/^export |^import .*/gm, "");
   return script.replace(load, "WebAssembly.instantiate(await readProgram(await module_or_path), imports)") + streams;
 };
@@ -118,7 +118,7 @@ try {
     rmSync(file);
   }
   parted = parted.replace(/(export const __wasm_split_load_(\w+) = [^]*?\n\s*, \[)/g, '$1() => loadPacked("$2"), ');
-  // web/parts.js asks early for the files that an address is sure to need.
+  // web/runtime/parts.js asks early for the files that an address is sure to need.
   replace("fetch(new URL(", "fetchPart(new URL(");
   const filesOf = (...chunks) => {
     const usersOf = (name) => /^split_(\w+)/.exec(name)?.[1] ?? parted.match(`/\\* ([\\w, ]+) \\*/\\s*const __${name.replace(".wasm", "")} `)[1];
@@ -129,9 +129,9 @@ try {
   parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));
-  writeFileSync(join(staged, loader), shortLoader(parted + readFileSync(new URL("parts.js", import.meta.url))));
+  writeFileSync(join(staged, loader), shortLoader(parted + readFileSync(new URL("../runtime/parts.js", import.meta.url))));
 
-  // The loader is fetched with the program, not after it; its link comes last, because web/start.js takes the first one for
+  // The loader is fetched with the program, not after it; its link comes last, because web/runtime/start.js takes the first one for
   // the program's.
   const home = join(staged, "index.html");
   const page = readFileSync(home).toString();

@@ -1,8 +1,8 @@
 // Joins the page's style sheets, in the order of index.html: a browser paints nothing until it has them all, and one comes
-// sooner than many. web/finish.sh calls this.
+// sooner than many. web/build/finish.sh calls this.
 //
 // What index.html marks as `data-later` is for what a first visit does not show. It becomes a sheet of its own, which
-// the loader of the program's parts (web/split.mjs) puts where it belongs: after the first sheet, before the last.
+// the loader of the program's parts (web/build/split.mjs) puts where it belongs: after the first sheet, before the last.
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 // Chooses the page's language and fetches its texts, for the shell and for the program (web/src/browser/texts.rs).
-// xtask/src/translations/publish.rs describes the files, and web/list-files.mjs lists them on the root element.
+// xtask/src/translations/publish.rs describes the files, and web/build/list-files.mjs lists them on the root element.
 (() => {
   const ENGLISH = "en";
   const STORED = "lockstep/language";

@@ -1,4 +1,4 @@
-// Shortens the stream of opcodes (web/streams.js) by byte pair encoding: the rarest bytes become symbols for the most frequent pairs.
+// Shortens the stream of opcodes (web/runtime/streams.js) by byte pair encoding: the rarest bytes become symbols for the most frequent pairs.
 // gzip codes single bytes without their context and looks back only 32 KB, so it compresses the shorter stream better.
 //
 // The result holds the original length (four bytes, little endian), the escape byte, each symbol with the two bytes that it

@@ -1,4 +1,4 @@
-// How the parts of the program come. web/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
+// How the parts of the program come. web/build/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
 /* global OF_LINK, OF_TOUR, makeLoad */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
@@ -8,7 +8,7 @@ export const instantiate = async (coming, imports) => {
   return WebAssembly.instantiate(await file.arrayBuffer(), imports);
 };
 
-// The labs' styles (web/join-styles.mjs) come along with the small parts, so they are there before any lab is drawn.
+// The labs' styles (web/build/join-styles.mjs) come along with the small parts, so they are there before any lab is drawn.
 const fetchStyles = () => {
   const next = document.querySelector("[data-labs]");
   const link = document.createElement("link");

@@ -1,4 +1,4 @@
-// Makes parts of the program smaller, with Binaryen: web/split.mjs runs this file in several workers at once, and each takes
+// Makes parts of the program smaller, with Binaryen: web/build/split.mjs runs this file in several workers at once, and each takes
 // one part after the other. Binaryen is a large program itself, and slow until Node has compiled it. Workers of one process
 // share what is compiled, so this takes far less time than a `wasm-opt` for each part.
 import binaryen from "binaryen";

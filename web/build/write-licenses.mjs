@@ -2,13 +2,13 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { crates, engine, notices, npmPackage, runtime } from "../xtask/licenses.mjs";
+import { crates, engine, notices, npmPackage, runtime } from "../../xtask/licenses.mjs";
 import { BUNDLES } from "./bundles.mjs";
 
 const TARGET = "wasm32-unknown-unknown";
 const folder = process.env.TRUNK_STAGING_DIR;
 
-// A dry run of web/bundle-film.mjs, the only step that bundles npm packages.
+// A dry run of web/build/bundle-film.mjs, the only step that bundles npm packages.
 const { metafile } = await build({ entryPoints: BUNDLES, outdir: folder, bundle: true, format: "esm", write: false, metafile: true });
 const packages = Object.keys(metafile.inputs).flatMap((file) => /^node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(file) ?? []);
 

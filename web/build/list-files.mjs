@@ -1,4 +1,4 @@
-// Names the page's files by their final content, and tells the service worker what belongs to the page: web/finish.sh calls this
+// Names the page's files by their final content, and tells the service worker what belongs to the page: web/build/finish.sh calls this
 // when a build is complete.
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -2,12 +2,12 @@
 //
 // WebAssembly code alternates between opcodes and their operands. With each kind of operand in a stream of its own, gzip and
 // Brotli find longer repeats and better codes. The rearranged file holds the length of each
-// stream (four bytes, little endian), then the streams. The opcodes are shortened further (web/pairs.js).
+// stream (four bytes, little endian), then the streams. The opcodes are shortened further (web/runtime/pairs.js).
 //
 // The code is not parsed, which keeps restoring fast. A byte that only looks like an opcode, as in a function's header, sends
 // the next bytes to the wrong stream. That costs a little compression, and they are restored all the same.
 //
-// web/split.mjs calls `toStreams`, and appends both files to the program's script, which calls `readProgram`.
+// web/build/split.mjs calls `toStreams`, and appends both files to the program's script, which calls `readProgram`.
 import { fromPairs, toPairs } from "./pairs.js";
 
 const [OPCODES, LOCALS, CALLS, INTEGERS, OFFSETS, LABELS, WIDE_INTEGERS, BEFORE_CODE, AFTER_CODE] = [0, 1, 2, 3, 4, 5, 6, 7, 8];

@@ -1,4 +1,4 @@
-// Keeps the page for use without a network. The build (web/list-files.mjs) fills in the four constants.
+// Keeps the page for use without a network. The build (list-files.mjs) fills in the four constants.
 //
 // All files of one build live in one cache. It is filled completely and with the very index.html that names them, or not at
 // all. The names hold hashes of what is in the files, so an old engine is never served with a new page, nor the other way
@@ -11,9 +11,9 @@
 // If the host is unreachable, reports an error of its own or stalls, the page comes from the cache.
 const VERSION = "";
 const FILES = [];
-// The engine and the editor for users' code. They are kept only once a page has used the engine (web/engine.js).
+// The engine and the editor for users' code. They are kept only once a page has used the engine (engine.js).
 const ON_DEMAND = [];
-// The files of each language, by its tag. They are kept only once a page has shown it (web/language.js).
+// The files of each language, by its tag. They are kept only once a page has shown it (language.js).
 const LANGUAGES = {};
 
 const HERE = new URL("./", location).href;

@@ -3,8 +3,8 @@ set -eu
 
 # Only the published page is split into chunks and has its style sheets joined.
 if [ "$TRUNK_PROFILE" = release ]; then
-  node web/split.mjs
-  node web/join-styles.mjs
+  node web/build/split.mjs
+  node web/build/join-styles.mjs
 fi
 # `cargo xtask` has metered the JavaScript engine before it calls Trunk. Plain `trunk` has not.
 if [ -n "${LOCKSTEP_METERED_ENGINE:-}" ]; then
@@ -17,9 +17,9 @@ if [ -n "${LOCKSTEP_XTASK:-}" ]; then
 else
   cargo xtask translations --publish "$TRUNK_STAGING_DIR"
 fi
-node web/bundle-film.mjs
-node web/write-licenses.mjs
-node web/list-files.mjs
+node web/build/bundle-film.mjs
+node web/build/write-licenses.mjs
+node web/build/list-files.mjs
 
 # The page links to the protocols' source code. Any host serves a .txt file as text, and the byte order mark declares UTF-8.
 publish() {
