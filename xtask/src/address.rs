@@ -1,10 +1,9 @@
-//! Where Lockstep is published, written wherever people look for it.
+//! Writes the address of the published page into the README and index.html.
 //!
-//! `repository` in Cargo.toml says it, and is empty until somebody publishes. From then on the
-//! README leads to the page, to three runs and to a ready-made command line, and index.html says
-//! where the page is at home: a link that is shared from `localhost` or from a file leads there.
-//! All of that is written here and by nobody's hand. A test holds both files to what Cargo.toml
-//! says.
+//! The address comes from `repository` in Cargo.toml, which is empty until the page is published.
+//! The README then links to the page, to three runs and to a released command line. index.html
+//! names the page's home, so that a link shared from `localhost` or from a file leads there. A test
+//! checks that both files agree with Cargo.toml.
 
 use crate::command_line::Build;
 use crate::shell::{command, output, root};
@@ -12,40 +11,39 @@ use anyhow::{Context, Result, bail, ensure};
 use std::fmt::Write as _;
 use std::fs;
 
-/// What the README says of addresses stands between these lines.
+/// The lines around the generated part of the README.
 const MARKERS: [&str; 2] =
     ["<!-- `cargo xtask address` writes this part -->\n", "<!-- so far -->\n"];
 
-/// The line of index.html that says where the page is at home, and the one above it.
+/// The start of the line of index.html that names the page's home.
 ///
-/// It is no canonical link: the share sheet of iOS would send that address instead of the one in
+/// It is not a canonical link: the share sheet of iOS would send that address instead of the one in
 /// the address bar, and so drop the fragment that holds the run.
 const HOME: &str = "    <meta name=\"lockstep-home\" ";
 const BEFORE_HOME: &str = "    <title>Lockstep</title>\n";
 
-/// Runs to open at once: the question that each answers, and its story's name.
+/// The runs that the README links to, each as its question and its story's name.
 const RUNS: [(&str, &str); 3] = [
     ("A leader is cut off, and still takes a write. What becomes of it?", "minority-leader"),
     ("Whoever holds a lock freezes, wakes up, and writes. Who stops it?", "lock-paused-client"),
     ("Ten messages were worked on fifty times. Why?", "queue-fifty-runs"),
 ];
 
-/// Where to find Lockstep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
-    /// The source, without a slash at its end.
+    /// The URL of the source, without a trailing slash.
     pub(crate) repository: String,
-    /// The page, with one.
+    /// The URL of the page, with a trailing slash.
     pub(crate) page: String,
 }
 
 impl Address {
-    /// What Cargo.toml says.
+    /// Reads the address from Cargo.toml. Returns `None` if it names none.
     fn published() -> Result<Option<Address>> {
         Address::of(env!("CARGO_PKG_REPOSITORY"), env!("CARGO_PKG_HOMEPAGE"))
     }
 
-    /// The page is at `homepage`, or else where GitHub puts the pages of a repository.
+    /// Places the page at `homepage`, or else at the repository's default GitHub Pages URL.
     fn of(repository: &str, homepage: &str) -> Result<Option<Address>> {
         if repository.is_empty() {
             ensure!(homepage.is_empty(), "Cargo.toml has a `homepage`, but no `repository`");
@@ -106,12 +104,12 @@ pub(crate) fn write() -> Result<()> {
     Ok(())
 }
 
-/// What is done to the text of a file.
+/// A function that rewrites a file's text for an address and the links of [`RUNS`].
 type Change = fn(&str, Option<&Address>, &[String]) -> Result<String>;
 
 const FILES: [(&str, Change); 2] = [("README.md", in_readme), ("index.html", in_index)];
 
-/// The links of [`RUNS`], which come behind the page's address.
+/// Returns the links of [`RUNS`], to be appended to the page's address.
 pub(crate) fn links(build: Build) -> Result<Vec<String>> {
     let link = |(_, story): &(&str, &str)| {
         let mut lockstep = command(build.program()?)?;
@@ -133,7 +131,7 @@ fn in_readme(readme: &str, address: Option<&Address>, links: &[String]) -> Resul
     Ok(format!("{before}{begin}{part}{end}{after}"))
 }
 
-/// What the README says once there is something to open.
+/// Returns the generated part of the README.
 pub(crate) fn invitation(Address { repository, page }: &Address, links: &[String]) -> String {
     let mut part = format!("\n**[Open Lockstep]({page})**, or begin with a question:\n\n");
     for (nth, (question, _)) in (1..).zip(RUNS) {
@@ -173,7 +171,7 @@ mod tests {
         fs::read_to_string(root().join(file)).unwrap()
     }
 
-    /// The links that a README has: the engine makes them, which this test does without.
+    /// Reads the links from a README, so that the test does not need the engine to make them.
     fn links_of(readme: &str) -> Vec<String> {
         let lines = readme.lines().filter(|line| line.starts_with("[run "));
         lines.map(|line| line[line.find('#').unwrap()..].to_owned()).collect()

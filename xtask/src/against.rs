@@ -1,12 +1,11 @@
-//! The speed of the working tree beside that of another revision.
+//! Compares the speed of the working tree with that of another revision.
 //!
-//! One small program is built with the core of each. It is in `tests/wasm`, does a piece of work
-//! that it is told, and says how long the processor took. It is laid over the other revision's own
-//! `tests/wasm`, in a worktree that is removed afterwards, so that it also measures revisions that
-//! are older than itself. Each core is built by the settings and the lock file of its own revision,
-//! and both by the same compiler.
+//! The benchmark program in `tests/wasm` runs a named workload and prints its CPU time. It is built
+//! with the core of each side. For the other revision it is copied into a temporary worktree, so
+//! that it also measures revisions older than itself. Each core is built with its own revision's
+//! settings and lock file, and both with the same compiler.
 //!
-//! Then both do each piece of work in turn, so that a noisy machine disturbs them alike. The
+//! The two sides then run each workload in turn, so that a noisy machine disturbs them alike. The
 //! figures are medians, and a ratio is the median of the ratios of all pairs.
 
 use crate::shell::{cargo, command, find, output, root, run, target_folder, timed};
@@ -16,41 +15,41 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// The program, and where its source is.
+/// The package of the benchmark program.
 const PACKAGE: &str = "lockstep-wasm-bench";
 const SOURCE: &str = "tests/wasm";
 const TARGET: &str = "wasm32-unknown-unknown";
-/// What is built last of a revision: if it is there, so is all else.
+/// The last file that a build writes. If it exists, the build is complete.
 const MODULE: &str = "lockstep_wasm_bench_bg.wasm";
 
-/// How often each side does each piece of work.
+/// The number of times that each side runs each workload.
 const PAIRS: usize = 5;
-/// How many built sides are kept, that of the working tree among them.
+/// The number of builds that are kept, including that of the working tree.
 const KEPT: usize = 4;
 
-/// The labs that are measured. A revision that does not have one says so.
+/// The measured labs. For a lab that its revision lacks, the program prints nothing.
 const LABS: &[&str] = &["raft", "locks", "cache", "queue", "detectors", "system"];
 
-/// A piece of work that the program knows.
+/// A workload of the benchmark program.
 struct Work {
     name: &'static str,
-    /// In which labs it is done, each by itself; none: it belongs to no lab.
+    /// The labs in which it is measured separately. Empty if it belongs to no lab.
     labs: &'static [&'static str],
-    /// How often it is done at a time, so that it takes about half a second.
+    /// The repetitions in one measurement, which should take about half a second.
     times: u32,
     in_wasm: bool,
     figures: &'static [Figure],
 }
 
-/// What is printed of a piece of work.
+/// A printed rate of a workload, with its label.
 enum Figure {
-    /// How often it is done in a second.
+    /// Repetitions per second.
     Times(&'static str),
-    /// How many steps it takes in a second.
+    /// Steps per second.
     Steps(&'static str),
 }
 
-/// Random runs are told in two figures, since a revision may draw longer ones.
+/// The workloads. Random runs get two figures, because a revision may draw longer runs.
 #[rustfmt::skip] // A table: two lines a piece of work.
 const WORKS: [Work; 4] = [
     Work { name: "steps", labs: LABS, times: 1_000_000, in_wasm: true,
@@ -80,7 +79,7 @@ pub(crate) fn compare(revision: &str) -> Result<()> {
     timed("measures", || measure(revision, [&there, &here]))
 }
 
-/// The full name of the commit that somebody means.
+/// Resolves a revision to its full commit hash.
 fn commit(revision: &str) -> Result<String> {
     let mut parse = command("git")?;
     parse.args(["rev-parse", "--verify", "--quiet", "--end-of-options"]);
@@ -89,29 +88,29 @@ fn commit(revision: &str) -> Result<String> {
     Ok(commit.trim().to_owned())
 }
 
-/// Whether the programs of another revision are there, and no older than their source.
+/// Tells whether another revision's programs are built, and no older than their source.
 fn is_built(folder: &Path) -> Result<bool> {
     let mut newer = command("find")?;
     newer.arg(SOURCE).arg("-newer").arg(folder.join(MODULE));
     Ok(output(&mut newer).is_some_and(|newer| newer.is_empty()))
 }
 
-/// Builds the programs with the core of a commit, in a worktree for as long as that takes.
+/// Builds the programs with the core of a commit, in a temporary worktree.
 fn build_other(commit: &str, folder: &Path, into: &Path) -> Result<()> {
     let tree = folder.join("tree");
     let remove = || run(command("git")?.args(["worktree", "remove", "--force"]).arg(&tree));
-    // One may be left from a time when this was interrupted.
+    // An interrupted run may have left one.
     if tree.exists() {
         remove()?;
     }
-    // `--force`: git may remember one whose folder somebody has deleted.
+    // `--force`: git may remember a worktree whose folder has been deleted.
     run(command("git")?.args(["worktree", "add", "--force", "--detach"]).arg(&tree).arg(commit))?;
     let built = lay_over(&tree).and_then(|()| build(&tree, &folder.join("build"), into));
     remove()?;
     built
 }
 
-/// Puts the program of the working tree in the place of a revision's own.
+/// Replaces a revision's benchmark program by that of the working tree.
 fn lay_over(tree: &Path) -> Result<()> {
     let own = tree.join(SOURCE);
     fs::remove_dir_all(&own).with_context(|| format!("this revision has no {SOURCE}"))?;
@@ -134,13 +133,13 @@ pub(crate) fn build_wasm(tree: &Path, target: &Path, into: &Path) -> Result<()> 
     run(command(wasm_bindgen)?.args(["--target", "web", "--out-dir"]).arg(into).arg(module))
 }
 
-/// The core's generic code is compiled with the program, which therefore needs the same level of
-/// optimisation as the core has in this profile.
+/// Returns the command that builds the program. The core's generic code is compiled with the
+/// program, which therefore needs the core's optimisation level in this profile.
 fn build_command(tree: &Path, target: &Path, profile: &str, level: &str) -> Result<Command> {
     let mut build = cargo(&["build", "-p", PACKAGE, "--profile", profile, "--config"])?;
     build.arg(format!("profile.{profile}.package.{PACKAGE}.opt-level={level}"));
     build.current_dir(tree).arg("--target-dir").arg(target);
-    // Older revisions have all labs in their places from the beginning.
+    // Older revisions have all labs installed from the start.
     if !tree.join("core/src/lab/parts.rs").exists() {
         build.arg("--no-default-features");
     }
@@ -163,14 +162,14 @@ fn clear(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// What the program says of a piece of work, and the rates that follow from it.
+/// One measurement, as the program prints it.
 struct Done {
     steps: f64,
     digest: String,
     seconds: f64,
 }
 
-/// Has both sides do all work in turn, and prints a line for each figure.
+/// Runs each workload on both sides in turn, and prints a line for each figure.
 fn measure(revision: &str, sides: [&Path; 2]) -> Result<()> {
     println!("{:<40} {revision:>12.12} {:>12} {:>6}", "", "working tree", "ratio");
     for work in WORKS {
@@ -213,7 +212,7 @@ fn measure_one(work: &Work, lab: &str, in_wasm: bool, sides: [&Path; 2]) -> Resu
     Ok(())
 }
 
-/// Has one side do a piece of work. Nothing if that revision cannot.
+/// Runs a workload on one side. Returns `None` if that revision lacks it.
 fn run_once(side: &Path, work: &str, times: u32, in_wasm: bool) -> Result<Option<Done>> {
     let mut program = if in_wasm {
         let mut node = command(find("node").context("node is not on PATH")?)?;
@@ -227,7 +226,7 @@ fn run_once(side: &Path, work: &str, times: u32, in_wasm: bool) -> Result<Option
     done(&said)
 }
 
-/// Reads what the program prints: steps, digest and seconds, or nothing.
+/// Parses the program's output: steps, digest and seconds. Returns `None` if it is empty.
 fn done(said: &str) -> Result<Option<Done>> {
     let words: Vec<&str> = said.split_whitespace().collect();
     match words[..] {

@@ -1,8 +1,8 @@
-//! Measures: the core natively and in WebAssembly, and the weight of the page.
+//! Measures the core's speed, natively and in WebAssembly, and the page's size.
 //!
-//! The three print the figures of `docs/figures.md`. They are benchmarks, not tests: a missed
-//! target fails nothing, because a busy machine is not a broken program. [`versus`] compares our
-//! Raft with another implementation, which needs more to be installed and built.
+//! The benchmarks print the figures of `docs/figures.md`. A missed speed target is no failure,
+//! because the machine may be busy. [`versus`] is separate because it needs more tools and another
+//! build.
 
 use crate::command_line::Build;
 use crate::page::Variant;
@@ -24,8 +24,8 @@ pub(crate) fn run_all() -> Result<()> {
     })
 }
 
-/// Our Raft side by side with the `raft` crate. It is built apart from the rest, with the versions
-/// of a lock file of its own.
+/// Compares Lockstep's Raft with the `raft` crate. The benchmark is outside the workspace, and has
+/// its own lock file.
 pub(crate) fn versus() -> Result<()> {
     timed("tools", tools::protoc)?;
     let target = target_folder()?.join("versus");
@@ -35,7 +35,7 @@ pub(crate) fn versus() -> Result<()> {
     })
 }
 
-/// Counts the instructions of each lab, for the table that the tests hold it to.
+/// Counts the instructions of each lab, and prints a new table of budgets.
 pub(crate) fn budgets() -> Result<()> {
     timed("tools", tools::valgrind)?;
     if let Some(obstacle) = speed::obstacle() {
@@ -47,7 +47,7 @@ pub(crate) fn budgets() -> Result<()> {
     timed("budgets", speed::print_budgets)
 }
 
-/// As the page is built.
+/// Measures the core in WebAssembly, compiled as for the page.
 fn in_wasm() -> Result<()> {
     let module = target_folder()?.join("wasm-bench");
     against::build_wasm(&root(), &target_folder()?, &module)?;

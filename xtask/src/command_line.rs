@@ -8,10 +8,9 @@ use std::process::Command;
 /// A way to build the command line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// As `cargo test` builds it, so that continuous integration compiles the core only once. It
+    /// The build of `cargo test`, so that continuous integration compiles the core only once. It
     /// has the example lab and the tests' assertions.
     Tests,
-    /// As it is released.
     Release,
 }
 
@@ -22,7 +21,6 @@ impl Build {
         Ok(target_folder()?.join(profile).join("lockstep"))
     }
 
-    /// Compiles the program.
     pub(crate) fn compile(self) -> Result<()> {
         run(&mut self.command()?)
     }

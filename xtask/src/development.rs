@@ -16,12 +16,12 @@ use std::time::{Duration, Instant};
 
 /// The name under which the time of the last build is recorded, and that of its step in the suite.
 pub(crate) const RECORD: &str = "dev-page";
-/// How long the first build takes on the slow machine.
+/// The time of the first build on the slow machine.
 pub(crate) const SLOW_S: u32 = 480;
 
 /// The Cargo profile that index.html names for this build.
 const PROFILE: &str = "page-dev";
-/// How often the server's port is tried while Trunk finishes the first build.
+/// The interval at which the server's port is tried while Trunk finishes the first build.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Installs the tools, serves the page, and rebuilds it whenever one of its files is saved.

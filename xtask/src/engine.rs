@@ -6,7 +6,8 @@ use lockstep_sandbox::{ENGINE_FILE, meter};
 use std::fs;
 use std::path::Path;
 
-/// The environment variable that tells `web/build/finish.sh` of a file that is written already.
+/// The environment variable that gives `web/build/finish.sh` an engine file that is already
+/// written.
 pub(crate) const VARIABLE: &str = "LOCKSTEP_METERED_ENGINE";
 
 /// Writes the metered engine to `file`, unless that is up to date.

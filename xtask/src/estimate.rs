@@ -1,10 +1,9 @@
-//! How long something will take, to be said before it begins.
+//! Estimates how long a step will take, so that the time can be announced.
 //!
-//! A step that has succeeded before will take about as long as it took then, so that is written
-//! down: in the target folder, because the record must go when what was compiled goes. A step that
-//! has not succeeded here yet has everything to compile. For that there is its time on the slow
-//! machine of docs/figures.md, which has two cores; a machine with more or fewer is taken to be
-//! faster or slower by their number.
+//! A step that has succeeded before is expected to take as long again. Its time is recorded in the
+//! target folder, so that the record is deleted with the compiled files. A step without a record
+//! has everything to compile. Its estimate is its time on the slow two-core machine of
+//! docs/figures.md, scaled by the number of cores.
 
 use crate::shell::target_folder;
 use anyhow::{Context, Result};
@@ -12,24 +11,23 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// Past this many cores, nothing gets faster: some parts of a build are done by one core alone.
+/// The number of cores beyond which a build gets no faster, because parts of it use only one.
 const MAX_CORES: usize = 8;
 
 /// The share of the slow machine's time that is announced. Fast cores take half its time, so this
 /// is within a factor of 1.5 of both.
 const SHARE_OF_SLOW: f64 = 0.72;
 
-/// How many cores this machine has.
 pub(crate) fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get)
 }
 
-/// Words how long this machine takes for what takes the slow machine so many seconds.
+/// Formats this machine's estimate for work that takes the slow machine `slow_s` seconds.
 pub(crate) fn about_here(slow_s: u32) -> String {
     about(scaled(slow_s, cores()))
 }
 
-/// Words a duration roughly, such as `about 4 min`.
+/// Formats a duration roughly, such as `about 4 min`.
 pub(crate) fn about(duration: Duration) -> String {
     match duration.as_secs() {
         seconds @ ..=100 => format!("about {} s", seconds.max(1)),
@@ -42,16 +40,16 @@ fn scaled(slow_s: u32, cores: usize) -> Duration {
     Duration::from_secs(slow_s.into()).mul_f64(SHARE_OF_SLOW) * 2 / cores
 }
 
-/// How long the steps took that have succeeded with this target folder: a small file for each.
+/// The folder with the last time of each step that has succeeded, one file for each.
 pub(crate) struct Records(PathBuf);
 
 impl Records {
-    /// Those of this program's own target folder.
+    /// Opens the records in this program's target folder.
     pub(crate) fn open() -> Result<Records> {
         Ok(Records(target_folder()?.join("xtask-seconds")))
     }
 
-    /// How long a step will take: as long as the last time, or what it takes from nothing.
+    /// Returns a step's last time, or else the estimate for a first build.
     pub(crate) fn expect(&self, step: &str, slow_s: u32) -> Duration {
         self.read(step).unwrap_or_else(|| scaled(slow_s, cores()))
     }
@@ -61,7 +59,7 @@ impl Records {
         Some(Duration::from_secs(seconds.trim().parse().ok()?))
     }
 
-    /// Notes how long a step took.
+    /// Records a step's time.
     pub(crate) fn note(&self, step: &str, took: Duration) -> Result<()> {
         let write = |folder: &Path| {
             fs::create_dir_all(folder)?;

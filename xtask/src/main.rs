@@ -1,28 +1,27 @@
 //! `cargo xtask …`: sets a fresh machine up, then builds, serves, measures or tests Lockstep.
 //!
-//! A person who has just cloned the repository has rustup, a C compiler (without which cargo could
-//! not have linked this program), Node and npm. All else is put there by the command that needs
-//! it: see [`tools`]. So there is no list of set-up steps to follow, and none to go stale.
+//! A fresh clone needs only rustup, a C compiler, Node and npm. Each command installs the other
+//! [`tools`] that it needs, so there is no list of set-up steps to go stale.
 //!
-//! It is a Rust program and not a shell script so that it is checked as the rest is. It stays
-//! small, because every fresh machine compiles it before anything else happens:
+//! It is a Rust program rather than a shell script, so that it is checked like the rest. It stays
+//! small, because every fresh machine compiles it first.
 //!
-//! - [`shell`] runs other programs and says what they do;
-//! - [`estimate`] says how long something will take;
-//! - [`version`] reads what they say of their own version;
+//! - [`shell`] runs other programs;
+//! - [`estimate`] estimates the time of a step;
+//! - [`version`] reads the versions of tools;
 //! - [`tools`] installs what is missing;
-//! - [`address`] writes where Lockstep is published, wherever that has to stand;
+//! - [`address`] writes the published address into the README and index.html;
 //! - [`command_line`] builds `lockstep` for the tests or for a release;
 //! - [`development`] builds and serves the page for the edit loop;
 //! - [`engine`] writes the JavaScript engine that the page loads;
 //! - [`translations`] updates the catalogues, and compiles them for the page;
-//! - [`page`] builds `dist/`, [`size`] weighs it, [`serve`] hands it out over HTTP;
+//! - [`page`] builds `dist/`, [`size`] measures it, and [`serve`] serves it;
 //! - [`mod@bench`] measures, and [`against`] compares with another revision;
 //! - [`scaling`] measures how time and memory grow with the length of a run;
-//! - [`speed`] holds each lab to a budget;
-//! - [`suite`] is the list of everything that must hold before a change lands.
+//! - [`speed`] checks each lab's instruction budget;
+//! - [`suite`] lists and runs the steps of the tests.
 //!
-//! Every command can be run again at any time: what is present at the right version is left alone.
+//! Every command can be repeated: a tool that is present at the right version is left alone.
 
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "its output is for a terminal")]
 
@@ -201,7 +200,7 @@ fn variant(options: &mut Options) -> Variant {
     }
 }
 
-/// What follows the command on the command line, taken out one by one, so that the rest is unknown.
+/// The arguments after the command. Each known option is removed, so any that remain are unknown.
 struct Options(Vec<String>);
 
 impl Options {

@@ -1,8 +1,9 @@
 //! Builds the published page into `dist/`.
 //!
-//! Trunk does the work (see Trunk.toml and index.html); this sets it up. All of the page's own URLs
-//! are relative and all its files but index.html carry a hash of their content in their names, so
-//! the folder can be put anywhere on any static host, and cached for ever.
+//! This module sets Trunk up, which does the work (see Trunk.toml and index.html). All of the
+//! page's URLs are relative, and its files are named by a hash of their content, but for a few such
+//! as index.html. The folder therefore works at any path of any static host, and those files can be
+//! cached forever.
 
 use crate::engine;
 use crate::estimate::{self, Records};
@@ -16,16 +17,17 @@ use std::process::Command;
 use std::thread;
 use std::time::Instant;
 
-/// What a build is called where it is written down how long it took: as the step of the tests.
+/// The name under which the time of the last build is recorded, and that of its step in the suite.
 pub(crate) const RECORD: &str = "page";
-/// How long it takes on the slow machine when nothing is compiled yet.
+/// The time of the first build on the slow machine.
 pub(crate) const SLOW_S: u32 = 1_400;
 
 /// The Cargo profile that index.html names for this build.
 const PROFILE: &str = "page";
 
-/// What cargo needs to build the standard library along, for size. These features are unstable:
-/// they hold for the compiler that `rust-toolchain.toml` pins, and may have changed in another.
+/// The variables that make cargo rebuild the standard library for size. These features are
+/// unstable: they work with the compiler that `rust-toolchain.toml` pins, and may differ in
+/// another.
 const OWN_LIBRARY: [(&str, &str); 3] = [
     ("RUSTC_BOOTSTRAP", "1"),
     ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
@@ -64,14 +66,14 @@ pub(crate) fn build(variant: Variant) -> Result<()> {
     records.note(RECORD, begun.elapsed())
 }
 
-/// Builds, where the tools are known to be present, but for those that are compiled meanwhile.
+/// Builds the page. The tools of [`tools::for_page`] must be present.
 pub(crate) fn compile(variant: Variant) -> Result<()> {
     let library = if variant.panic_messages { None } else { tools::library::source()? };
     let settings = settings(library.as_deref())?;
     let compiled = compile_programs(PROFILE, variant, &settings);
     if library.is_some() { compiled.context(WAY_OUT) } else { compiled }?;
     tools::programs::SPLIT.provide()?;
-    // Trunk asks cargo for the same once more, and finds it done.
+    // Trunk repeats the same cargo build, and finds it up to date.
     run(trunk("build", variant)?.arg("--release").envs(settings))?;
     println!("the page is in {}", folder()?.display());
     Ok(())
@@ -85,7 +87,7 @@ pub(crate) fn compile_programs(
 ) -> Result<()> {
     let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
     build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
-    // For minutes the compiler has work for one core only: the largest crate, and linking.
+    // For minutes the compiler uses only one core: for the largest crate, and for linking.
     thread::scope(|scope| {
         let programs = scope.spawn(tools::for_trunk);
         let compiled = run(&mut build);
@@ -107,7 +109,7 @@ pub(crate) fn trunk(subcommand: &str, variant: Variant) -> Result<Command> {
     Ok(trunk)
 }
 
-/// What cargo is told beside the profile.
+/// Returns the environment variables that cargo gets in addition to the profile.
 fn settings(library: Option<&Path>) -> Result<Vec<(&'static str, String)>> {
     let own = OWN_LIBRARY.iter().filter(|_| library.is_some());
     let own = own.map(|(name, value)| (*name, (*value).to_owned()));
@@ -127,12 +129,12 @@ pub(crate) fn folder() -> Result<PathBuf> {
     }
 }
 
-/// What the compiler is told beside the profile; `library` is the source of the standard library,
-/// where that is built along.
+/// Returns the compiler's flags in addition to the profile. `library` is the source of the standard
+/// library, if that is rebuilt.
 ///
-/// Panic messages hold the paths of source files. Packages' sources lie where this user's cargo
-/// keeps them; the flags shorten that, so that the page names no folder of the machine that built
-/// it, and has the same bytes wherever it is built.
+/// Panic messages hold the paths of source files, and packages' sources lie in this user's cargo
+/// folder. The flags shorten those paths, so that the page names no folder of the machine that
+/// built it, and has the same bytes wherever it is built.
 fn compiler_flags(library: Option<&Path>) -> Result<String> {
     let mut flags = Vec::new();
     for folder in tools::package_sources()? {
@@ -142,7 +144,7 @@ fn compiler_flags(library: Option<&Path>) -> Result<String> {
         flags.push(format!("--remap-path-prefix={}=library", library.display()));
         flags.extend(["-Zunstable-options", "-Cpanic=immediate-abort"].map(ToString::to_string));
     }
-    // Set, this variable takes the place of RUSTFLAGS: keep what the person asked for.
+    // The variable for these flags overrides RUSTFLAGS, so the user's flags are copied.
     let asked = std::env::var("RUSTFLAGS").unwrap_or_default();
     flags.extend(asked.split_whitespace().map(ToString::to_string));
     Ok(flags.join("\u{1f}"))

@@ -16,11 +16,11 @@ use crate::shell::{command, find, root, timed};
 /// The lengths of the short and the long run, in simulated seconds.
 const SHORT_S: u32 = 300;
 const LONG_S: u32 = 3_000;
-/// How many times the CPU time of the short run the long one may take.
+/// The target for the long run's CPU time, as a multiple of the short run's.
 const MAX_RATIO: f64 = 13.0;
 /// The peak memory that the long run must stay below.
 const MAX_MEMORY_MB: f64 = 400.0;
-/// How often the short run is repeated. The median counts.
+/// The number of times that the short run is made. The median counts.
 const SHORT_ROUNDS: usize = 3;
 /// The least CPU time that gives a ratio: `time` counts in hundredths of a second.
 const MIN_CPU_S: f64 = 0.03;

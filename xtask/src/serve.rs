@@ -1,11 +1,10 @@
-//! A static file server, as plain as any host that the page may end up on.
+//! A static file server, as plain as any host of the page.
 //!
-//! It adds nothing that the page could come to rely on: no rewriting of addresses, and no headers
-//! but the type, `no-cache` (so that a rebuilt page shows at once) and the leave for any page to
-//! load the files, without which sandboxed frames show nothing. It compresses as hosts do, so that
-//! what is measured here is what a visit costs. It listens on this machine
-//! only. The browser tests mount the page below a folder as well, because that is where teaching
-//! sites put things.
+//! It adds nothing that the page could come to rely on. It rewrites no addresses. Apart from
+//! compression, its only headers are the media type, `no-cache` (so that a rebuilt page shows at
+//! once) and CORS (without which sandboxed frames show nothing). It compresses as hosts do, so that
+//! measured sizes are realistic. It listens only on this machine. The browser tests also mount the
+//! page below a folder, as teaching sites do.
 
 use crate::size;
 use anyhow::{Context, Result, bail};
@@ -23,20 +22,20 @@ use std::sync::{Arc, Mutex};
 
 pub(crate) const DEFAULT_PORT: u16 = 8080;
 
-/// How many ports after a taken one are tried.
+/// The number of ports that are tried after a taken one.
 const PORTS_TRIED: u16 = 50;
 
-/// How hard files are compressed: nearly as well as can be, in a fraction of the time.
+/// The Brotli quality: nearly as good as the best, in a fraction of the time.
 const QUALITY: i32 = 9;
 
-/// Larger files are sent as they are. Only the development page has such files, and compressing
-/// them would take longer than the tests that load them.
+/// The size above which a file is sent uncompressed. Only the development page has such files, and
+/// compressing them would take longer than the tests that load them.
 const MAX_COMPRESSED_BYTES: u64 = 8_000_000;
 
-/// Files as they are, and as they are sent.
+/// A cache of each file's plain and compressed bytes.
 type Compressed = Arc<Mutex<BTreeMap<PathBuf, (Vec<u8>, Vec<u8>)>>>;
 
-/// A folder of files and the path below which they are found, which begins and ends with `/`.
+/// A folder of files and the URL path that serves it, which begins and ends with `/`.
 #[derive(Clone)]
 struct Site {
     folder: PathBuf,
@@ -54,7 +53,7 @@ impl Site {
         fs::metadata(self.folder.join(name)).is_ok_and(|file| file.len() <= MAX_COMPRESSED_BYTES)
     }
 
-    /// A file's bytes, compressed if that is asked for; none where there is no such file.
+    /// Returns a file's bytes, compressed if asked, or `None` if there is no such file.
     fn read(&self, name: &Path, compressed: bool) -> Option<Vec<u8>> {
         let path = self.folder.join(name);
         let bytes = fs::read(&path).ok()?;
@@ -70,14 +69,13 @@ impl Site {
     }
 }
 
-/// Serves a folder below `mount` on a free port of this machine, as long as this program runs, and
-/// tells its address.
+/// Serves a folder below `mount` on a free local port until this program ends. Returns its address.
 pub(crate) fn in_background(folder: &Path, mount: &str) -> Result<String> {
     let (_, port) = listen(Site::new(folder, mount), 0)?;
     Ok(format!("http://127.0.0.1:{port}{mount}"))
 }
 
-/// Serves a folder until the person stops it.
+/// Serves a folder until the user stops the program.
 pub(crate) fn forever(folder: &Path, port: u16) -> Result<()> {
     let (server, port) = listen(Site::new(folder, "/"), port)?;
     announce(port);
@@ -102,13 +100,13 @@ fn none_free(first: u16) -> String {
     format!("no port from {first} on is free: choose another with --port")
 }
 
-/// Takes the given port of this machine, or the next one that is free; 0 for any.
+/// Listens on the first free local port from `first` on, or on any port if `first` is 0.
 fn listen(site: Site, first: u16) -> Result<(ListeningServer, u16)> {
     let site = Arc::new(site);
     for port in free_ports(first) {
         let site = Arc::clone(&site);
         let server = Server::new(move |request| answer(request, &site));
-        // Somebody else may have taken it meanwhile: then the next will do.
+        // Another program may have taken the port meanwhile. The loop then tries the next.
         if let Ok(server) = server.bind((Ipv4Addr::LOCALHOST, port)).spawn() {
             return Ok((server, port));
         }
@@ -116,7 +114,7 @@ fn listen(site: Site, first: u16) -> Result<(ListeningServer, u16)> {
     bail!(none_free(first))
 }
 
-/// The port, if it is free; for 0, one that is.
+/// Returns the port if it is free. For 0, returns any free port.
 fn free(port: u16) -> Option<u16> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok()?;
     Some(listener.local_addr().ok()?.port())
@@ -151,17 +149,18 @@ fn refusal(status: StatusCode, why: &'static str) -> Response<Body> {
     response.body(Body::from(why)).expect("a status and a text make an answer")
 }
 
-/// Whether whoever asks can read brotli.
+/// Tells whether the client accepts Brotli.
 fn takes_brotli(request: &Request<Body>) -> bool {
     let accepted = request.headers().get(ACCEPT_ENCODING).and_then(|value| value.to_str().ok());
     accepted.unwrap_or_default().split(',').any(|name| name.trim() == "br")
 }
 
-/// The file that a URL asks for, relative to the site's folder; none where the URL lies outside it.
+/// Returns the file that a URL asks for, relative to the site's folder, or `None` if the URL lies
+/// outside it.
 ///
-/// Stricter than it need be, as no file of the page has an odd name: every part of the path is
-/// letters, digits, `-`, `_` and dots that do not lead. So `..`, hidden files, drive letters,
-/// backslashes and all percent-encoded tricks fall away together.
+/// No file of the page has an unusual name, so each part of the path may have only letters, digits,
+/// `-`, `_` and dots that do not lead. That one rule refuses `..`, hidden files, drive letters,
+/// backslashes and percent-encoding.
 fn file_for(url: &str, mount: &str) -> Option<PathBuf> {
     let path = url.split(['?', '#']).next()?.strip_prefix(mount)?;
     let path = if path.is_empty() || path.ends_with('/') {
@@ -177,8 +176,8 @@ fn is_plain_name(part: &str) -> bool {
     !part.is_empty() && !part.starts_with('.') && part.bytes().all(plain)
 }
 
-/// What a browser is told a file is. WebAssembly is compiled while it arrives only under its own
-/// type, and a module script is refused under any but JavaScript's.
+/// Returns a file's media type. Browsers compile WebAssembly during its download only under its own
+/// type, and refuse a module script under any type but JavaScript's.
 fn media_type(path: &Path) -> &'static str {
     match path.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",

@@ -1,8 +1,8 @@
-//! Running other programs, with the person watching told what runs and why.
+//! Runs other programs, and shows each command to the user.
 //!
-//! A child writes straight to the terminal: what it reports is its own progress, live. Its search
-//! path begins with the npm packages of this repository and the programs that Lockstep has put
-//! there for itself, so that a tool of another version elsewhere does not get in the way.
+//! A child writes straight to the terminal, so its progress is live. Its search path begins with
+//! this repository's npm packages and the programs that xtask has installed, so that another
+//! version of a tool is never picked up instead.
 
 use crate::tools::{programs, trunk};
 use anyhow::{Context, Result, bail};
@@ -15,14 +15,14 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The repository's root folder.
+/// Returns the repository's root folder.
 pub(crate) fn root() -> PathBuf {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
     manifest.parent().expect("xtask is a folder of the workspace").to_path_buf()
 }
 
-/// Where cargo builds: `target/`, or wherever this machine's settings say. Whatever decided that
-/// for this very program decides it for the others, so its own place tells.
+/// Returns cargo's target folder. It is derived from this program's own path, because the machine's
+/// settings may move it away from `target/`.
 pub(crate) fn target_folder() -> Result<PathBuf> {
     let own = own_program()?;
     let target = own.ancestors().nth(2).context("xtask is run from a target folder")?;
@@ -41,7 +41,7 @@ fn program_beside(running: &Path) -> PathBuf {
     running.with_file_name(env!("CARGO_PKG_NAME"))
 }
 
-/// Cargo's folder of packages and installed programs, usually `~/.cargo`.
+/// Returns cargo's folder of packages and installed programs, usually `~/.cargo`.
 pub(crate) fn cargo_home() -> Result<PathBuf> {
     if let Some(home) = std::env::var_os("CARGO_HOME") {
         return Ok(home.into());
@@ -50,14 +50,13 @@ pub(crate) fn cargo_home() -> Result<PathBuf> {
     Ok(Path::new(&home).join(".cargo"))
 }
 
-/// The search path for programs.
 fn search_path() -> Result<OsString> {
     let machine = std::env::var_os("PATH").unwrap_or_default();
     std::env::join_paths(search_folders(&cargo_home()?, &machine))
         .context("a folder on PATH has a separator in its name")
 }
 
-/// The folders to search: those of Lockstep itself, then cargo's own, then the machine's.
+/// Lists the folders to search for programs: Lockstep's, then cargo's, then the machine's.
 fn search_folders(cargo_home: &Path, machine: &OsStr) -> Vec<PathBuf> {
     let mut folders = vec![root().join("node_modules/.bin")];
     folders.extend([programs::folder(cargo_home), trunk::folder(cargo_home)]);
@@ -66,8 +65,8 @@ fn search_folders(cargo_home: &Path, machine: &OsStr) -> Vec<PathBuf> {
     folders
 }
 
-/// Sixteen digits that change with the bytes. The same everywhere, since rust-toolchain.toml pins
-/// the compiler, and with it the standard library.
+/// Hashes bytes to sixteen digits. The result is the same everywhere, because rust-toolchain.toml
+/// pins the standard library.
 pub(crate) fn hash(bytes: &[u8]) -> String {
     let mut hasher = DefaultHasher::new();
     hasher.write(bytes);
@@ -80,7 +79,7 @@ pub(crate) fn find(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&folders).map(|folder| folder.join(program)).find(|file| file.is_file())
 }
 
-/// A command to be run in the repository's root folder.
+/// Returns a command that runs in the repository's root folder.
 pub(crate) fn command(program: impl AsRef<OsStr>) -> Result<Command> {
     let mut command = Command::new(program);
     command.current_dir(root()).env("PATH", search_path()?).stdin(Stdio::null());
@@ -102,14 +101,14 @@ pub(crate) fn lock(name: &str) -> Result<File> {
     Ok(file)
 }
 
-/// A cargo command, with the cargo that runs this program.
+/// Returns a command of the cargo that runs this program.
 pub(crate) fn cargo(arguments: &[&str]) -> Result<Command> {
     let mut cargo = command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))?;
     cargo.args(arguments);
     Ok(cargo)
 }
 
-/// Shows a command, then runs it to its end; an error where it fails.
+/// Prints a command and runs it to its end. Fails if the command fails.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let shown = describe(command);
     println!("$ {shown}");
@@ -120,8 +119,8 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Does the same, and watches what the program prints, which goes on to the terminal line by line
-/// as it comes. If it fails, the lines that are `telling` are part of the error.
+/// Runs a command like [`run`], and passes each line of its output to `telling` and to the
+/// terminal. If the command fails, the error includes the lines that `telling` accepted.
 pub(crate) fn run_watched(
     command: &mut Command,
     mut telling: impl FnMut(&str) -> bool,
@@ -147,13 +146,13 @@ pub(crate) fn run_watched(
     Ok(())
 }
 
-/// What a command prints, or nothing where it cannot be started or fails.
+/// Returns a command's output, or `None` if it cannot be started or fails.
 pub(crate) fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// A command as a person would type it: without the folders, which only this machine has.
+/// Formats a command as a user would type it, without this machine's folders.
 fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or_default();
     let mut shown = program.to_string_lossy().into_owned();
@@ -163,7 +162,7 @@ fn describe(command: &Command) -> String {
     shown
 }
 
-/// Runs one named piece of work, and says how long it took.
+/// Runs one named piece of work, and prints how long it took.
 pub(crate) fn timed<T>(name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     println!("\n── {name}");
     let start = Instant::now();
@@ -173,7 +172,7 @@ pub(crate) fn timed<T>(name: &str, work: impl FnOnce() -> Result<T>) -> Result<T
     result
 }
 
-/// A duration for a person to read.
+/// Formats a duration for the user.
 pub(crate) fn seconds(duration: Duration) -> String {
     let seconds = duration.as_secs_f64();
     if seconds < 60.0 {

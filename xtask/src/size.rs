@@ -1,4 +1,4 @@
-//! Weighs the page: the bytes that go over the wire.
+//! Measures the page's downloads, and compares them with their budgets.
 //!
 //! Every file of `dist/` is compressed by itself, in two ways: with Brotli at the highest quality,
 //! as by a host that compresses ahead of time, and with gzip, which is all that GitHub Pages has.
@@ -46,7 +46,7 @@ const FOR_CODE: [&str; 2] = ["code", WRITE];
 /// The part with the page around the editor. It loads on first use, with a lab's budget.
 const WRITE: &str = "write";
 
-/// The parts of the program that everybody is sent, if not at first.
+/// The parts that every visitor loads after the first chunk.
 const FOR_ALL: [&str; 5] = [VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
 
 /// The part that opens a link and draws a story.
@@ -70,7 +70,7 @@ const COMPARISON: &str = "comparison";
 /// The part for the logs of real systems, with a lab's budget. Their readers are in the web worker.
 const RECORDINGS: &str = "recordings";
 
-/// The lab that is made of others and loads them first: what it shares is counted with them.
+/// The lab that is made of other labs and loads them first. Shared code is counted with those.
 const COMPOSED: &str = "system";
 
 /// The quality of hosts that compress ahead of time.
@@ -86,7 +86,7 @@ struct Weight {
     gzip_bytes: usize,
     /// `None` if it was not measured.
     brotli_bytes: Option<usize>,
-    /// Whether a first visit brings it.
+    /// Whether a first visit loads the file.
     first: bool,
 }
 
@@ -121,7 +121,7 @@ pub(crate) enum Brotli {
     ForBudgets,
 }
 
-/// Some files that are fetched together, and what they may weigh.
+/// Files that are fetched together, and their budget.
 struct Load {
     what: String,
     files: Vec<String>,
@@ -129,13 +129,13 @@ struct Load {
     compression: Compression,
 }
 
-/// Why the budgets say nothing on this machine, if they do not.
+/// Returns the reason why the budgets do not apply on this machine, if there is one.
 pub(crate) fn obstacle() -> Option<&'static str> {
     let is_light = matches!(library::source(), Ok(Some(_)));
     (!is_light).then_some("there is no rust-src to build a light page with")
 }
 
-/// Prints the table; an error where the page is over a budget.
+/// Prints the table of sizes. Fails if the page is over a budget.
 pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
     let index = fs::read_to_string(folder.join("index.html")).context("index.html")?;
     let (mut weights, mut loader) = (Vec::new(), String::new());
@@ -320,7 +320,7 @@ fn gzip_size(bytes: &[u8]) -> usize {
     miniz_oxide::deflate::compress_to_vec(bytes, GZIP_LEVEL).len() + GZIP_FRAME_BYTES
 }
 
-/// Bytes as brotli makes them, with a quality from 0 to [`BEST`].
+/// Compresses bytes with Brotli, at a quality from 0 to [`BEST`].
 pub(crate) fn compressed(bytes: &[u8], quality: i32) -> Result<Vec<u8>> {
     let parameters = BrotliEncoderParams { quality, lgwin: 22, ..Default::default() };
     let mut output = Vec::new();

@@ -1,11 +1,11 @@
-//! How many instructions a step of each lab may take, and a commit of Raft.
+//! Checks the instructions of a step of each lab, and of a Raft commit, against budgets.
 //!
-//! Seconds depend on the machine and on who else uses it. Instructions do not: the command line
-//! does the same work each time, and Valgrind counts what the processor carries out for it. So a
-//! change that makes a lab a few per cent slower is noticed wherever the tests run.
+//! Times depend on the machine and its load, but instruction counts do not: the command line does
+//! the same work each time, and Valgrind counts it. A change that makes a lab a few per cent slower
+//! is therefore noticed wherever the tests run.
 //!
-//! Each piece of work is done in two lengths. The difference between them is what further steps
-//! take, without the start of the program and of the run.
+//! Each workload is run at two lengths. The difference is the cost of the further steps, without
+//! the start of the program and of the run.
 
 use crate::command_line::Build;
 use crate::shell::{command, find, target_folder};
@@ -13,8 +13,8 @@ use anyhow::{Context, Result, bail};
 use std::fmt::Write as _;
 use std::{fs, thread};
 
-/// How many instructions a step of each lab takes, and a commit: in the tests' build, and in the
-/// release build. `cargo xtask bench --budgets` measures that and prints this table.
+/// The instructions of a step of each lab, and of a commit: in the tests' build, and in the release
+/// build. `cargo xtask bench --budgets` measures them and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
 const BUDGETS: [(&str, u64, u64); 11] = [
@@ -31,10 +31,10 @@ const BUDGETS: [(&str, u64, u64); 11] = [
     (COMMITS, 57_920, 37_321),
 ];
 
-/// What stands in the table for commands that five servers commit. All else is a lab.
+/// The table's name for the workload in which five servers commit commands. All others are labs.
 const COMMITS: &str = "commits";
 
-/// How many per cent over its budget a lab may be.
+/// The margin by which a count may exceed its budget.
 ///
 /// A program takes the same number of instructions on every machine with the same C library and the
 /// same kind of processor. For other processors the library copies memory by other functions, which
@@ -42,11 +42,11 @@ const COMMITS: &str = "commits";
 /// a little from version to version.
 const MARGIN_PERCENT: f64 = 4.0;
 
-/// How long the shorter run is, and the longer one: in steps, and in commits.
+/// The lengths of the shorter and the longer run: in steps, and below in commits.
 const STEPS: [u64; 2] = [10_000, 60_000];
 const COMMANDS: [u64; 2] = [500, 3_000];
 
-/// Why the budgets say nothing on this machine, if they do not.
+/// Returns the reason why the budgets do not apply on this machine, if there is one.
 pub(crate) fn obstacle() -> Option<&'static str> {
     if !cfg!(target_arch = "x86_64") {
         return Some("the budgets are for x86-64, and this is another processor");
@@ -54,7 +54,7 @@ pub(crate) fn obstacle() -> Option<&'static str> {
     find("valgrind").is_none().then_some("there is no Valgrind to count instructions")
 }
 
-/// Compiles a build of the command line, and holds it to its budgets.
+/// Compiles a build of the command line, and checks it against its budgets.
 pub(crate) fn check(build: Build) -> Result<()> {
     build.compile_for_counting()?;
     let mut over = Vec::new();
@@ -78,7 +78,7 @@ pub(crate) fn check(build: Build) -> Result<()> {
     if over.is_empty() { Ok(()) } else { bail!("{}", complaint(&over)) }
 }
 
-/// Measures everything, and prints the table of budgets as it stands above.
+/// Measures all workloads, and prints the source of [`BUDGETS`].
 pub(crate) fn print_budgets() -> Result<()> {
     let mut table = String::new();
     for (work, ..) in BUDGETS {
@@ -95,7 +95,7 @@ fn excess_percent(measured: u64, budget: u64) -> f64 {
     (measured as f64 / budget as f64 - 1.0) * 100.0
 }
 
-/// What is over its budget, and what to do about it.
+/// Returns the message that lists the exceeded budgets and says what to do.
 fn complaint(over: &[(&str, f64)]) -> String {
     let by = |(work, excess): &(&str, f64)| format!("{work} by {excess:.1} %");
     let all: Vec<String> = over.iter().map(by).collect();
@@ -110,7 +110,7 @@ fn complaint(over: &[(&str, f64)]) -> String {
     )
 }
 
-/// What the command line is told to do; how often comes behind it.
+/// Returns the command line's arguments for a workload. The caller appends the count.
 fn arguments(work: &str) -> Vec<&str> {
     if work == COMMITS {
         vec!["bench", "--commits"]
@@ -119,14 +119,14 @@ fn arguments(work: &str) -> Vec<&str> {
     }
 }
 
-/// How many instructions it takes to do a piece of work once more.
+/// Returns the instructions of one more step or commit of a workload.
 fn instructions(build: Build, work: &str) -> Result<u64> {
     let [few, many] = if work == COMMITS { COMMANDS } else { STEPS };
     Ok((count(build, work, many)? - count(build, work, few)?) / (many - few))
 }
 
-/// How many instructions the command line takes, from its start to its end, to do a piece of work
-/// so many times. Leaves a profile in `target/speed`.
+/// Counts all instructions of a run of the command line with `times` steps or commits. Leaves a
+/// profile in `target/speed`.
 fn count(build: Build, work: &str, times: u64) -> Result<u64> {
     let target = target_folder()?;
     let profile = target.join("speed").join(work);
@@ -146,12 +146,12 @@ fn count(build: Build, work: &str, times: u64) -> Result<u64> {
     total(&written).with_context(|| format!("there is no total in {}", profile.display()))
 }
 
-/// The number of all instructions in what callgrind writes.
+/// Reads the total number of instructions from a callgrind profile.
 fn total(profile: &str) -> Option<u64> {
     profile.lines().find_map(|line| line.strip_prefix("summary: ")?.trim().parse().ok())
 }
 
-/// A number as it is written in Rust: `12_345`.
+/// Formats a number as a Rust literal: `12_345`.
 fn grouped(number: u64) -> String {
     let (thousands, rest) = (number / 1_000, number % 1_000);
     if thousands == 0 { rest.to_string() } else { format!("{}_{rest:03}", grouped(thousands)) }

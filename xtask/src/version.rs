@@ -1,8 +1,8 @@
-//! Versions, as programs print them.
+//! Reads the versions that programs print.
 //!
-//! `trunk 0.21.14`, `v20.20.2`, `wasm-bindgen 0.2.126`: each tool says it in its own words, but all
-//! of them have one word that is numbers with dots between. That word is all that matters here; a
-//! suffix such as `-nightly` makes it another version, which matches none of ours.
+//! Each tool has its own format, such as `trunk 0.21.14` or `v20.20.2`, but all have one word of
+//! numbers separated by dots. Only that word is read. A word with a suffix such as `-nightly`
+//! is no version.
 
 use std::fmt;
 
@@ -11,7 +11,7 @@ use std::fmt;
 pub(crate) struct Version(pub(crate) u32, pub(crate) u32, pub(crate) u32);
 
 impl Version {
-    /// The first version in a program's output, where there is one.
+    /// Finds the first version in a program's output.
     pub(crate) fn find(output: &str) -> Option<Version> {
         output.split_whitespace().find_map(Version::parse)
     }

@@ -1,4 +1,4 @@
-//! Catalogues: reading and checking a PO file.
+//! Reads and checks the catalogue in a PO file.
 
 use std::collections::BTreeSet;
 use std::fmt;

@@ -1,29 +1,29 @@
-//! What the two programs have in common: how they are told what to do.
+//! Parses the arguments of this package's two programs.
 //!
-//! They take the place of `wasm-bindgen` and `wasm-split-cli`, and are called as these are. Those
-//! bring a web server, a client for HTTPS and a test runner along, which takes most of the time to
-//! compile them. The work is done by the same libraries, which the two programs share.
+//! They replace `wasm-bindgen` and `wasm-split-cli`, with the same arguments and libraries. The
+//! originals include a web server, an HTTPS client and a test runner, which take most of their
+//! compile time.
 
 use anyhow::{Context, Result, bail};
 use lexopt::Arg::{Long, Short, Value};
 use lexopt::ValueExt;
 use std::path::PathBuf;
 
-/// What stands on the command line.
+/// A parsed command line.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Arguments {
     /// Files and folders.
     pub paths: Vec<PathBuf>,
     /// Options without a value, such as `keep-lld-exports`.
     pub flags: Vec<String>,
-    /// How the files that are written are called, without what follows the dot.
+    /// The name of the output files, without an extension.
     pub out_name: Option<String>,
-    /// Where they are written.
+    /// The folder of the output files.
     pub out_dir: Option<PathBuf>,
 }
 
 impl Arguments {
-    /// Reads the command line of this process. `flags` are all that the program knows.
+    /// Reads the command line of this process. Refuses a flag that is not in `flags`.
     pub fn read(flags: &[&str]) -> Result<Arguments> {
         Arguments::parse(lexopt::Parser::from_env(), flags)
     }
@@ -35,7 +35,7 @@ impl Arguments {
                 Value(path) => arguments.paths.push(path.into()),
                 Long("out-name") => arguments.out_name = Some(parser.value()?.string()?),
                 Long("out-dir") => arguments.out_dir = Some(parser.value()?.into()),
-                // The only one that the page is built for.
+                // The page is built for no other target.
                 Long("target") => match parser.value()?.string()?.as_str() {
                     "web" => {}
                     other => bail!("this program knows no target but `web`, and not `{other}`"),
@@ -47,13 +47,13 @@ impl Arguments {
         Ok(arguments)
     }
 
-    /// Whether an option is given.
+    /// Tells whether a flag is given.
     #[must_use]
     pub fn has(&self, flag: &str) -> bool {
         self.flags.iter().any(|given| given == flag)
     }
 
-    /// The path at a place, which has to be there.
+    /// Returns the path with this index, or an error if it is missing.
     pub fn path(&self, at: usize) -> Result<&PathBuf> {
         self.paths.get(at).context("a file or folder is missing on the command line")
     }

@@ -20,7 +20,7 @@ const ENDING: &str = ".test.mjs";
 /// The tag of a test that `cargo xtask test --dev` runs.
 const QUICK: &str = "@quick";
 
-/// The folder of the web page in the browser tests' second server: no root, and not a flat one.
+/// The page's folder on the browser tests' second server. It is nested, to expose absolute URLs.
 const SUB_PATH: &str = "/teaching/sync/lockstep/";
 
 /// The most times that the whole suite may load the page into Chromium.
@@ -42,7 +42,7 @@ pub(super) fn on_development_page(names: &[String]) -> Result<Notes> {
 
 /// Runs the named files on the published page. Without names, runs all.
 pub(super) fn on_published_page(names: &[String], extent: Extent) -> Result<Notes> {
-    // What the README would say if the page were published where the tests find it.
+    // The README's links, as they would be if the page were published at the tests' address.
     let address = Address { repository: String::new(), page: SUB_PATH.to_owned() };
     let invitation = address::invitation(&address, &address::links(Build::Tests)?);
     let mut node = node(&page::folder()?)?;
@@ -162,7 +162,7 @@ fn has_quick_test(file: &Path) -> bool {
 mod tests {
     use super::*;
 
-    /// The files about what only the published page has, and the long one that plays all stories.
+    /// The files on features of the published page only, and the long one that plays all stories.
     const PUBLISHED_ONLY: [&str; 5] = ["gallery", "links", "offline", "parts", "published"];
 
     #[test]

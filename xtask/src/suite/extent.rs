@@ -4,7 +4,7 @@ use anyhow::{Result, bail};
 use std::hash::{BuildHasher, RandomState};
 use std::process::Command;
 
-/// How much is tried of what could be tried for hours.
+/// The sample size of the tests that could run for hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Extent {
     /// The sample of continuous integration. All seeds are fixed, so the same code always gets the
@@ -30,7 +30,7 @@ impl Extent {
     /// Passes the extent to a test program.
     pub(super) fn tell(self, tests: &mut Command) {
         if let Self::Whole { seed } = self {
-            // Tests that usually try a sample try all there is.
+            // Tests that usually try a sample then try every case.
             tests.env("LOCKSTEP_ALL", "1");
             // Overrides the fixed seed in the configuration of each property test.
             tests.env("PROPTEST_RNG_SEED", seed.to_string());

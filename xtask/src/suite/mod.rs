@@ -1,9 +1,9 @@
-//! Everything that must hold before a change lands, as a list of named [`steps`].
+//! The test suite: all checks that a change must pass, as a list of named [`steps`].
 //!
-//! Steps run one after the other. All run even where one fails, so that a person sees all that is
-//! wrong at once; only a step whose ground is missing (browser tests without a page) is skipped. A
-//! step that says nothing on a machine of this kind is left out, and that is no failure. A step
-//! that has [passed](passes) is not repeated while its inputs are unchanged.
+//! Steps run one after the other, and continue after a failure, so that one run shows all faults. A
+//! step is skipped only if a step that it needs has not passed. A step that does not apply to this
+//! machine is left out, which is no failure. A step that has [passed](passes) is not repeated while
+//! its inputs are unchanged.
 
 mod browser;
 mod code;
@@ -86,7 +86,7 @@ pub(crate) fn run(plan: &Plan) -> Result<()> {
         let (time, cores) = (estimate::about(expected), estimate::cores());
         println!("This takes {time} with {cores} cores; less where little has changed.");
         tell_seed(plan.extent);
-        // A person learns at once, and not after half an hour, what to install by hand.
+        // Tools come first, so that the user learns at once what to install by hand.
         timed("tools", || due.iter().try_for_each(|step| (step.install)()))?;
     }
     let mut outcomes: Vec<(&str, Outcome)> = Vec::new();
@@ -135,7 +135,7 @@ impl Suite<'_> {
         if let Err(error) = result {
             return Ok(Outcome::Failed(cost, error));
         }
-        // More or less work than usual says nothing of the next time.
+        // The time of a longer or partial run is no estimate for the next one.
         if self.plan.extent == Extent::Sample && self.plan.browser_files.is_empty() {
             self.records.note(step.name, cost.wall)?;
         }

@@ -90,7 +90,7 @@ pub(super) enum Outcome {
     Failed(Cost, anyhow::Error),
     /// The named step, which it needs, did not pass.
     Skipped(&'static str),
-    /// It says nothing on this machine, for this reason.
+    /// It does not apply to this machine, for this reason.
     LeftOut(&'static str),
 }
 

@@ -12,7 +12,7 @@ use std::time::Duration;
 /// A named part of the suite.
 pub(super) struct Step {
     pub(super) name: &'static str,
-    /// A description for the person who waits.
+    /// The description that is printed when it starts.
     pub(super) does: &'static str,
     /// Its time on the slow machine of docs/figures.md, after the steps above it in a clean clone.
     pub(super) slow_s: u32,
@@ -22,7 +22,7 @@ pub(super) struct Step {
     pub(super) ignores: &'static [&'static str],
     /// Installs its tools.
     pub(super) install: fn() -> Result<()>,
-    /// Returns the reason why it says nothing on a machine like this one, if there is one.
+    /// Returns the reason why it does not apply to this machine, if there is one.
     pub(super) obstacle: fn() -> Option<&'static str>,
     /// Returns the file that it leaves for other steps, if there is one.
     pub(super) product: fn() -> Option<PathBuf>,

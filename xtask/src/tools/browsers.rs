@@ -1,7 +1,7 @@
-//! Firefox and WebKit, as Debian has them, and what drives them. The browser tests try there what
-//! depends on the browser most: frames in pages of other hosts.
+//! Installs Debian's Firefox and WebKit, and their drivers. The browser tests use them for the
+//! feature that depends most on the browser: frames in pages of other hosts.
 //!
-//! Nobody has to have them: where this program cannot install one, its tests are skipped.
+//! Both are optional. If one cannot be installed, its tests are skipped.
 
 use super::conda;
 use super::system::{install, is_there, known_package, may_install};
@@ -12,7 +12,7 @@ use std::path::PathBuf;
 /// The names of the package with WebKit's driver. Ubuntu 26.04 has only the second.
 const WEBKIT_DRIVER: [&str; 2] = ["webkit2gtk-driver", "webkitgtk-webdriver"];
 
-/// Makes sure of both, if this machine can have them.
+/// Installs both browsers, if this machine can have them.
 pub(crate) fn other_browsers() -> Result<()> {
     let help = "some browser tests are skipped without it";
     if !is_there("firefox-esr") && may_install()? && known_package(&["firefox-esr"])?.is_some() {
@@ -41,7 +41,7 @@ fn geckodriver() -> Result<Option<PathBuf>> {
     Ok(find("geckodriver").or_else(|| fetched.is_file().then_some(fetched)))
 }
 
-/// What drives them, by the variables that the tests read (`tests/browser/drivers.mjs`).
+/// Lists the drivers, each with the variable from which `tests/browser/drivers.mjs` reads it.
 pub(crate) fn drivers() -> Result<Vec<(&'static str, PathBuf)>> {
     let has = |program| find(program).is_some();
     let firefox = geckodriver()?.filter(|_| has("firefox-esr") || has("firefox"));

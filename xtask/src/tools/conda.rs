@@ -1,11 +1,10 @@
-//! What comes from conda-forge, where `micromamba` is there to fetch it. Nothing here is needed by
-//! everybody: a machine without it does without.
+//! Fetches optional tools from conda-forge, if `micromamba` is present.
 
 use crate::shell::{command, find, run, target_folder};
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
-/// Puts a package, without those that it asks for, into a folder.
+/// Puts a package into a folder, without its dependencies.
 pub(super) fn fetch(folder: &Path, package: &str) -> Result<()> {
     let micromamba = find("micromamba").context("there is no micromamba to fetch it")?;
     let mut create = command(micromamba)?;
@@ -13,13 +12,13 @@ pub(super) fn fetch(folder: &Path, package: &str) -> Result<()> {
     run(create.arg("--prefix").arg(folder).arg(package))
 }
 
-/// The program that checks workflows of GitHub, if it is there.
+/// Finds actionlint, which checks GitHub's workflows.
 pub(crate) fn present_actionlint() -> Result<Option<PathBuf>> {
     let fetched = actionlint_folder()?.join("bin/actionlint");
     Ok(find("actionlint").or_else(|| fetched.is_file().then_some(fetched)))
 }
 
-/// Makes sure of it, if this machine can have it.
+/// Installs actionlint, if this machine can have it.
 pub(super) fn actionlint() -> Result<()> {
     if present_actionlint()?.is_some() {
         println!("actionlint: present");

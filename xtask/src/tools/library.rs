@@ -1,8 +1,8 @@
-//! The source of Rust's standard library, out of which the page's build makes a lighter one.
+//! Installs the source of Rust's standard library, which the page's build recompiles for size.
 //!
-//! rustup's component `rust-src` has it. It is not named in rust-toolchain.toml, because every call
-//! of cargo would fail then on a machine whose rustup cannot download it. Such a machine gets the
-//! same files from conda-forge, where `micromamba` is there to fetch them, or does without.
+//! The source is rustup's component `rust-src`. rust-toolchain.toml does not name it, because every
+//! call of cargo would then fail on a machine whose rustup cannot download it. Such a machine gets
+//! the same files from conda-forge if it has `micromamba`, and otherwise does without.
 
 use super::{conda, installed, rustup};
 use crate::shell::{command, output, run, target_folder};
@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::PathBuf;
 
-/// Makes sure of the source, if this machine can have it.
+/// Installs the source, if this machine can have it.
 pub(super) fn provide() -> Result<()> {
     if source()?.is_some() {
         println!("rust-src: present");
@@ -30,25 +30,25 @@ pub(super) fn provide() -> Result<()> {
     Ok(())
 }
 
-/// The folder of the library's source, if it is there.
+/// Returns the folder of the library's source, if it is installed.
 pub(crate) fn source() -> Result<Option<PathBuf>> {
     let source = toolchain()?.join("src/rust/library");
     Ok(source.join("Cargo.lock").is_file().then_some(source))
 }
 
-/// Where the compiler keeps its libraries.
+/// Returns the toolchain's folder of libraries.
 fn toolchain() -> Result<PathBuf> {
     let folder = output(command("rustc")?.args(["--print", "sysroot"]));
     let folder = folder.context("rustc does not answer; install Rust with rustup")?;
     Ok(PathBuf::from(folder.trim()).join("lib/rustlib"))
 }
 
-/// Copies what conda-forge has for this very compiler into the toolchain.
+/// Copies conda-forge's source for this compiler version into the toolchain.
 fn from_conda() -> Result<()> {
     let version = installed("rustc")?.context("rustc tells no version")?;
     let fetched = target_folder()?.join("rust-src");
     conda::fetch(&fetched, &format!("rust-src={version}"))?;
-    // Under its own name only when it is complete.
+    // The copy gets its final name only when it is complete.
     let copied = toolchain()?.join("src.new");
     if copied.exists() {
         fs::remove_dir_all(&copied).context("cannot remove what an earlier copy has left")?;

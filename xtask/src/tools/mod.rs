@@ -1,11 +1,9 @@
-//! What a fresh machine lacks, and how it gets it.
+//! Installs the tools that a fresh machine lacks.
 //!
-//! Each function makes sure of one thing: it looks, says in a line what it found, and installs only
-//! where nothing fits. Versions are pinned, because the page is built from all of them: a
-//! wasm-bindgen of another version than the crate's is refused by Trunk, and another Binaryen makes
-//! other bytes. [`programs`] are compiled here, and so is [`mod@trunk`] where it cannot be had
-//! ready-made; [`node`]'s packages come from npm's registry, and [`system`] packages from Debian's,
-//! all by their own clients.
+//! Each function looks for a tool, prints what it found, and installs only if nothing fits.
+//! Versions are pinned: Trunk refuses a wasm-bindgen of another version than the crate's, and
+//! another Binaryen writes other bytes. [`programs`] are compiled here, and so is [`mod@trunk`] if
+//! it cannot be downloaded. [`node`]'s packages come from npm, and [`system`] packages from apt.
 //!
 //! The C compiler is not looked for: without one, cargo could not have linked this program.
 
@@ -29,7 +27,6 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What Rust calls a browser.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Installs Chromium, its driver and the fonts that the tests give it.
@@ -39,7 +36,7 @@ pub(crate) fn for_browser() -> Result<()> {
     node::fonts()
 }
 
-/// What checking JavaScript and workflows needs.
+/// Installs the tools that check JavaScript and workflows.
 pub(crate) fn for_lint() -> Result<()> {
     node::packages()?;
     conda::actionlint()
@@ -50,7 +47,7 @@ pub(crate) fn engine() -> Result<()> {
     node::packages()
 }
 
-/// What running the core in WebAssembly needs.
+/// Installs the tools that run the core in WebAssembly.
 pub(crate) fn for_wasm() -> Result<()> {
     wasm_target()?;
     node::packages()?;
@@ -69,7 +66,7 @@ pub(crate) fn for_page() -> Result<()> {
     library::provide()
 }
 
-/// What the page goes through when it is compiled.
+/// Installs Trunk and wasm-bindgen, which process the compiled page.
 pub(crate) fn for_trunk() -> Result<()> {
     trunk::provide()?;
     programs::BINDGEN.provide()
@@ -85,7 +82,7 @@ pub(crate) fn for_plain_trunk() -> Result<()> {
     Ok(())
 }
 
-/// What the formatting and clippy steps need, beside the target.
+/// Installs rustfmt and Clippy, and the WebAssembly target.
 pub(crate) fn for_checks() -> Result<()> {
     wasm_target()?;
     for (component, subcommand) in [("rustfmt", "fmt"), ("clippy", "clippy")] {
@@ -99,8 +96,8 @@ pub(crate) fn for_checks() -> Result<()> {
     Ok(())
 }
 
-/// The standard library for WebAssembly, which `rust-toolchain.toml` asks for. A machine whose
-/// rustup does not act on that file by itself has it added here.
+/// Adds the standard library for WebAssembly. `rust-toolchain.toml` asks for it, but not every
+/// rustup acts on that file.
 fn wasm_target() -> Result<()> {
     let _lock = lock("rustup")?;
     let mut rustc = command("rustc")?;
@@ -120,13 +117,13 @@ fn rustup(arguments: &[&str]) -> Result<()> {
     })
 }
 
-/// The version of the program that is first on the search path, where there is one that tells it.
+/// Returns the version of a program on the search path, or `None` if it is missing or prints none.
 fn installed(program: &str) -> Result<Option<Version>> {
     let Some(file) = find(program) else { return Ok(None) };
     Ok(output(command(file)?.arg("--version")).and_then(|text| Version::find(&text)))
 }
 
-/// Where cargo keeps the sources of packages: one folder for each registry.
+/// Lists cargo's folders of package sources, one for each registry.
 pub(crate) fn package_sources() -> Result<Vec<PathBuf>> {
     let folder = cargo_home()?.join("registry/src");
     let entries = fs::read_dir(&folder).with_context(|| format!("{}", folder.display()))?;
@@ -155,7 +152,7 @@ mod tests {
         let bindgen = version("Cargo.lock", "wasm-bindgen");
         assert_eq!(version(programs, "wasm-bindgen-cli-support"), bindgen);
         assert!(file("Trunk.toml").contains(&format!("wasm_bindgen = \"{bindgen}\"")));
-        // Both come from one repository, and from its minor version on they may differ.
+        // Both come from one repository, but their patch versions may differ.
         let Version(major, minor, _) = version("Cargo.lock", "wasm_split_helpers");
         let Version(by_major, by_minor, _) = version(programs, "wasm_split_cli_support");
         assert_eq!((by_major, by_minor), (major, minor));
@@ -166,7 +163,7 @@ mod tests {
         let lock = file("package-lock.json") + &file("tests/browser/fonts/package-lock.json");
         assert!(lock.contains("integrity"), "digests pin the content");
         for line in lock.lines().map(str::trim) {
-            // Where a package's authors take donations is not an address to fetch it from.
+            // A funding URL is not an address from which the package is fetched.
             let donations = line.starts_with("\"url\": ");
             assert!(donations || !line.contains("://"), "an address got in: {line}");
             assert!(!line.starts_with("\"resolved\""), "an address got in: {line}");

@@ -1,4 +1,4 @@
-//! Node, which this program cannot install, and the packages that package-lock.json pins.
+//! Checks for Node, which xtask cannot install, and installs the packages of package-lock.json.
 
 use super::installed;
 use super::system::advice;
@@ -11,7 +11,7 @@ use std::path::Path;
 /// The oldest Node that runs all packages: wasm-opt, ESLint and the browser's driver.
 const NODE: Version = Version(20, 19, 0);
 
-/// Makes sure of Node, npm, and the packages in `node_modules/`.
+/// Checks for Node and npm, and installs the packages in `node_modules/`.
 pub(super) fn packages() -> Result<()> {
     packages_in(&root())
 }
@@ -44,8 +44,8 @@ fn packages_in(folder: &Path) -> Result<()> {
     fs::write(&stamp, wanted).with_context(|| format!("cannot write {}", stamp.display()))
 }
 
-/// How to get Node. Debian 12 and Ubuntu 24.04 have version 18 among their own packages; its npm
-/// can install a newer one, and needs to be replaced as well, since it works with that Node only.
+/// Says how to get Node. Debian 12 and Ubuntu 24.04 package version 18. Its npm can install a newer
+/// Node, and must be replaced too, because it works only with the old one.
 fn help() -> &'static str {
     advice(
         "Run `brew install node`.",

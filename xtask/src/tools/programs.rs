@@ -1,9 +1,9 @@
-//! wasm-bindgen and wasm-split: what the page's program goes through when it is compiled.
+//! Installs wasm-bindgen and wasm-split, which process the page's compiled program.
 //!
-//! `xtask/page-tools` has both, small enough to be compiled within two minutes. They are put into a
-//! folder in cargo's home, not in `target/`, so that other clones and worktrees find them too, and
-//! a `cargo clean` does not cost them. It is named by a hash of their source: an older and a newer
-//! Lockstep do not take them from each other. It can be deleted at any time.
+//! `xtask/page-tools` has versions of both that compile within two minutes. They go into a folder
+//! in cargo's home, so that other clones and worktrees share them and `cargo clean` keeps them. The
+//! folder is named by a hash of their source, so that two versions of Lockstep do not overwrite
+//! each other's. It can be deleted at any time.
 
 use crate::estimate::about_here;
 use crate::shell::{cargo, cargo_home, hash, run, target_folder};
@@ -23,7 +23,7 @@ pub(crate) struct Program {
     /// The name of its file, and of the feature that builds it.
     name: &'static str,
     profile: &'static str,
-    /// How long it takes to compile on the slow machine.
+    /// The time of its compilation on the slow machine.
     slow_s: u32,
 }
 
@@ -34,13 +34,13 @@ pub(crate) const BINDGEN: Program =
 pub(crate) const SPLIT: Program =
     Program { name: "wasm-split-cli", profile: "unoptimised", slow_s: 40 };
 
-/// Where `cargo install` is told to put them.
+/// Returns the root that `cargo install` is given.
 fn install_root(cargo_home: &Path) -> PathBuf {
     let name = format!("page-tools-{}", hash(SOURCE.concat().as_bytes()));
     cargo_home.join("lockstep").join(name)
 }
 
-/// Where they are, or will be.
+/// Returns the programs' folder, which may not exist yet.
 pub(crate) fn folder(cargo_home: &Path) -> PathBuf {
     install_root(cargo_home).join("bin")
 }

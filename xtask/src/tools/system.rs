@@ -1,8 +1,7 @@
-//! What comes from the system's own packages: a Chromium, Python, Go, Valgrind, and the compiler of
-//! protocol buffers.
+//! Installs system packages: Chromium, Python, Go, Valgrind and protoc.
 //!
-//! Where this program may install packages (as root, on Debian and its relatives), it does.
-//! Elsewhere it says what a person has to type on a machine of this kind.
+//! xtask installs them only as root on Debian and its relatives. Elsewhere it prints the command
+//! that the user has to run.
 
 use crate::shell::{command, find, lock, output, run};
 use anyhow::{Context, Result, bail};
@@ -45,7 +44,7 @@ pub(super) fn chromium() -> Result<PathBuf> {
     present_chromium().context("apt-get installed chromium, but it is not on PATH")
 }
 
-/// The compiler of protocol buffers, which the `raft` crate needs to build.
+/// Installs protoc, which the `raft` crate needs to build, unless it is present.
 pub(crate) fn protoc() -> Result<()> {
     if is_there("protoc") {
         return Ok(());
@@ -58,7 +57,7 @@ pub(crate) fn protoc() -> Result<()> {
     install(&["protobuf-compiler"], &format!("the `raft` crate needs protoc to build: {help}"))
 }
 
-/// Python, in which the tests run the example that prints a trace.
+/// Installs Python, which runs the example that prints a trace, unless it is present.
 pub(crate) fn python() -> Result<()> {
     if is_there("python3") {
         return Ok(());
@@ -91,8 +90,8 @@ pub(crate) fn go() -> Result<()> {
     install(&["golang-go"], &format!("the step `examples` checks an example in Go: {help}"))
 }
 
-/// Valgrind, which counts instructions. There is none for every system, so whoever needs it does
-/// without where this program cannot install it.
+/// Installs Valgrind, which counts instructions. Not every system has it, so its callers do without
+/// if it cannot be installed.
 pub(crate) fn valgrind() -> Result<()> {
     if is_there("valgrind") {
         return Ok(());
@@ -109,7 +108,7 @@ pub(crate) fn valgrind() -> Result<()> {
     install(&["valgrind"], help)
 }
 
-/// Whether a program is installed. Says where.
+/// Tells whether a program is installed, and prints its path.
 pub(super) fn is_there(program: &str) -> bool {
     let found = find(program);
     if let Some(path) = &found {
@@ -118,7 +117,7 @@ pub(super) fn is_there(program: &str) -> bool {
     found.is_some()
 }
 
-/// Whether this is root on Debian or one of its relatives.
+/// Tells whether the user is root on Debian or one of its relatives.
 pub(super) fn may_install() -> Result<bool> {
     let is_root = output(command("id")?.arg("-u")).is_some_and(|user| user.trim() == "0");
     Ok(is_root && find("apt-get").is_some())
@@ -132,7 +131,7 @@ pub(super) fn known_package(names: &[&'static str]) -> Result<Option<&'static st
     Ok(names.iter().copied().find(|name| describe(name).is_some_and(|it| !it.is_empty())))
 }
 
-/// Installs Debian packages where that is possible, or says what a person must do.
+/// Installs Debian packages if possible, or says what the user must do.
 pub(super) fn install(packages: &[&str], help: &str) -> Result<()> {
     if !may_install()? {
         bail!("{help}");
@@ -146,7 +145,7 @@ pub(super) fn install(packages: &[&str], help: &str) -> Result<()> {
     run(&mut install).context(help.to_string())
 }
 
-/// The Chromium that is named by a variable, else the first of the usual names on the search path,
+/// Finds the Chromium that a variable names, else the first of the usual names on the search path,
 /// else the one among the applications of macOS.
 pub(crate) fn present_chromium() -> Option<PathBuf> {
     let names =

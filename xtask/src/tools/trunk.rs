@@ -1,9 +1,8 @@
-//! Trunk, which puts the page together: see Trunk.toml.
+//! Installs Trunk, which assembles the page: see Trunk.toml.
 //!
-//! What is on the search path is used if it is of the right version. Else it comes ready-made, from
-//! conda-forge or from its authors, where `micromamba` or `cargo binstall` is there to fetch it;
-//! and else it is compiled, while the compiler is busy with the page anyway. It is kept beside the
-//! [other programs](super::programs).
+//! A Trunk of the right version on the search path is used as it is. Otherwise it is downloaded
+//! with `micromamba` or `cargo binstall`, or compiled while the page compiles. It is kept beside
+//! the [other programs](super::programs).
 
 use super::{conda, installed};
 use crate::estimate::about_here;
@@ -14,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const VERSION: Version = Version(0, 21, 14);
-/// How long it takes to compile on the slow machine.
+/// The time of its compilation on the slow machine.
 const SLOW_S: u32 = 480;
 
 /// C flags that leave out the AVX-512 code of libdeflate 1.23, which Trunk's lock file pins. That
@@ -27,7 +26,7 @@ fn install_root(cargo_home: &Path) -> PathBuf {
     cargo_home.join("lockstep").join(format!("trunk-{VERSION}"))
 }
 
-/// Where it is, or will be.
+/// Returns Trunk's folder, which may not exist yet.
 pub(crate) fn folder(cargo_home: &Path) -> PathBuf {
     install_root(cargo_home).join("bin")
 }
@@ -36,7 +35,7 @@ fn is_there() -> Result<bool> {
     Ok(installed("trunk")? == Some(VERSION))
 }
 
-/// Makes sure that there is a Trunk of the right version.
+/// Installs Trunk, unless the right version is present.
 pub(crate) fn provide() -> Result<()> {
     if is_there()? {
         println!("trunk {VERSION}: present");

@@ -1,4 +1,4 @@
-//! Writes the script between a program and the browser, and fits the program to it.
+//! Generates a program's JavaScript bindings, and adapts the program to them.
 
 #![allow(clippy::print_stdout, reason = "Trunk asks for its version")]
 
@@ -22,7 +22,7 @@ fn main() -> Result<()> {
         .keep_lld_exports(arguments.has("keep-lld-exports"))
         .demangle(!arguments.has("no-demangle"))
         .typescript(!arguments.has("no-typescript"))
-        // In the names of functions wasm-opt finds sections that it does not know, and warns.
+        // wasm-opt warns of unknown subsections in the section of names.
         .remove_name_section(!keeps_names)
         .remove_producers_section(!keeps_names);
     if let Some(name) = &arguments.out_name {
