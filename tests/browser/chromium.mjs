@@ -5,10 +5,11 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { site } from "./site.mjs";
 
+/** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {"dejavu" | "noto"} Font The system font: the name of a file in `fonts/`. */
 
-/** @type {Font} The font of a test that names none. DejaVu Sans is the widest of the usual ones. */
-export const DEFAULT_FONT = process.env.LOCKSTEP_FONT ?? "dejavu";
+/** The font of a test that names none. DejaVu Sans is the widest of the usual ones. */
+export const DEFAULT_FONT = /** @type {Font} */ (process.env.LOCKSTEP_FONT ?? "dejavu");
 
 // Chromium reads only the last `--disable-features`, so this list repeats Playwright's (`disabledFeatures` in
 // playwright-core) before it adds to it.
@@ -45,20 +46,20 @@ const flags = [
   `--disable-features=${disabledFeatures.join(",")}`,
 ];
 
-/** @type {Map<Font, Promise<import("playwright-core").Browser>>} */
+/** @type {Map<Font, Promise<Browser>>} */
 const launched = new Map();
 
 /**
  * Returns the file's browser for a font, and starts it on first use. Its profile is thrown away.
  * @param {Font} font
- * @returns {Promise<import("playwright-core").Browser>}
+ * @returns {Promise<Browser>}
  */
 export function browser(font) {
   if (!launched.has(font)) {
     const env = { ...process.env, FONTCONFIG_FILE: fileURLToPath(new URL(`fonts/${font}.conf`, import.meta.url)) };
     launched.set(font, chromium.launch({ executablePath: site.chromium, args: flags, headless: true, env }));
   }
-  return launched.get(font);
+  return /** @type {Promise<Browser>} */ (launched.get(font));
 }
 
 after(() => Promise.all([...launched.values()].map(async (started) => (await started).close())));

@@ -13,6 +13,7 @@ import { countWorkerMessages, evaluateNow, settled, waitBeforeEachCall } from ".
 
 /**
  * @typedef {import("playwright-core").Page} Page
+ * @typedef {import("playwright-core").BrowserContext} BrowserContext
  *
  * @typedef {object} Options
  * @property {number} [width] in CSS pixels, like `height`
@@ -31,6 +32,7 @@ import { countWorkerMessages, evaluateNow, settled, waitBeforeEachCall } from ".
  * @typedef {(page: Page, complaints: string[]) => Promise<any>} Test
  */
 
+/** @type {Required<Options>} */
 const DEFAULTS = {
   width: 1280,
   height: 800,
@@ -69,6 +71,20 @@ class Tab {
   isQuiet = false;
   /** @type {string[] | undefined} The global variables after the first load. */
   globals;
+  /** The options of the latest test. */
+  options = DEFAULTS;
+  /** @type {import("playwright-core").CDPSession | undefined} */
+  session;
+
+  /**
+   * @param {BrowserContext} context
+   * @param {Page} page
+   */
+  constructor(context, page) {
+    this.context = context;
+    this.page = page;
+    this.complaints = listen(page);
+  }
 
   /** @param {Required<Options>} options */
   static async create({ font, language, hasTouch, isMobile, serviceWorkers, ...options }) {
@@ -80,7 +96,7 @@ class Tab {
     await context.addInitScript(countWorkerMessages);
     const page = await context.newPage();
     waitBeforeEachCall(page);
-    const tab = Object.assign(new Tab(), { context, page, complaints: listen(page) });
+    const tab = new Tab(context, page);
     Tab.byPage.set(page, tab);
     return tab;
   }
@@ -105,7 +121,7 @@ class Tab {
       assert.deepEqual(complaints, [], "the page complained");
       await preference?.dispose();
       return result;
-    } catch (error) {
+    } catch (/** @type {any} */ error) {
       // What the page said of itself may be why.
       const notice = await page.locator(".notices").allInnerTexts().catch(() => []);
       error.message += `\nthe page's notice: ${JSON.stringify(notice)}, its complaints: ${JSON.stringify(complaints)}`;
@@ -115,10 +131,11 @@ class Tab {
 
   /** Notices the calls after which the page cannot be shared, and refuses those that need a page that has not loaded yet. */
   guard() {
+    /** @type {[Record<string, any>, string][]} */
     const calls = [[this.page, "goto"], [this.page, "route"], [this.page, "addInitScript"], [this.context, "newCDPSession"]];
     for (const [object, name] of calls) {
       const call = object[name].bind(object);
-      object[name] = (...parameters) => {
+      object[name] = (/** @type {unknown[]} */ ...parameters) => {
         assert.ok(this.isOpen, `a test that calls ${name} before \`open\` needs \`withOwnPage\``);
         this.isSpoiled ||= name !== "goto";
         return call(...parameters);
@@ -132,7 +149,7 @@ class Tab {
     if (this.page.url().split("#")[0] !== site.url) return false;
     const [globals, language] = await this.page.evaluate(() => [Object.keys(globalThis), document.documentElement.lang]);
     // A test that leaves a global variable has probably left a listener or replaced a function, too.
-    const isKnown = (name) => this.globals.includes(name) || /^(axe|lockstep)/.test(name);
+    const isKnown = (/** @type {string} */ name) => this.globals?.includes(name) || /^(axe|lockstep)/.test(name);
     return globals.includes("lockstepProbe") && globals.every(isKnown) && this.options.language.startsWith(language);
   }
 
@@ -145,7 +162,7 @@ class Tab {
     this.session ??= await Object.getPrototypeOf(this.context).newCDPSession.call(this.context, this.page);
     await this.page.mouse.move(0, 0);
     await settled(this.page);
-    await this.session.send("Page.resetNavigationHistory");
+    await this.session?.send("Page.resetNavigationHistory");
     // In one task, so that the old model writes nothing in between.
     await this.page.evaluate(`{
       (${forgetEverything})(${JSON.stringify(address)});
@@ -175,7 +192,7 @@ async function quietOthers() {
  */
 export async function withPage(given, use) {
   const options = { ...DEFAULTS, ...given };
-  const key = JSON.stringify(["font", "language", "hasTouch", "isMobile", "serviceWorkers"].map((name) => options[name]));
+  const key = JSON.stringify([options.font, options.language, options.hasTouch, options.isMobile, options.serviceWorkers]);
   let tab = idle.get(key);
   idle.delete(key);
   await quietOthers();
@@ -214,7 +231,7 @@ export async function withOwnPage(given, use) {
  * @param {string} fragment
  */
 export async function visit(page, url, fragment) {
-  const tab = Tab.byPage.get(page) ?? {};
+  const tab = Tab.byPage.get(page) ?? /** @type {Tab} */ ({});
   const { isStale } = tab;
   Object.assign(tab, { isOpen: true, isStale: false });
   if (isStale) await tab.restart(url === site.url ? url + fragment : site.url, tab.options);
@@ -223,13 +240,16 @@ export async function visit(page, url, fragment) {
   tab.globals ??= await evaluateNow(page, () => Object.keys(globalThis));
 }
 
-// Runs in the page.
+/**
+ * Runs in the page.
+ * @param {string} address
+ */
 function forgetEverything(address) {
   localStorage.clear();
   sessionStorage.clear();
   history.replaceState(null, "", address);
   if (document.fullscreenElement) document.exitFullscreen();
-  getSelection().removeAllRanges();
+  getSelection()?.removeAllRanges();
   scrollTo(0, 0);
   // The new model publishes itself when it has opened its address.
   delete globalThis.lockstep;
@@ -246,6 +266,7 @@ function fixRandomness() {
   };
 }
 
+/** @param {boolean} folded */
 function preferLaboratory(folded) {
   try {
     globalThis.localStorage["lockstep/view"] ??= "laboratory";
@@ -255,9 +276,12 @@ function preferLaboratory(folded) {
   }
 }
 
-// Collects what a page complains of. A test that provokes complaints checks this list and then
-// empties it.
+/**
+ * Collects what a page complains of. A test that provokes complaints checks this list and then empties it.
+ * @param {Page} page
+ */
 function listen(page) {
+  /** @type {string[]} */
   const complaints = [];
   page.on("console", (message) => {
     // Playwright's own word, where a test asks it to do so.

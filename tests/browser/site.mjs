@@ -5,6 +5,7 @@
 
 import assert from "node:assert/strict";
 
+/** @param {string} name */
 function fromEnvironment(name) {
   const value = process.env[name];
   assert.ok(value, `${name} is not set: run \`cargo xtask test --browser NAME\``);

@@ -6,6 +6,7 @@
 import { errors } from "playwright-core";
 
 /** @typedef {import("playwright-core").Page} Page */
+/** @typedef {(page: Page, call: () => Promise<unknown>) => Promise<unknown>} Wrapper */
 
 /** The calls that read the page once. They wait until it has settled. */
 const READS = `all allInnerTexts allTextContents boundingBox count evaluate evaluateAll $eval $$eval getAttribute innerHTML innerText
@@ -23,12 +24,17 @@ let plainEvaluate;
  * @param {Page} page
  * @param {Function} what
  * @param {unknown} [argument]
+ * @returns {Promise<any>}
  */
 export const evaluateNow = (page, what, argument) => (plainEvaluate ?? page.evaluate).call(page, what, argument);
 
-// Runs in the page. Does nothing before the program has published its probe.
+/**
+ * Runs in the page. Does nothing before the program has published its probe.
+ * @param {{ awaitsWork: boolean, awaitsFrame: boolean }} options
+ */
 async function settle({ awaitsWork, awaitsFrame }) {
   const PATIENCE_MS = 60_000;
+  /** @type {<T>(promise: Promise<T>) => Promise<T>} */
   const patiently = (promise) =>
     new Promise((resolve, reject) => {
       const timer = setTimeout(reject, PATIENCE_MS, new Error("the page has stopped drawing"));
@@ -67,6 +73,7 @@ export const settled = (page) => evaluateNow(page, settle, { awaitsWork: true, a
 export function countWorkerMessages() {
   globalThis.workerMessages = 0;
   globalThis.Worker = class extends Worker {
+    /** @param {ConstructorParameters<typeof Worker>} parameters */
     constructor(...parameters) {
       super(...parameters);
       this.addEventListener("message", () => (globalThis.workerMessages += 1));
@@ -88,10 +95,11 @@ async function progress() {
  * @returns {Promise<T>}
  */
 async function whileProgressing(page, wait) {
-  for (let before; ; ) {
+  for (let /** @type {string | undefined} */ before; ; ) {
     try {
       return await wait();
     } catch (error) {
+      /** @type {string | undefined} */
       const now = error instanceof errors.TimeoutError ? await evaluateNow(page, progress) : before;
       if (now === before) throw error;
       before = now;
@@ -101,21 +109,25 @@ async function whileProgressing(page, wait) {
 
 /**
  * Replaces the methods of these names by `wrapper`, which gets the page and the original call.
- * @param {object} prototype
+ * @param {Record<string, any>} prototype
  * @param {string[]} names
  * @param {(object: any) => Page} pageOf
- * @param {(page: Page, call: () => Promise<unknown>) => Promise<unknown>} wrapper
+ * @param {Wrapper} wrapper
  */
 function wrap(prototype, names, pageOf, wrapper) {
   for (const name of names.filter((name) => name in prototype)) {
     const original = prototype[name];
-    prototype[name] = function (...parameters) {
+    prototype[name] = function (/** @type {unknown[]} */ ...parameters) {
       return wrapper(pageOf(this), () => original.apply(this, parameters));
     };
   }
 }
 
-/** Returns a wrapper that lets the page settle first. */
+/**
+ * Returns a wrapper that lets the page settle first.
+ * @param {(page: Page) => boolean} awaitsWork
+ * @returns {Wrapper}
+ */
 const settling = (awaitsWork) => async (page, call) => {
   await evaluateNow(page, settle, { awaitsWork: awaitsWork(page), awaitsFrame: false }).catch((error) => {
     // The page is being left, and the call itself waits for the next one.
@@ -135,7 +147,9 @@ export function waitBeforeEachCall(page) {
   if (plainEvaluate) return;
   const [pages, locators] = [page, page.locator("html")].map(Object.getPrototypeOf);
   plainEvaluate = pages.evaluate;
-  for (const [prototype, pageOf] of [[pages, (page) => page], [locators, (locator) => locator.page()]]) {
+  /** @type {[object, (object: any) => Page][]} */
+  const wrapped = [[pages, (page) => page], [locators, (locator) => locator.page()]];
+  for (const [prototype, pageOf] of wrapped) {
     wrap(prototype, READS, pageOf, beforeRead);
     wrap(prototype, INPUTS, pageOf, beforeInput);
     wrap(prototype, WAITS, pageOf, whileProgressing);

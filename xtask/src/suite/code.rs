@@ -1,8 +1,8 @@
-//! The steps that lint, document and test the code with cargo and ESLint.
+//! The steps that lint, document and test the code with cargo, ESLint, TypeScript and Node.
 
 use super::Extent;
 use super::report::{self, Notes};
-use crate::shell::{self, cargo, command, find, run_cargo};
+use crate::shell::{self, cargo, command, find, root, run_cargo};
 use crate::tools;
 use anyhow::{Context, Result};
 
@@ -22,11 +22,13 @@ pub(super) fn format() -> Result<()> {
     run_cargo("fmt --all --check")
 }
 
-/// Lints the JavaScript and the workflows, and checks that no lock file is stale.
+/// Lints and type-checks the JavaScript, lints the workflows, and refuses a stale lock file.
 pub(super) fn lint() -> Result<()> {
     let eslint = find("eslint").context("ESLint is not among the npm packages")?;
     let sources = ["eslint.config.js", "web", "tests", "xtask"];
     shell::run(command(eslint)?.arg("--max-warnings=0").args(sources))?;
+    let tsc = find("tsc").context("TypeScript is not among the npm packages")?;
+    shell::run(command(tsc)?.args(["--build", "--force"]))?;
     for package in OTHER_PACKAGES {
         let update = format!("update --quiet --workspace --manifest-path {package}/Cargo.toml");
         run_cargo(&format!("{update} --locked"))
@@ -57,7 +59,7 @@ pub(super) fn doc() -> Result<()> {
     shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-/// Runs all Rust tests, and lists the slowest.
+/// Runs all Rust tests and those of the build's scripts, and lists the slowest Rust tests.
 pub(super) fn test(extent: Extent) -> Result<Notes> {
     // No packages and no features are selected, so plain `cargo test NAME` reuses this build.
     let mut test = cargo(&["test", "--tests", "--no-fail-fast", "--config", REPORT_TIMES])?;
@@ -67,9 +69,15 @@ pub(super) fn test(extent: Extent) -> Result<Notes> {
         times.extend(time_of_test(line));
         line.starts_with("test ") && line.contains(" ... FAILED")
     });
-    // Apart, because rustdoc warns if its tests have a runner.
-    tested.and(run_cargo("test --doc --no-fail-fast"))?;
+    // Doctests run separately, because rustdoc warns if its tests have a runner.
+    tested.and(run_cargo("test --doc --no-fail-fast")).and(test_scripts())?;
     Ok(report::slowest(times))
+}
+
+/// Runs the tests that need only Node. It finds them in its working folder, because versions 20
+/// and 22 disagree on a folder as an argument.
+fn test_scripts() -> Result<()> {
+    shell::run(command("node")?.current_dir(root().join("tests/scripts")).arg("--test"))
 }
 
 /// Reads the seconds and the name from a line such as `test a::b ... ok <1.5s>`.

@@ -82,7 +82,7 @@ pub(super) const QUICK: &[Step] = &[
     },
     Step {
         name: "lint",
-        does: "checks the JavaScript, the lock files and the workflows of GitHub",
+        does: "checks the JavaScript and its types, the lock files and the workflows of GitHub",
         slow_s: 10,
         install: tools::for_lint,
         work: |_| plain(code::lint()),
