@@ -341,6 +341,21 @@ fn a_question_stands_alone_and_is_answered_by_the_run_or_by_its_author() {
 }
 
 #[test]
+fn a_written_answer_leads_on_after_a_question_about_futures() {
+    let file = r#"{ "lockstep": 1, "lab": "raft", "until": "2s", "choices": [
+        { "at": "100ms", "say": { "en": "When?", "decided": "leader is n1" } },
+        { "at": "500ms", "say": { "en": "For ever?", "answers": ["yes", "no"], "right": "no" } },
+        { "at": "1s", "say": { "en": "The end." } } ] }"#;
+    let mut model = sent(&Scenario::from_json(file).expect("a scenario"));
+    assert!(telling(&model).asks_futures(&model.run));
+    told(&mut model, story::Action::Next);
+    told(&mut model, story::Action::Next);
+    assert_eq!(step(&model), Some(1));
+    told(&mut model, story::Action::Choose(1));
+    assert_eq!(step(&model), Some(2));
+}
+
+#[test]
 fn the_logo_leads_to_what_the_page_begins_with() {
     let mut model = welcomed();
     act(&mut model, [Action::Open(Open::Story(Story::ALL[1]))]);

@@ -332,11 +332,12 @@ fn guess(telling: &mut Telling, run: &mut Run, answer: String) -> Option<Request
 fn choose(telling: &mut Telling, run: &mut Run, nth: usize) -> Option<Request> {
     let Answer::Written { all, right } = &telling.asked(run)?.answer else { return None };
     let guess = Guess { said: all.get(nth)?.clone(), truth: Truth::Written(all[*right].clone()) };
+    telling.guess = Some(guess);
     if telling.is_at_end(run) {
         telling.answered = telling.step(run);
+        return None;
     }
-    telling.guess = Some(guess);
-    if telling.answered.is_some() { None } else { next(telling, run) }
+    next(telling, run)
 }
 
 /// Judges the pending guess once the run has arrived. Called after every action.
