@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 40] = [
+pub const PAGE_ORDER: [&str; 41] = [
     "browser",
     "app",
     "screens/recording",
@@ -63,6 +63,7 @@ pub const PAGE_ORDER: [&str; 40] = [
     "screens/paper",
     "screens/story",
     "screens/side_by_side",
+    "screens/screen",
     "labs",
     "tools/tuning",
     "tools/inspect",

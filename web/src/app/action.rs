@@ -1,4 +1,4 @@
-//! What can happen to the page: everything that a person, the browser or the page's API can do.
+//! The page's inputs: from the user, the browser and the page's API.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
@@ -47,132 +47,98 @@ use crate::tools::saved::trail;
 use crate::tools::search;
 use crate::tools::tuning;
 
-/// Something that happened.
+/// An input to [`update`](crate::app::update::update). Most variants wrap one feature's actions.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "actions are few and are not kept")]
 pub enum Action {
-    /// The browser is about to draw; its clock, in milliseconds.
+    /// An animation frame, with the browser's clock in milliseconds.
     Frame(f64),
-    /// Something about playing.
     Play(Play),
-    /// Something about how the run is told.
     Story(story::Action),
-    /// Something was selected, or nothing.
     Select(Option<Selection>),
-    /// A server or client was clicked: what that means depends on the tool in hand.
+    /// A click on a node. Its meaning depends on the current tool.
     Touch(NodeId),
-    /// A message is pointed at, or none any more.
+    /// Highlights a message, or none.
     Light(Option<MessageId>),
-    /// An operation of a client is looked at, or none any more.
+    /// Highlights a client's operation, or none.
     Pick(Option<Picked>),
-    /// A slice of the clients' history is to be judged.
+    /// Checks one slice of the clients' history.
     Judge,
-    /// The next message on its way is to be selected.
     SelectNextMessage,
-    /// The next client is to be selected.
     SelectNextClient,
-    /// A person does something to the run.
     Interventions(interventions::Action),
-    /// An input to a run that is led by hand.
     ByHand(by_hand::Action),
     /// Undo, redo, or a change of a move.
     Moves(moves::Action),
-    /// Another run is to be shown.
     Open(Open),
-    /// A link to this moment is wanted.
+    /// Copies a link to this moment.
     Share,
-    /// The browser copied the link, or would not.
+    /// The result of copying a link to the clipboard.
     Copied {
-        /// The whole link.
         link: String,
-        /// Whether it is in the clipboard.
         copied: bool,
     },
-    /// The run is to be saved as a file.
+    /// Saves the run as a file.
     Save,
-    /// The cursor goes to another branch.
+    /// Moves the cursor to another branch.
     Branch(usize),
-    /// The cursor goes to the next branch.
     NextBranch,
-    /// Something about names, notes or comparisons.
     Branches(branches::Action),
-    /// Something in a lab's part of the page.
     Labs(labs::Action),
-    /// Something is looked for.
     Search(search::Action),
-    /// Something about the page itself.
     Page(Page),
-    /// Something about the timeline.
     Timeline(timeline::Action),
-    /// Something about marking hand-ins.
     Marking(marking::Action),
-    /// An input to the map.
     Map(map::Action),
-    /// Something about metrics.
     Metrics(metrics::Action),
-    /// Something about futures.
     Futures(futures::Action),
-    /// Something about saved runs.
     Saved(saved::Action),
-    /// The browser says something of its history and its memory.
+    /// A report about the browser's history or storage.
     Trail(trail::Action),
-    /// Something about the form of a new run.
     NewRun(new_run::Action),
-    /// Something about the bug that is to be found.
     Quiz(quiz::Action),
-    /// An input to the comparison of protocols.
     Comparison(comparison::Action),
-    /// Something about the logs of a real system.
     Recording(recording::Action),
-    /// An input to the search for better settings.
     Tuning(tuning::Action),
-    /// An input to practice.
     Practice(practice::Action),
-    /// An input of a student who works on an exercise.
     Exercise(exercise::Action),
-    /// An input to "My list", or to the list that is followed.
     List(list::Action),
-    /// A story is looked for.
+    /// An input to the catalogue.
     Find(catalogue::Action),
-    /// A part of the tour leads into the laboratory.
     Tour(tour::Action),
-    /// Something about what is written.
+    /// An input to the story editor.
     Author(story_editor::Action),
-    /// An input of the exercise editor.
     ExerciseEditor(exercise_editor::Action),
-    /// Something about the film.
     Film(film::Action),
     /// An input to the dialog that saves a picture.
     Still(film::still::Action),
-    /// An input to the runs side by side.
     SideBySide(side_by_side::Action),
     /// An input to the editor of the user's code.
     Write(code_editor::Action),
-    /// A part of the program has come.
+    /// A chunk has loaded.
     Arrived(Part),
-    /// A part of the program could not be had.
+    /// A chunk has failed to load.
     Missed(Part),
-    /// A part of the program is to be fetched.
+    /// Starts to load a chunk.
     Fetch(Part),
-    /// The tables with the translations for a part of the program have arrived.
+    /// The translation tables of a chunk have loaded.
     Texts(String),
 }
 
-/// Another run.
+/// A request to open another run.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "actions are few and are not kept")]
 pub enum Open {
-    /// What the page begins with.
+    /// The first page.
     Welcome,
-    /// A story of the gallery.
     Story(Story),
-    /// The run that is shown, by the rules of today.
+    /// The open run, under the current engine's rules.
     TodaysRules,
-    /// Another lab: its first story.
+    /// A lab's first run.
     Lab(Lab),
-    /// What a link says, with or without `#`.
+    /// A link, with or without `#`.
     Link(String),
-    /// The browser has gone there by itself: the state of that entry, and its address's fragment.
+    /// A navigation by the browser: the history entry's state, and the address's fragment.
     Visit(Option<String>, String),
     /// The bytes of a file, for the web worker to read.
     File(Vec<u8>),
@@ -182,75 +148,62 @@ pub enum Open {
     Read(Answer),
     /// The web worker's reason for failing to write a file.
     Unwritten(String),
-    /// This is to be done as soon as the file is open that is being read, if one is.
+    /// A playback command that waits until the file that is being read has opened.
     Then(Play),
 }
 
-/// The page itself.
+/// An input that concerns the page rather than the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Page {
-    /// Something about languages.
     Language(languages::Action),
-    /// The other theme.
     OtherTheme,
-    /// The page around this one wants this theme, or leaves it to the person.
+    /// The theme that the embedding page asks for. `None` leaves the choice to the user.
     HostTheme(Option<Theme>),
-    /// Projector mode begins or ends.
     Projector(bool),
-    /// One or the other.
     ToggleProjector,
-    /// A page of the side panel.
+    /// Opens a tab of the side panel.
     Tab(Tab),
-    /// The next page of the side panel.
     NextTab,
-    /// The details open or close.
+    /// Opens or closes the side panel.
     Details(bool),
-    /// The first page is shown.
+    /// Shows the first page.
     Home,
-    /// The list of stories is shown.
+    /// Shows the catalogue.
     Stories,
-    /// A dialog opens.
     Dialog(Dialog),
-    /// The link of this moment is shown as a QR code.
+    /// Shows the link of this moment as a QR code.
     ShowCode,
-    /// The run is printed; a story as a handout.
+    /// Prints the run, or a story's handout.
     Print,
-    /// The dialog closes.
     CloseDialog,
-    /// Whatever is open closes: a dialog, a tool, the sheet, a notice, the selection.
+    /// Closes the topmost of: a dialog, a tool, the sheet, a notice, the selection.
     Escape,
-    /// The notice has been read.
     Dismiss,
-    /// The notice has been there for long enough, unless it is one that stays.
+    /// Removes the notice if it is of a kind that expires.
     Expire,
-    /// The window has become another.
     Window(Window),
 }
 
-/// What can become of the window.
+/// A change of the browser's window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Window {
-    /// It has room for another form of the stage.
+    /// The form of the stage that now fits.
     Form(Form),
-    /// The page leaves this width and height for the drawing, in pixels at the usual text size.
+    /// The width and height left for the drawing, in pixels at the default text size.
     Stage([u32; 2]),
-    /// Its reader wants all of a drawing that is too large for that, or no longer.
+    /// Whether to shrink a drawing that is too large, instead of scrolling it.
     Whole(bool),
-    /// It has become low, or is no longer.
     Low(bool),
-    /// It has become broad, or is no longer.
     Broad(bool),
-    /// The user prefers reduced motion, or no longer does.
     ReducedMotion(bool),
-    /// The system's theme is dark, or no longer.
+    /// Whether the system's theme is dark.
     Dark(bool),
-    /// The page is about to be printed, or no longer.
+    /// Whether the page is about to be printed.
     Print(bool),
 }
 
 impl Action {
-    /// Whether a person may do it in an embedded page: what there is a control for, and looking
-    /// around.
+    /// Tells whether an embedded page takes the action: only looking around, and its own controls.
     #[must_use]
     pub fn is_allowed(&self, embed: Embed) -> bool {
         match self {
@@ -293,7 +246,6 @@ impl From<run::Action> for Action {
 }
 
 impl From<inspect::Action> for Action {
-    /// What is done in the side panel concerns other features.
     fn from(action: inspect::Action) -> Self {
         match action {
             inspect::Action::Show(tab) => Self::Page(Page::Tab(tab)),
@@ -305,7 +257,6 @@ impl From<inspect::Action> for Action {
 }
 
 impl From<Command> for Action {
-    /// An intervention is asked for.
     fn from(command: Command) -> Self {
         Self::Interventions(interventions::Action::Do(command))
     }

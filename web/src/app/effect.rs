@@ -1,8 +1,8 @@
-//! What the page asks of the browser.
+//! The work that an update leaves to the browser.
 //!
-//! [`update`](crate::app::update) decides, and the browser's
-//! [`Runner`](crate::browser::runner::Runner) carries out: nothing else touches the clock, the
-//! address bar, the clipboard or the memory.
+//! [`update`](crate::app::update) returns effects, and the
+//! [`Runner`](crate::browser::runner::Runner) performs them. No other code touches the clock, the
+//! address bar, the clipboard or the storage.
 
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Part;
@@ -17,28 +17,28 @@ use crate::tools::saved::trail::Step;
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
 
-/// Something to be done in the browser.
+/// An operation for the browser to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Call again at the next frame.
+    /// Request an animation frame.
     NextFrame,
-    /// Call again with a frame in so many milliseconds: what is drawn changes slowly.
+    /// Request a frame after this many milliseconds, for a picture that changes slowly.
     LaterFrame(u32),
     /// Put a fragment into the address bar, and the whole link into the clipboard.
     ShareLink(String),
     /// A request to the web worker, with the language for its answer.
     Ask(Errand, Language),
-    /// Show the document in these preferences, and remember them.
+    /// Apply these preferences to the document, and store them.
     Prefer(Preferences, Theme),
-    /// Show the document in these preferences.
+    /// Apply these preferences to the document without storing them.
     Dress(Preferences, Theme),
     /// Dismiss the notice after a while.
     ExpireNotice,
-    /// Judge a little of the clients' history, so many milliseconds from now.
+    /// Check a slice of the clients' history after this many milliseconds.
     Judge(u32),
-    /// Draw a seed.
+    /// Pick a random seed.
     DrawSeed,
-    /// Draw a bug to be found.
+    /// Pick a random bug for a bug hunt.
     DrawBug,
     /// Draw the seed for a round of practice.
     DrawRound(Selection),
@@ -46,52 +46,47 @@ pub enum Effect {
     DrawMarkingSeed(Challenge),
     /// Put the focus on the element of this id, once it is drawn.
     Focus(&'static str),
-    /// Scroll the tree of branches to so many pixels from its top, once it is drawn.
+    /// Scroll the tree of branches to this offset in pixels, once it is drawn.
     ScrollTree(i32),
-    /// Scroll a story back to its sentence, where the screen has no room for all of it.
+    /// Scroll a story back to its sentence, if the window is too small for all of it.
     ShowSentence,
-    /// Show the page on the whole screen, or no longer, where the browser can.
+    /// Enter or leave full screen, if the browser allows it.
     Fullscreen(bool),
-    /// Ask the browser's memory for something, and list what is in it.
+    /// Read or change the saved runs, and then list them.
     Memory(Memory),
-    /// Tell the browser's history and its memory where the run is.
+    /// Write the run into the browser's history and its list of last runs.
     Tell(Step),
     /// Go back one entry in the browser's history.
     GoBack,
     /// Go to a fragment, as a click on a link to it does.
     GoTo(String),
-    /// Say in so many milliseconds that the browser may be told again.
+    /// Report after this many milliseconds that the history may be written again.
     Wake(u32),
-    /// Remember what was seen of a lab's tables; an empty text: forget it.
+    /// Store the seen cells of a lab's tables. An empty text removes them.
     RememberSeen(Lab, String),
-    /// Remember the number of the tour's part that is told.
+    /// Store the number of the tour's current part.
     RememberTour(&'static str),
-    /// Add these records to the reader's progress; an empty text: forget it.
+    /// Add these records to the reader's progress. An empty text removes it.
     RememberProgress(String),
     /// Read a student's work.
     Recall(Slot),
     /// Replace a student's work by this text.
     Store(Slot, String),
-    /// Termination of the web worker, even if it is busy.
+    /// Terminate the web worker, even if it is busy.
     DismissWorker,
-    /// Have no more futures counted.
+    /// Stop counting futures.
     StopFutures,
     /// End the search for better settings.
     StopTuning,
     /// End the web worker that reads logs.
     StopReading,
     /// Offer a text as a file.
-    Download {
-        /// The file's name.
-        name: String,
-        /// What is in it.
-        text: String,
-    },
+    Download { name: String, text: String },
     /// Do a task for the editor of the user's code.
     Write(Box<code_editor::Task>),
-    /// Have the camera do something.
+    /// Send an order to the camera.
     Film(Shot),
-    /// Have the browser print the page, once it is drawn.
+    /// Print the page, once it is drawn.
     Print,
     /// Put a text into the clipboard.
     Copy(String),

@@ -1,4 +1,4 @@
-//! Keys: one table for what they do and for the dialog that lists them.
+//! Keyboard shortcuts: one table for their actions and for the dialog that lists them.
 
 use lockstep_core::sim::process::NodeId;
 
@@ -20,124 +20,92 @@ use crate::tools::quiz;
 use crate::tools::saved;
 use crate::tools::search;
 
-/// Where a key was pressed.
+/// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Focus {
-    /// Nowhere in particular.
     Page,
     /// On a button, a link or a tab, which take Space and Enter for themselves.
     Button,
     /// On a slider or a choice, which take the arrows and more.
     Slider,
-    /// Where text is written.
+    /// In a text field.
     Text,
 }
 
-/// What a key does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortcut {
-    /// Play or pause.
     PlayPause,
-    /// In a story: on, as presenter remotes have it.
+    /// A story's next step, as a presenter's remote sends it.
     PageOn,
-    /// In a story: back.
+    /// A story's previous step.
     PageBack,
-    /// In a story: the way to this step, once more.
+    /// Replay the way to a story's current step.
     Again,
-    /// One event forward.
     StepForward,
-    /// One event back.
     StepBack,
     /// A tenth of a second forward.
     JumpForward,
     /// A tenth of a second back.
     JumpBack,
-    /// On to the nearest of what the step buttons go to.
+    /// Go to the next event of the kind that the step buttons are set to.
     NextTarget,
-    /// Back to it.
+    /// Go to the previous such event.
     PreviousTarget,
     /// Search the events.
     Search,
-    /// To the beginning.
     ToStart,
-    /// To the end of what has been seen.
+    /// Go to the end of what has been simulated.
     ToEdge,
-    /// Faster.
     Faster,
-    /// Slower.
     Slower,
-    /// The next branch.
     NextBranch,
-    /// A closer look at the timeline.
     ZoomIn,
-    /// A wider look.
     ZoomOut,
-    /// The whole run.
+    /// Fit the whole run into the timeline.
     Whole,
-    /// Earlier on the timeline.
     PanBack,
-    /// Later on the timeline.
     PanForward,
     /// Select the event before on the lane.
     EventBefore,
     /// Select the next event on the lane.
     EventAfter,
-    /// Metrics, or the stage.
+    /// Switch between the metrics and the stage.
     Metrics,
-    /// Questions about futures.
     Futures,
-    /// Write at this moment.
+    /// Open the story editor at this moment.
     Write,
-    /// To the next note.
     NextNote,
-    /// To the note before.
     PreviousNote,
-    /// Projector mode.
     Projector,
-    /// Select a server.
     SelectServer,
-    /// Select the next client.
     SelectClient,
-    /// Select the next message.
     SelectMessage,
     /// An intervention.
     Do(Command),
     /// Lead the run by hand, or let it play again.
     ByHand,
-    /// Take back the last move.
     Undo,
-    /// Repeat the move that was taken back.
     Redo,
     /// Confirm the partition.
     Confirm,
-    /// Share this moment.
     Share,
-    /// Keep, open, export.
+    /// Open the dialog that saves, opens and exports.
     Keep,
-    /// A new run.
     NewRun,
-    /// A bug to be found.
+    /// Start a bug hunt.
     Quiz,
-    /// The next page of the side panel.
     NextTab,
-    /// The next language.
     Language,
-    /// The other theme.
     Theme,
-    /// The list of keys.
     Help,
-    /// Close what is open.
     Escape,
 }
 
-/// A part of the list of keys.
+/// A section of the list of keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// Watching.
     Watch,
-    /// Intervening.
     Act,
-    /// The page itself.
     Page,
 }
 
@@ -212,8 +180,8 @@ impl Shortcut {
         Self::Escape,
     ];
 
-    /// The keys that do it, as the browser names them; letters in lower case. Interventions know
-    /// their own ([`Command::key`]): with them, every letter is taken.
+    /// Returns the keys as the browser names them, with letters in lower case. Interventions have
+    /// their own ([`Command::key`]), and with those every letter is taken.
     #[must_use]
     pub const fn keys(self) -> &'static [&'static str] {
         match self {
@@ -266,7 +234,7 @@ impl Shortcut {
         }
     }
 
-    /// Whether this key does it; a letter comes in lower case.
+    /// Tells whether `key`, in lower case, triggers the shortcut.
     fn is_done_by(self, key: &str) -> bool {
         match self {
             Self::Do(command) => command.key().eq_ignore_ascii_case(key),
@@ -274,7 +242,7 @@ impl Shortcut {
         }
     }
 
-    /// The key as it is printed on a keyboard or a button.
+    /// Returns the key as a keyboard or a button shows it.
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
@@ -327,7 +295,6 @@ impl Shortcut {
         }
     }
 
-    /// The part of the list that it belongs to.
     #[must_use]
     pub const fn group(self) -> Group {
         match self {
@@ -380,7 +347,6 @@ impl Shortcut {
         }
     }
 
-    /// What pressing `key` does to the page.
     fn action(self, key: &str) -> Action {
         match self {
             Self::PlayPause => Action::Play(Play::Toggle),
@@ -436,22 +402,22 @@ impl Shortcut {
     }
 }
 
-/// A keyboard, as far as it has shown which letters are printed on it.
+/// The keyboard's layout, as far as the keys pressed so far reveal it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Keyboard {
-    /// Whether the last letter that came was no Latin one.
+    /// Whether the last letter was not a Latin one.
     by_place: bool,
 }
 
 impl Keyboard {
-    /// The key that is meant by what the browser tells: what the key gives, and its place (`code`),
-    /// named by what an American keyboard has there.
+    /// Returns the key that the user means, given its character and its position (`code`, named
+    /// after the American layout).
     ///
-    /// K is the key on which a K is printed, wherever it is. A Russian or a Greek keyboard has no
-    /// such letters: there it is the key in K's place.
+    /// K is the key labelled K, wherever that is. A Russian or Greek layout has no Latin letters,
+    /// so there it is the key in the position of K.
     pub fn meant<'a>(&mut self, key: &'a str, code: &'a str, shift: bool) -> &'a str {
         let first = key.chars().next().unwrap_or_default();
-        // Greek and Cyrillic begin here. Left out are Latin letters with two accents, and signs.
+        // Greek and Cyrillic begin here. The gap holds Latin letters with two accents, and signs.
         let is_foreign = matches!(first, '\u{370}'..='\u{1dff}' | '\u{2c00}'..);
         if is_foreign {
             self.by_place = true;
@@ -459,7 +425,7 @@ impl Keyboard {
             self.by_place = false;
         }
         match (code.strip_prefix("Key"), code) {
-            // Even a sign: a Greek keyboard has its semicolon where Q is.
+            // This applies to signs too: a Greek keyboard has its semicolon where Q is.
             (Some(letter), _) if self.by_place => letter,
             _ if !is_foreign => key,
             (_, "BracketLeft") => "[",

@@ -16,15 +16,17 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
+use crate::app::features::code_editor;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::app::update::Before;
 use crate::app::view::Context;
-use crate::app::{features, update, view, writing};
+use crate::app::{features, screen, update, view};
 use crate::player::interventions;
 use crate::player::map;
 use crate::screens::catalogue::PRACTISED;
 use crate::screens::catalogue::practised::Practised;
+use crate::screens::exercise::{self, Solving};
 use crate::screens::story::Telling;
 use crate::screens::story_editor;
 use crate::shared::run::Run;
@@ -36,17 +38,21 @@ use crate::tools::search::{Finding, Search};
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
-    /// Carries out what the first program does not do by itself.
+    /// Applies an action that the first chunk does not handle.
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
 
-    /// The lab whose run an action opens, if it opens one.
-    fn opens(&self, model: &Model, action: &Action) -> Option<Lab>;
+    /// Returns a part that an action needs and that has not loaded.
+    fn lacks(&self, model: &Model, action: &Action, is_here: &dyn Fn(Part) -> bool)
+    -> Option<Part>;
 
-    /// Opens a scenario that is a lecturer's draft in the exercise editor, or closes the editor.
+    /// Lets the open screen take or refuse an action. Returns `None` if it is applied as usual.
+    fn route(&self, model: &mut Model, action: &Action) -> Option<Vec<Effect>>;
+
+    /// Opens a scenario that is a lecturer's draft in the exercise editor.
     fn open_draft(&self, model: &mut Model, scenario: &Scenario);
 
-    /// Opens a scenario's exercise, or closes the one before. A list then looks for its item again.
-    fn open_exercise(&self, model: &mut Model, scenario: &Scenario);
+    /// Opens a scenario's exercise in place of `before`. A list then looks for its item again.
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario, before: Option<&Solving>);
 
     /// Shows a story's selection among the laboratory's details.
     fn look_inside(&self, model: &mut Model) -> Vec<Effect>;
@@ -54,22 +60,22 @@ pub trait LazyUi: Debug + Sync {
     /// Returns the questions of practice. Their texts are in this chunk, with those of the stories.
     fn practised(&self) -> &'static [&'static [Practised]];
 
-    /// Goes on comparing, in a frame.
+    /// Continues a comparison of branches for one frame.
     fn compare(&self, model: &mut Model);
 
-    /// Goes on looking for what was asked for, in a frame.
+    /// Continues a search for one frame.
     fn work(&self, model: &mut Model) -> Vec<Effect>;
 
-    /// How far playing may go towards a time, and what stops it there.
+    /// Returns how far playing may go towards a time, and the breakpoint that stops it there.
     fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>);
 
-    /// Looks, after every action, for what the page should now show and say.
+    /// Lets every feature follow the model, after an action.
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect>;
 
-    /// Whether something is looked for.
+    /// Tells whether a search or a comparison is still running.
     fn is_looking(&self, model: &Model) -> bool;
 
-    /// What the browser is to be told of the run.
+    /// Returns the effects that bring the browser's history up to date.
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
 
     /// Draws the top bar's menu, the way through a list, and the open story editor's button.
@@ -81,25 +87,25 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the parts of a story's page that a question about futures replaces.
     fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead>;
 
-    /// What can happen from here, in the nodes.
+    /// Draws each node's share of the futures.
     fn shares(&self, model: &Model) -> Option<Html>;
 
-    /// A story as it is printed, if it has steps.
+    /// Draws a story's handout, if the story has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
 
-    /// The form, if it is open.
+    /// Draws the story editor, if it is open.
     fn form(&self, model: &Model, page: &Context) -> Option<Form>;
 
-    /// What stands in place of the story while another one is looked for.
+    /// Draws the screen that covers the run, if there is one.
     fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Draws the first page's ways into the labs, the tour and the outages.
     fn doors(&self, model: &Model, page: &Context) -> Html;
 
-    /// The lanes of a story, pulled up: with their messages.
+    /// Draws a story's unfolded lanes, with their messages.
     fn lanes(&self, model: &Model, page: &Context) -> Html;
 
-    /// The right answer in the picture, which only its author sees.
+    /// Marks the right answer in the picture, for the story's author.
     fn right(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Tells a reader who has acted in a story what they did, and what has followed.
@@ -123,34 +129,33 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
 
-    /// The dialog that is open.
+    /// Draws the open dialog.
     fn dialog(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the runs side by side. `room` is the stage of the run that is shown.
     fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html;
 }
 
-/// The parts of a story's page while it is written.
+/// The story editor's parts of a story's page.
 #[derive(Clone, Debug)]
 pub struct Form {
-    /// In place of the sentence.
+    /// The form that replaces the sentence.
     pub strip: Html,
-    /// Beside the picture, what the class can be asked.
+    /// The list of questions, beside the picture.
     pub panel: Option<Html>,
-    /// Below the picture.
+    /// The tools below the picture.
     pub foot: Html,
     /// The timeline.
     pub course: Html,
 }
 
-/// What stands in the place of some parts of a story's page.
+/// Replacements for parts of a story's page.
 #[derive(Clone, Debug, Default)]
 pub struct Instead {
-    /// The sentence.
     pub sentence: Option<String>,
     /// The note beside the title, if the sentence reports a failed check.
     pub failure: Option<Html>,
-    /// Below the picture.
+    /// The row below the picture.
     pub foot: Option<Html>,
     /// The timeline.
     pub course: Option<Html>,
@@ -160,15 +165,14 @@ pub struct Instead {
 #[derive(Debug)]
 pub struct WholeLazyUi;
 
-/// See [`WholeLazyUi`].
 pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
 
-/// The lab of a link's run. What cannot be opened opens no lab.
+/// Returns the lab of a link's run, or `None` if the link is invalid.
 fn in_link(link: &str) -> Option<Lab> {
     if crate::screens::code_editor::list::name_in(link).is_some() {
-        return Some(writing::LAB);
+        return Some(code_editor::LAB);
     }
-    if let Some(name) = crate::screens::exercise::list::name_in(link) {
+    if let Some(name) = exercise::list::name_in(link) {
         return BuiltIn::named(name).map(|exercise| exercise.lab);
     }
     match ShortLink::story_in(link) {
@@ -177,37 +181,59 @@ fn in_link(link: &str) -> Option<Lab> {
     }
 }
 
+/// Returns the lab whose run an action opens.
+fn opened_lab(model: &Model, action: &Action) -> Option<Lab> {
+    match action {
+        Action::Open(open) => match open {
+            Open::Story(story) => Some(story.section().lab()),
+            Open::Lab(lab) => Some(*lab),
+            Open::Link(link) | Open::Visit(None, link) | Open::Read(Ok(link)) => in_link(link),
+            Open::Visit(Some(state), _) => in_link(&Held::of_text(state)?.place.link),
+            Open::Chosen(files, _) => code_editor::program_in(files).map(|_| code_editor::LAB),
+            _ => None,
+        },
+        Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),
+        Action::Marking(action) => action.labs().into_iter().find(|lab| !is_here(Part::Lab(*lab))),
+        Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
+        Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
+        _ => None,
+    }
+}
+
 impl LazyUi for WholeLazyUi {
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
         update::seldom(model, action)
     }
 
-    fn opens(&self, model: &Model, action: &Action) -> Option<Lab> {
-        match action {
-            Action::Open(open) => match open {
-                Open::Story(story) => Some(story.section().lab()),
-                Open::Lab(lab) => Some(*lab),
-                Open::Link(link) | Open::Visit(None, link) | Open::Read(Ok(link)) => in_link(link),
-                Open::Visit(Some(state), _) => in_link(&Held::of_text(state)?.place.link),
-                Open::Chosen(files, _) => writing::program_in(files).map(|_| writing::LAB),
-                _ => None,
+    fn lacks(
+        &self,
+        model: &Model,
+        action: &Action,
+        is_here: &dyn Fn(Part) -> bool,
+    ) -> Option<Part> {
+        let missing = |part: &Part| !is_here(*part);
+        // A goal can be about the clients' history.
+        let judge =
+            matches!(action, Action::Exercise(exercise::Action::Check)).then_some(Part::Judge);
+        screen::lazy::part_of_action(action).filter(missing).or(judge.filter(missing)).or_else(
+            || {
+                let lab = opened_lab(model, action)?;
+                let has_editor = lab.has_program() && model.run.window.embed.is_none();
+                [Part::Lab(lab)].into_iter().chain(has_editor.then_some(Part::Write)).find(missing)
             },
-            Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),
-            Action::Marking(action) => {
-                action.labs().into_iter().find(|lab| !is_here(Part::Lab(*lab)))
-            }
-            Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
-            Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
-            _ => None,
-        }
+        )
+    }
+
+    fn route(&self, model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
+        screen::route(model, action)
     }
 
     fn open_draft(&self, model: &mut Model, scenario: &Scenario) {
         features::exercise_editor::restore(model, scenario);
     }
 
-    fn open_exercise(&self, model: &mut Model, scenario: &Scenario) {
-        features::exercise::open(model, scenario);
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario, before: Option<&Solving>) {
+        features::exercise::open(model, scenario, before);
         model.lists.following.iter_mut().for_each(|following| following.is_located = false);
     }
 
@@ -220,7 +246,10 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn compare(&self, model: &mut Model) {
-        crate::tools::branches::update::go_on_comparing(&mut model.branches, &mut model.run);
+        crate::tools::branches::update::go_on_comparing(
+            &mut model.per_run.branches,
+            &mut model.run,
+        );
     }
 
     fn work(&self, model: &mut Model) -> Vec<Effect> {
@@ -245,13 +274,13 @@ impl LazyUi for WholeLazyUi {
 
     fn page_tools(&self, model: &Model, page: &Context) -> Html {
         let is_editing =
-            model.author.stage != story_editor::Stage::Closed && model.find.shown.is_none();
+            model.per_run.author.stage != story_editor::Stage::Closed && model.screen.shows_run();
         html! {
             <>
                 { view::language_menu::menu(model, page) }
                 { features::list::bar(model, page) }
                 if is_editing {
-                    { story_editor::panel::pencil(&model.author, &page.of(Action::Author)) }
+                    { story_editor::panel::pencil(&model.per_run.author, &page.of(Action::Author)) }
                 }
                 { view::page_menu::menu(model, page) }
             </>
@@ -278,7 +307,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn form(&self, model: &Model, page: &Context) -> Option<Form> {
-        let (author, run) = (&model.author, &model.run);
+        let (author, run) = (&model.per_run.author, &model.run);
         if !author.writes() {
             return None;
         }
@@ -311,7 +340,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn right(&self, model: &Model, page: &Context) -> Option<Html> {
-        story_editor::panel::mark(&model.author, &model.run, &page.of(Action::Author))
+        story_editor::panel::mark(&model.per_run.author, &model.run, &page.of(Action::Author))
     }
 
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
@@ -338,13 +367,18 @@ impl LazyUi for WholeLazyUi {
 
     fn move_marks(&self, model: &Model, page: &Context) -> Html {
         let frame = features::timeline::frame(model);
-        crate::tools::moves::view::marks(&model.moves, &model.run, &page.of(Action::Moves), frame)
+        crate::tools::moves::view::marks(
+            &model.per_run.moves,
+            &model.run,
+            &page.of(Action::Moves),
+            frame,
+        )
     }
 
     fn menu(&self, model: &Model, page: &Context) -> Html {
         let own = page.of(Action::Interventions);
         let offer = |command| features::interventions::offer(model, command, page.language);
-        let menu = interventions::view::menu(&model.interventions, &model.run, &own, offer);
+        let menu = interventions::view::menu(&model.per_run.interventions, &model.run, &own, offer);
         let of_node = || view::node_menu::in_drawing(model, page);
         let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
         html! { <>{ for menu.or_else(of_node).or_else(of_place) }</> }
@@ -363,7 +397,7 @@ impl LazyUi for WholeLazyUi {
         };
         let own = page.of(Action::SideBySide);
         crate::screens::side_by_side::view::columns(
-            &model.side_by_side,
+            &model.per_run.side_by_side,
             &model.run,
             &own,
             room,

@@ -1,7 +1,7 @@
-//! Everything the page knows.
+//! The state of the whole page.
 //!
-//! The run itself is a [`Session`] of the core; what is drawn of it is a [`Scene`]. Both change in
-//! [`update`](crate::app::update) and nowhere else.
+//! The run is a [`Session`] of the core, and a [`Scene`] is the view of it that is drawn. Both
+//! change only in [`update`](crate::app::update).
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Session, Timed};
@@ -26,6 +26,7 @@ use crate::screens::marking::Marking;
 use crate::screens::paper::answers::Answers;
 use crate::screens::practice::Practice;
 use crate::screens::recording::Viewer;
+use crate::screens::screen::Screen;
 use crate::screens::side_by_side::SideBySide;
 use crate::screens::story::Telling;
 use crate::screens::story_editor::Author;
@@ -51,55 +52,31 @@ use crate::tools::saved::{Said, Saved};
 use crate::tools::search::{Finding, Search};
 use crate::tools::tuning::{self, Tuning};
 
-/// The page.
 #[derive(Debug)]
 pub struct Model {
-    /// The run that is shown.
     pub run: Run,
-    /// How the run is told as a story; `None`: it is in the laboratory.
+    pub per_run: PerRun,
+    pub screen: Screen,
+    /// The state of the story. It is `None` unless the run is told as one, or a screen covers the
+    /// run.
     pub story: Option<Telling>,
-    /// Where the person is in the tour.
     pub tour: Tour,
-    /// Which story is looked for.
+    /// The catalogue's search, and the reader's progress.
     pub find: Find,
     /// "My list", and the list that is followed. They stay when another run is opened.
     pub lists: Lists,
-    /// The page that tells the chosen hit, for its picture.
+    /// A second model that draws the preview of the chosen search result.
     pub preview: Option<Box<Model>>,
-    /// What a person writes about the run.
-    pub author: Author,
-    /// The exercise editor, if it is open.
-    pub exercise_editor: Option<Box<Editor>>,
-    /// What else a person adds to the run.
-    pub branches: Branches,
-    /// The other configurations that run beside it.
-    pub side_by_side: SideBySide,
-    /// How the run is looked at in time.
-    pub timeline: Timeline,
-    /// The tray of a run that is led by hand.
-    pub tray: Tray,
-    /// Undo, redo and the marks of the user's moves.
-    pub moves: Moves,
-    /// The figures of the run.
-    pub metrics: Metrics,
-    /// What is asked about its futures.
-    pub futures: Futures,
-    /// What they have answered for a handout.
+    /// The answers of futures, for a handout.
     pub answers: Answers,
-    /// What is being done to the run by hand.
-    pub interventions: Interventions,
-    /// The dialog that is open.
     pub dialog: Option<Dialog>,
-    /// The page of the side panel.
+    /// The open tab of the side panel.
     pub tab: Tab,
     /// Whether the side panel with the details is open.
     pub shows_details: bool,
-    /// What the page has to say.
     pub notice: Option<Notice>,
-    /// What a new run would be.
+    /// The form for a new run.
     pub new_run: NewRun,
-    /// The search for the planted bug, if there is one to be found.
-    pub quiz: Option<Quiz>,
     /// The practice questions, once they have been opened.
     pub practice: Option<Box<Practice>>,
     /// The comparison of protocols. It stays while one of its runs is open.
@@ -110,31 +87,22 @@ pub struct Model {
     pub tuning: Option<Box<Tuning>>,
     /// The hand-ins that are being marked. They stay when another run is opened.
     pub marking: Option<Box<Marking>>,
-    /// The exercise that a student works on. The run is then that of the attempt.
-    pub exercise: Option<Box<Solving>>,
     /// The editor of the user's code, once it has been shown.
     pub writing: Option<Box<Writing>>,
-    /// The film that is made of the run.
-    pub film: Film,
-    /// What is looked for in the run, and what was found.
-    pub search: Search,
-    /// What is known of the labs besides the run.
+    /// The labs' state that outlasts a run.
     pub labs: Labs,
-    /// Language and theme.
     pub preferences: Preferences,
     /// The languages that the menu offers.
     pub languages: Languages,
-    /// The theme that the page around this one has asked for. It is not remembered.
+    /// The theme that the embedding page has asked for. It is not stored.
     pub host_theme: Option<Theme>,
-    /// Runs that are saved.
     pub saved: Saved,
-    /// The way from run to run, as far as the browser has been told of it.
+    /// The state of the browser's history, as far as the page has written it.
     pub trail: Trail,
-    /// What was asked for and has not begun.
     pub opening: Opening,
-    /// What a screen reader hears.
+    /// The text for screen readers.
     pub speech: Speech,
-    /// Parts of the program that are on their way.
+    /// The chunks that are loading.
     pub arrivals: Arrivals,
     /// Whether a feature has read only a slice of the run, and goes on in the next frame.
     pub is_reading: bool,
@@ -142,72 +110,106 @@ pub struct Model {
     pub changes: u64,
 }
 
-/// A dialog.
+/// The features' state that belongs to the open run. Opening another run replaces it whole.
+#[derive(Debug)]
+pub struct PerRun {
+    /// The story editor's state.
+    pub author: Author,
+    /// The exercise that a student works on. The run is then that of the attempt.
+    pub exercise: Option<Box<Solving>>,
+    pub exercise_editor: Option<Box<Editor>>,
+    /// The search for a planted bug.
+    pub quiz: Option<Quiz>,
+    pub branches: Branches,
+    pub side_by_side: SideBySide,
+    pub timeline: Timeline,
+    pub tray: Tray,
+    pub moves: Moves,
+    pub metrics: Metrics,
+    pub futures: Futures,
+    pub interventions: Interventions,
+    pub film: Film,
+    pub search: Search,
+}
+
+impl PerRun {
+    /// Returns the state of a run in which no feature has been used yet.
+    pub(crate) fn of(scenario: &Scenario) -> Self {
+        Self {
+            author: Author::default(),
+            exercise: None,
+            exercise_editor: None,
+            quiz: None,
+            branches: Branches::of(scenario),
+            side_by_side: SideBySide::default(),
+            timeline: Timeline::default(),
+            tray: Tray::default(),
+            moves: Moves::default(),
+            metrics: Metrics::default(),
+            futures: Futures::default(),
+            interventions: Interventions::default(),
+            film: Film::default(),
+            search: Search::default(),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// All keys.
+    /// The list of shortcuts.
     Keys,
-    /// A new run.
     NewRun,
-    /// A link, and what there is to know of it.
+    /// A link to share.
     Link {
-        /// The whole link.
         link: String,
-        /// Whether it is in the clipboard.
         copied: bool,
     },
     /// This link as a QR code.
     Code(String),
-    /// Runs that are kept, files, exports.
+    /// Saved runs, files and exports.
     Saved,
-    /// A film of the run.
+    /// The export of a video.
     Film,
     /// A still picture of the stage or of a comparison.
     Still,
-    /// What is switched on.
     Settings,
-    /// The table of this lab, in large.
+    /// The lab's table, enlarged.
     Table,
     /// The search for better settings.
     Tuning,
 }
 
-/// Links up to this length, in characters, pass through every program that people send them with.
+/// The greatest length of a link, in characters, that common mail and chat programs pass on.
 pub const SAFE_LINK: usize = 2_000;
 
-/// Something that the page has to say.
+/// A message to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// A link was copied.
     LinkCopied {
-        /// Its length.
         characters: usize,
     },
-    /// Something cannot be done now.
     CannotDo(Reason),
-    /// A link cannot be opened.
     BadLink(Problem),
-    /// A short link names what does not exist.
+    /// A short link names a story or a step that does not exist.
     Unknown(Unknown),
-    /// A file cannot be opened; why, in words. Without any, nobody is there to read it.
+    /// A file cannot be opened. The reason is empty if the web worker has failed to load.
     BadFile(String),
-    /// A file cannot be written; why, in words. Without any, nobody is there to write it.
+    /// A file cannot be written. The reason is empty if the web worker has failed to load.
     NotWritten(String),
     /// The run has reached a limit and goes no further.
     AtLimit(Problem),
-    /// No link can say this moment.
+    /// The run exceeds the limits of a link.
     CannotShare(Problem),
-    /// A branch has grown.
     Branched,
-    /// So many later moves no longer apply after a move was removed or moved.
+    /// The number of later moves that no longer apply after a move was removed or moved.
     LeftOut(usize),
-    /// A check has failed, and the bug is to be named.
+    /// A check has failed in a bug hunt, so the user can name the bug.
     Broken,
     /// The run was made with an older engine, and goes by its rules.
     OlderRules,
     /// The run that was opened holds a condition or a query that cannot be meant.
     Warning {
-        /// The first of them.
+        /// The first such problem.
         problem: Problem,
         /// Whether the run goes by older rules, too.
         is_older: bool,
@@ -216,9 +218,8 @@ pub enum Notice {
     Ignored(Ignored<Ask>),
     /// A handout is printed once futures have answered its questions.
     Counting,
-    /// What a search or a breakpoint has to say.
+    /// The result of a search or a breakpoint.
     Search(Finding),
-    /// Something about saved runs.
     Saved(Said),
     /// The changes that the sender of the opened link made by hand.
     Received(Vec<Timed>),
@@ -231,7 +232,7 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// Whether it goes away by itself: not where a person must know why nothing happened.
+    /// Tells whether it disappears by itself. A notice that explains why nothing happened stays.
     #[must_use]
     pub const fn expires(&self) -> bool {
         let stays = matches!(
@@ -248,7 +249,7 @@ impl Notice {
         !self.is_trouble() && !stays
     }
 
-    /// Whether it says that something went wrong.
+    /// Tells whether it reports an error.
     #[must_use]
     pub const fn is_trouble(&self) -> bool {
         match self {
@@ -277,12 +278,11 @@ impl Notice {
     }
 }
 
-/// What a person prefers; the browser remembers it.
+/// The user's preferences, which the browser stores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Preferences {
-    /// The language.
     pub language: Language,
-    /// The theme, where it is not the system's.
+    /// The chosen theme. `None` follows the system.
     pub theme: Option<Theme>,
     /// Whether the page begins with the laboratory, and not with a story.
     pub laboratory: bool,
@@ -292,17 +292,14 @@ pub struct Preferences {
     pub lanes: bool,
 }
 
-/// A theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// Warm paper.
     Light,
-    /// Deep slate.
     Dark,
 }
 
 impl Theme {
-    /// Its name in the document and in the browser's memory.
+    /// Returns the name in the document and in the browser's storage.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -311,13 +308,11 @@ impl Theme {
         }
     }
 
-    /// The theme of this name.
     #[must_use]
     pub fn of_name(name: &str) -> Option<Self> {
         [Self::Light, Self::Dark].into_iter().find(|theme| theme.name() == name)
     }
 
-    /// The other one.
     #[must_use]
     pub const fn other(self) -> Self {
         match self {
@@ -328,14 +323,17 @@ impl Theme {
 }
 
 impl Model {
-    /// A page that shows the first story of the gallery.
+    /// Creates a page whose run is the first story of the gallery.
     #[must_use]
     pub fn new(preferences: Preferences, window: Surroundings) -> Self {
         let story = Story::ALL[0];
         let scenario = stories::first();
         let session = Session::open(&scenario.config, scenario.seed, scenario.choices.clone());
+        let mut per_run = PerRun::of(&scenario);
+        per_run.timeline.is_unfolded = preferences.lanes;
         Self {
-            branches: Branches::of(&scenario),
+            per_run,
+            screen: Screen::Laboratory,
             run: Run {
                 scene: Scene::of(&session, window.room(), false, false),
                 session,
@@ -360,31 +358,18 @@ impl Model {
             find: Find::default(),
             lists: Lists::default(),
             preview: None,
-            author: Author::default(),
-            exercise_editor: None,
-            side_by_side: SideBySide::default(),
-            timeline: Timeline { is_unfolded: preferences.lanes, ..Timeline::default() },
-            metrics: Metrics::default(),
-            futures: Futures::default(),
             answers: Answers::default(),
-            interventions: Interventions::default(),
             dialog: None,
             tab: Tab::default(),
             shows_details: preferences.details && window.form == Form::Wide,
             notice: None,
             new_run: NewRun::default(),
-            tray: Tray::default(),
-            moves: Moves::default(),
-            quiz: None,
             practice: None,
             comparison: None,
             recording: None,
             tuning: None,
             marking: None,
-            exercise: None,
             writing: None,
-            film: Film::default(),
-            search: Search::default(),
             labs: Labs::default(),
             preferences,
             host_theme: None,
@@ -398,32 +383,32 @@ impl Model {
         }
     }
 
-    /// The scenario of this very moment.
+    /// Captures the run and its view at the cursor.
     #[must_use]
     pub fn scenario(&self) -> Scenario {
-        if let Some(solving) = &self.exercise {
+        if let Some(solving) = &self.per_run.exercise {
             let cursor = Some(Cursor { branch: 0, at: self.run.session.moment() });
             return Scenario { cursor, ..solving.scenario() };
         }
         if let Some(editor) = crate::app::features::exercise_editor::shown(self) {
             return editor.draft.saved(self.run.session.moment());
         }
-        // What is expected of a whole run is not expected of its beginning.
+        // Expectations hold only for the whole run.
         let is_whole = self.run.scene.moment.time_us >= self.run.until_us;
         // A story shows one branch at a time.
-        let compared = self.branches.compared.as_ref().filter(|_| self.story.is_none());
+        let compared = self.per_run.branches.compared.as_ref().filter(|_| self.story.is_none());
         let (shown, is_laboratory) = (self.run.scene.layout.lab, self.story.is_none());
         Scenario {
             compare: compared.map(|compared| compared.other),
-            beside: self.side_by_side.configs.clone(),
-            metrics: is_laboratory && self.metrics.is_open,
+            beside: self.per_run.side_by_side.configs.clone(),
+            metrics: is_laboratory && self.per_run.metrics.is_open,
             layer: (is_laboratory && shown != self.run.scene.lab).then_some(shown),
             captions: self.run.captions.to_vec(),
             title: self.run.title.clone(),
             source: self.run.source.clone(),
-            breakpoints: self.search.breakpoints.clone(),
-            quiz: self.quiz.is_some(),
-            expect: if is_whole { self.branches.expect.clone() } else { Vec::new() },
+            breakpoints: self.per_run.search.breakpoints.clone(),
+            quiz: self.per_run.quiz.is_some(),
+            expect: if is_whole { self.per_run.branches.expect.clone() } else { Vec::new() },
             ..Scenario::capture(&self.run.session, self.run.until_us)
         }
     }
@@ -431,10 +416,10 @@ impl Model {
     /// Tells whether the picture is laid out large and plain, as for a story or an exercise.
     #[must_use]
     pub const fn is_told(&self) -> bool {
-        self.story.is_some() || self.exercise.is_some()
+        self.story.is_some() || self.per_run.exercise.is_some()
     }
 
-    /// The theme that is shown. Paper is white.
+    /// Returns the theme to draw with. Print is always light.
     #[must_use]
     pub const fn theme(&self) -> Theme {
         match (self.host_theme, self.preferences.theme) {
@@ -487,18 +472,18 @@ impl Model {
     pub(crate) fn has_pending_work(&self) -> bool {
         let catches_up = self.is_reading
             || self.run.watch.is_pending()
-            || self.branches.is_comparing()
+            || self.per_run.branches.is_comparing()
             || is_looking(self);
         self.is_travelling() || self.arrivals.is_loading() || catches_up && !self.run.player.playing
     }
 
-    /// Whether the page must be called at the next frame.
+    /// Tells whether the page needs another animation frame.
     #[must_use]
     pub fn is_moving(&self) -> bool {
         let told = self.story.as_ref().is_some_and(Telling::is_moving);
         let waits = told || self.run.player.playing || self.run.session.is_travelling();
         waits
-            || self.branches.is_comparing()
+            || self.per_run.branches.is_comparing()
             || lazy_ui().is_some_and(|lazy_ui| lazy_ui.is_looking(self))
     }
 }

@@ -24,14 +24,10 @@ use lockstep_core::lab::parts::{
     Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
 };
 
-use crate::app::classroom::Classroom;
-use crate::app::comparing::Comparing;
 use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
-use crate::app::practising::Practising;
-use crate::app::recordings::Recordings;
+use crate::app::screen::lazy::LazyScreen;
 use crate::app::viewer::Viewer;
-use crate::app::writing::Workshop;
 use crate::labs::{LabPage, PAGES};
 use crate::shared::geometry::STAGES;
 use crate::shared::run::stories::STORIES;
@@ -42,16 +38,16 @@ use crate::tools::new_run::lab::LabForm;
 use crate::tools::quiz;
 use crate::tools::quiz::LabQuiz;
 
-/// A part that is loaded.
+/// A chunk of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
     /// The code that opens a link and draws all of a story.
     Viewer,
     /// The laboratory's header, stage and timeline.
     Laboratory,
-    /// What everybody needs, but not at once.
+    /// The actions and views that opening and playing a run does not need.
     LazyUi,
-    /// What judges the histories of all labs: needed when a client has seen something.
+    /// The checkers of all labs' client histories.
     Judge,
     /// The views and updates of exercises and marking.
     Classroom,
@@ -67,13 +63,22 @@ pub enum Part {
     Lab(Lab),
 }
 
-/// What a loaded lab brings along.
+impl Part {
+    /// The chunks of screens, in the order in which they follow the model.
+    pub(crate) const SCREENS: [Self; 5] =
+        [Self::Practice, Self::Classroom, Self::Comparison, Self::Recordings, Self::Write];
+
+    /// Returns the index in [`Self::SCREENS`].
+    fn screen_index(self) -> Option<usize> {
+        Self::SCREENS.iter().position(|part| *part == self)
+    }
+}
+
+/// The contents of a lab's chunk.
 pub struct LabParts {
     /// Its protocol and its checks.
     pub core: &'static dyn LabPart,
-    /// What it adds to the page.
     pub page: &'static dyn LabPage,
-    /// Its words and stories.
     pub texts: &'static LabTexts,
     /// Fetches the engine that it needs before it is installed, if it runs users' code.
     pub engine: Option<fn() -> Coming>,
@@ -81,9 +86,7 @@ pub struct LabParts {
 
 /// The texts of a lab. They load with the lab, or with the lazy UI chunk if that comes first.
 pub struct LabTexts {
-    /// The lab.
     pub lab: Lab,
-    /// Its words.
     pub words: &'static dyn LabWords,
     /// The [payloads](lockstep_core::scenario::gallery::payloads) of its stories.
     pub stories: &'static [u8],
@@ -91,7 +94,6 @@ pub struct LabTexts {
 
 /// The contents of the viewer chunk.
 pub struct ViewerParts {
-    /// The viewer itself.
     pub viewer: &'static dyn Viewer,
     /// The full test of what captions take for granted.
     pub confirms: truth::Confirms,
@@ -107,25 +109,20 @@ pub struct LazyUiParts {
     pub viewer: &'static ViewerParts,
     /// The laboratory, which it includes.
     pub laboratory: &'static dyn Laboratory,
-    /// The lazy UI itself.
     pub lazy_ui: &'static dyn LazyUi,
     /// The texts of all labs.
     pub texts: &'static [&'static LabTexts],
-    /// What is to be found in each lab.
+    /// Each lab's bug hunt.
     pub quizzes: &'static [&'static dyn LabQuiz],
-    /// How a new run of each lab is set up.
     pub forms: &'static [&'static dyn LabForm],
 }
 
-/// What judges the histories of the labs.
+/// The checkers of the labs' client histories.
 pub type Judges = &'static [&'static dyn Histories];
 
 static JUDGES: OnceLock<()> = OnceLock::new();
-static CLASSROOM: OnceLock<&'static dyn Classroom> = OnceLock::new();
-static COMPARING: OnceLock<&'static dyn Comparing> = OnceLock::new();
-static PRACTISING: OnceLock<&'static dyn Practising> = OnceLock::new();
-static RECORDINGS: OnceLock<&'static dyn Recordings> = OnceLock::new();
-static WORKSHOP: OnceLock<&'static dyn Workshop> = OnceLock::new();
+static SCREENS: [OnceLock<&'static dyn LazyScreen>; Part::SCREENS.len()] =
+    [const { OnceLock::new() }; Part::SCREENS.len()];
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 static VIEWER: OnceLock<&'static dyn Viewer> = OnceLock::new();
 static LABORATORY: OnceLock<&'static dyn Laboratory> = OnceLock::new();
@@ -161,45 +158,27 @@ pub fn install_texts(texts: &'static LabTexts) {
     STORIES.put(texts.lab, texts.stories);
 }
 
-/// The judges have come.
+/// Installs the history checkers once they have loaded.
 pub fn install_judges(judges: &Judges) {
     judges.iter().copied().for_each(install_histories);
     let _ = JUDGES.set(());
 }
 
-/// Installs the classroom chunk once it has loaded.
-pub fn install_classroom(classroom: &'static dyn Classroom) {
-    let _ = CLASSROOM.set(classroom);
+/// Installs a chunk of screens once it has loaded.
+pub fn install_screen(part: Part, screen: &'static dyn LazyScreen) {
+    if let Some(index) = part.screen_index() {
+        let _ = SCREENS[index].set(screen);
+    }
 }
 
-/// Installs the comparison chunk once it has loaded.
-pub fn install_comparing(comparing: &'static dyn Comparing) {
-    let _ = COMPARING.set(comparing);
-}
-
-/// Installs the practice chunk once it has loaded.
-pub fn install_practising(practising: &'static dyn Practising) {
-    let _ = PRACTISING.set(practising);
-}
-
-/// Installs the recordings chunk once it has loaded.
-pub fn install_recordings(recordings: &'static dyn Recordings) {
-    let _ = RECORDINGS.set(recordings);
-}
-
-/// Installs the editor's chunk once it has loaded.
-pub fn install_workshop(workshop: &'static dyn Workshop) {
-    let _ = WORKSHOP.set(workshop);
-}
-
-/// A lab has come.
+/// Installs a lab once it has loaded.
 pub fn install(parts: &'static LabParts) {
     install_lab(parts.core);
     install_page(parts.page);
     install_texts(parts.texts);
 }
 
-/// What a lab adds to the page has come.
+/// Installs a lab's picture and views.
 pub fn install_page(page: &'static dyn LabPage) {
     STAGES.put(page.lab(), page);
     PAGES.put(page.lab(), page);
@@ -229,73 +208,43 @@ pub fn lazy_ui() -> Option<&'static dyn LazyUi> {
     LAZY_UI.get().copied()
 }
 
-/// Returns the classroom chunk, if it has loaded.
+/// Returns a chunk of screens, if it has loaded.
 #[must_use]
-pub fn classroom() -> Option<&'static dyn Classroom> {
+pub fn screen(part: Part) -> Option<&'static dyn LazyScreen> {
+    let index = part.screen_index()?;
     #[cfg(not(target_family = "wasm"))]
-    CLASSROOM.get_or_init(|| &crate::app::classroom::WholeClassroom);
-    CLASSROOM.get().copied()
+    SCREENS[index].get_or_init(|| {
+        use crate::app::screen::lazy::{Classroom, CodeEditor, Comparison, Practice, Recordings};
+        let all: [&'static dyn LazyScreen; Part::SCREENS.len()] =
+            [&Practice, &Classroom, &Comparison, &Recordings, &CodeEditor];
+        all[index]
+    });
+    SCREENS[index].get().copied()
 }
 
-/// Returns the comparison chunk, if it has loaded.
-#[must_use]
-pub fn comparing() -> Option<&'static dyn Comparing> {
-    #[cfg(not(target_family = "wasm"))]
-    COMPARING.get_or_init(|| &crate::app::comparing::WholeComparing);
-    COMPARING.get().copied()
-}
-
-/// Returns the practice chunk, if it has loaded.
-#[must_use]
-pub fn practising() -> Option<&'static dyn Practising> {
-    #[cfg(not(target_family = "wasm"))]
-    PRACTISING.get_or_init(|| &crate::app::practising::WholePractising);
-    PRACTISING.get().copied()
-}
-
-/// Returns the recordings chunk, if it has loaded.
-#[must_use]
-pub fn recordings() -> Option<&'static dyn Recordings> {
-    #[cfg(not(target_family = "wasm"))]
-    RECORDINGS.get_or_init(|| &crate::app::recordings::WholeRecordings);
-    RECORDINGS.get().copied()
-}
-
-/// Returns the editor's chunk, if it has loaded.
-#[must_use]
-pub fn workshop() -> Option<&'static dyn Workshop> {
-    #[cfg(not(target_family = "wasm"))]
-    WORKSHOP.get_or_init(|| &crate::app::writing::WholeWorkshop);
-    WORKSHOP.get().copied()
-}
-
-/// Whether a part is there.
+/// Tells whether a part has loaded.
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
         Part::Viewer => viewer().is_some(),
         Part::Laboratory => laboratory().is_some(),
         Part::LazyUi => lazy_ui().is_some(),
-        Part::Classroom => classroom().is_some(),
-        Part::Comparison => comparing().is_some(),
-        Part::Practice => practising().is_some(),
-        Part::Recordings => recordings().is_some(),
-        Part::Write => workshop().is_some(),
         _ if cfg!(not(target_family = "wasm")) => true,
         Part::Judge => JUDGES.get().is_some(),
         Part::Lab(lab) => PAGES.has(lab) && STORIES.has(lab),
+        _ => screen(part).is_some(),
     }
 }
 
-/// A part on its way: `false` if it could not be had.
+/// A part that is loading. It resolves to `false` if that fails.
 pub type Coming = Pin<Box<dyn Future<Output = bool>>>;
 
-/// Fetches a part and puts it in its place.
+/// The function that fetches and installs a part.
 #[derive(Clone, Copy, Debug)]
 pub struct Fetch(pub fn(Part) -> Coming);
 
 impl Fetch {
-    /// Fetches the labs that a lab is made of, all at once. `None`: one could not be had.
+    /// Fetches all of a lab's layers at once. Resolves to `None` if one fails.
     pub fn layers(self, lab: Lab) -> impl Future<Output = Option<()>> {
         let mut layers: Vec<_> = lab.layers().iter().map(|lab| self.0(Part::Lab(*lab))).collect();
         let mut have_come = true;
@@ -309,7 +258,7 @@ impl Fetch {
 }
 
 impl PartialEq for Fetch {
-    /// The page has one, and never another.
+    /// Returns `true`, because a page has only one such function.
     fn eq(&self, _: &Self) -> bool {
         true
     }

@@ -1,12 +1,9 @@
-//! What a screen reader hears of the run: one live region, in words, at a bearable rate.
+//! Announcements of the run for screen readers, through one live region.
 //!
-//! What was last told is compared with what there is to see now, and the difference is said: the
-//! term, its leader and what is committed in one sentence, and a few words for each server that
-//! went down, came back, froze or began to campaign, for links that were cut or healed, and for
-//! checks that failed. So whatever happened in between is told as one thing, however much it was.
-//! While the run is played that happens every other second at most, and not at all where time
-//! passes faster than in life: what came of it is told when it stops. A person who steps hears what
-//! each step did. Pure: what is seen and the time decide what is said.
+//! An announcement is the difference between the last announced state and the current one. One
+//! sentence gives the term, its leader and the commits. A few words follow for each server, link
+//! and check that has changed. While the run plays there is at most one announcement in two
+//! seconds, and none at speeds above real time. A user who steps hears what each step did.
 
 use lockstep_core::check::{Check, LaneState, Verdict};
 use lockstep_core::lab::view::{RoleView, ServerView};
@@ -20,27 +17,27 @@ use crate::shared::words::{Language, say, sentences};
 /// The least time between two announcements while the run is played, in milliseconds.
 const PAUSE_MS: f64 = 2_000.0;
 
-/// What is said, and what was told of.
+/// The current announcement, and the state that it describes.
 #[derive(Clone, Debug, Default)]
 pub struct Speech {
-    /// What the live region says.
+    /// The text of the live region.
     pub text: String,
     told: Option<Told>,
     spoken_ms: Option<f64>,
 }
 
-/// How the run goes at this moment, for whoever listens.
+/// The pace of the run, which limits announcements.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Pace {
-    /// It stands still.
+    /// The run is paused.
     Still,
-    /// It is played; the browser's clock, in milliseconds.
+    /// The run plays. The value is the browser's clock, in milliseconds.
     Played(f64),
-    /// It is played faster than anybody could follow by ear, or is on its way to somewhere.
+    /// The run plays too fast to follow by ear, or is seeking.
     Rushed,
 }
 
-/// What was told of.
+/// The announced state of the run.
 #[derive(Clone, Debug, PartialEq)]
 struct Told {
     steps: u64,
@@ -52,7 +49,7 @@ struct Told {
     /// The sentences about the servers that lie, and about the harm that liars have done.
     lies: String,
     harm: Option<String>,
-    /// The checks that fail, each with what is said of it.
+    /// The failing checks, each with its sentence.
     failing: Vec<(Check, String)>,
 }
 
@@ -100,8 +97,7 @@ const fn state(server: &ServerView) -> LaneState {
 }
 
 impl Speech {
-    /// Another run, branch or place: it is told from its beginning, not as what became of the one
-    /// before.
+    /// Forgets the announced state, so that another run or branch is described from the start.
     pub fn forget(&mut self) {
         self.told = None;
     }
@@ -110,7 +106,7 @@ impl Speech {
         self.spoken_ms.is_some_and(|spoken_ms| (0.0..PAUSE_MS).contains(&(now_ms - spoken_ms)))
     }
 
-    /// Looks at what there is to see, and says what is new.
+    /// Announces what has changed in the scene.
     pub fn look(&mut self, scene: &Scene, names: Names, language: Language, pace: Pace) {
         match pace {
             Pace::Rushed => return,
@@ -137,13 +133,13 @@ impl Speech {
     }
 }
 
-/// What the last step did, in sentences.
+/// Describes the last step.
 fn last_step(scene: &Scene, names: Names, language: Language) -> Vec<String> {
     let last = scene.events.iter().filter(|event| event.id.step() == scene.steps());
     last.filter_map(|event| language.event(names, event)).collect()
 }
 
-/// What is new, in sentences; where a step was told in its own, only what they leave out.
+/// Describes the changes. If `stepped`, omits those that the step's own sentences cover.
 fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec<String> {
     let mut said = Vec::new();
     if told.headline != now.headline {
@@ -152,7 +148,7 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
     if !stepped {
         for (before, (name, state)) in told.servers.iter().zip(&now.servers) {
             let was_away = matches!(before.1, LaneState::Down | LaneState::Paused);
-            // That one follows again is told by who leads.
+            // The sentence about the leader already implies that a candidate follows again.
             if before.1 != *state && (was_away || *state != LaneState::Follower) {
                 let state = language.lane_state(*state);
                 said.push(say!(language, "{name}: {state}."));

@@ -1,4 +1,4 @@
-//! What the page has to say: notices, reasons, and the meanings of keys.
+//! The texts of notices and shortcuts.
 
 use lockstep_core::lab::{Lab, Names};
 use lockstep_core::scenario::gallery::Unknown;
@@ -16,7 +16,6 @@ pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String
 }
 
 impl Language {
-    /// A notice.
     #[must_use]
     pub fn notice(self, lab: Lab, names: Names, notice: &Notice) -> String {
         match notice {
@@ -100,7 +99,7 @@ impl Language {
         }
     }
 
-    /// The title of a part of the list of keys.
+    /// Returns the title of a section of the list of keys.
     #[must_use]
     pub fn key_group(self, group: Group) -> &'static str {
         self.translate(match group {
@@ -110,7 +109,7 @@ impl Language {
         })
     }
 
-    /// What a key does.
+    /// Describes a shortcut.
     #[must_use]
     pub fn shortcut(self, shortcut: Shortcut) -> &'static str {
         match shortcut {

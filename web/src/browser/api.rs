@@ -29,9 +29,9 @@ use yew::Callback;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::recordings;
 use crate::browser::calls::{Argument, COMMANDS};
 use crate::browser::{embedder, surroundings};
+use crate::screens::screen::Screen;
 use crate::shared::run::Replay;
 use crate::shared::run::history::Judged;
 use crate::shared::words::number::{digest, microseconds};
@@ -164,7 +164,7 @@ pub(crate) fn answer(model: &Model, question: &str, argument: &Argument) -> JsVa
         "state" => plain(&State::of(model)),
         "events" => plain(&told(model, microseconds(argument.number().unwrap_or(1.0)))),
         // A recording has no link, and that of the hidden run would be mistaken for one.
-        _ if recordings::is_shown(model) => JsValue::NULL,
+        _ if matches!(model.screen, Screen::Logs) => JsValue::NULL,
         _ => {
             let fragment = model.scenario().encode();
             JsValue::from_str(&format!("{}#{fragment}", surroundings::address()))

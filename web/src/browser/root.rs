@@ -13,6 +13,7 @@ use crate::app::update::update;
 use crate::app::view::Context as PageContext;
 use crate::browser::runner::Runner;
 use crate::browser::{chores, memory, surroundings, texts, timeline, visits};
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Play;
 use crate::tools::saved::trail;
@@ -67,6 +68,7 @@ impl Component for App {
         let is_told = visited.is_none() && embed.is_none() && prefers_stories;
         if is_told {
             model.story = Some(story::update::welcome(&mut model.run));
+            model.screen = Screen::Story;
         }
         let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
         model.trail.view = is_home.then_some(trail::View::Welcome);

@@ -10,10 +10,11 @@ use yew::Callback;
 
 use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::{parts, recordings};
+use crate::app::parts::{self, Part};
 use crate::player::timeline;
 use crate::player::timeline::update::wheel_factor;
 use crate::player::timeline::view::SURFACE;
+use crate::screens::screen::Screen;
 use crate::shared::ui::scale::text_scale;
 
 /// Zooms on vertical wheel movement and pans on horizontal. The page scrolls instead if the
@@ -52,8 +53,11 @@ pub fn wheel(model: &Rc<RefCell<Model>>, dispatch: &Callback<Action>) -> Option<
 }
 
 fn can_zoom(model: &Model, by: f64) -> bool {
-    match parts::recordings().filter(|_| recordings::is_shown(model)) {
+    match parts::screen(Part::Recordings).filter(|_| matches!(model.screen, Screen::Logs)) {
         Some(chunk) => chunk.can_zoom(model, by),
-        None => !model.timeline.is_folded(&model.run) && model.timeline.can_zoom(&model.run, by),
+        None => {
+            !model.per_run.timeline.is_folded(&model.run)
+                && model.per_run.timeline.can_zoom(&model.run, by)
+        }
     }
 }

@@ -13,6 +13,7 @@ pub mod marking;
 pub mod paper;
 pub mod practice;
 pub mod recording;
+pub mod screen;
 pub mod side_by_side;
 pub mod story;
 pub mod story_editor;

@@ -1,4 +1,4 @@
-//! Branches and notes on the page: what they ask for, done.
+//! Branches and notes on the page: their requests.
 
 use crate::app::effect::Effect;
 use crate::app::features::story_editor as writing;
@@ -9,26 +9,30 @@ use crate::shared::run::Play;
 use crate::tools::branches;
 use crate::tools::branches::{Action, ENTRY_FIELD, Request};
 
-/// Something about names, notes and comparisons.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let language = model.preferences.language;
-    let asked = branches::update::update(&mut model.branches, &mut model.run, language, action);
+    let asked =
+        branches::update::update(&mut model.per_run.branches, &mut model.run, language, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
-/// After every action: the comparison is one of the run as it is now. `true`: there is more to
-/// compare.
+/// Updates the comparison of branches after every action. Returns `true` if work remains.
 pub(crate) fn keep_up(model: &mut Model) -> bool {
-    let window = model.timeline.filter.messages.then(|| model.timeline.window_us(&model.run));
-    let more = branches::update::keep_up(&mut model.branches, &model.run, window);
-    branches::update::draw(&mut model.branches, &model.run, &model.timeline);
-    let compared = model.branches.compared.as_mut().filter(|_| !model.run.is_told());
+    let window = model
+        .per_run
+        .timeline
+        .filter
+        .messages
+        .then(|| model.per_run.timeline.window_us(&model.run));
+    let more = branches::update::keep_up(&mut model.per_run.branches, &model.run, window);
+    branches::update::draw(&mut model.per_run.branches, &model.run, &model.per_run.timeline);
+    let compared = model.per_run.branches.compared.as_mut().filter(|_| !model.run.is_told());
     more | compared.is_some_and(|compared| branches::figures::follow(compared, &model.run))
 }
 
-/// After every action: the branch that has become the current one is to be seen.
+/// Scrolls to the current branch if that has changed.
 pub(crate) fn reveal(model: &mut Model) -> Vec<Effect> {
-    let asked = branches::update::reveal(&mut model.branches, &model.run);
+    let asked = branches::update::reveal(&mut model.per_run.branches, &model.run);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 

@@ -1,4 +1,4 @@
-//! Finding a story on the page: what it asks for, done; and the preview of the chosen hit.
+//! The catalogue on the page: its requests, and the preview of the chosen result.
 
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 
@@ -12,6 +12,7 @@ use crate::app::update::{arrival, open};
 use crate::player::playback::update as playback;
 use crate::screens::catalogue::{self, Action, Request};
 use crate::screens::exercise_editor;
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::screens::story_editor;
 use crate::shared::geometry::Form;
@@ -19,14 +20,18 @@ use crate::shared::run::stories;
 use crate::shared::run::{Origin, Surroundings};
 use crate::shared::words::INDONESIAN;
 
-/// Something that a person does to find a story.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let is_link = matches!(action, Action::Show(_));
-    let asked = catalogue::update::update(&mut model.find, model.preferences.language, action);
+    let asked = catalogue::update::update(
+        &mut model.find,
+        &mut model.screen,
+        model.preferences.language,
+        action,
+    );
     // That notice is about the run, which the list covers.
     model.notice.take_if(|notice| matches!(notice, Notice::Received(_)));
-    // It is shown in place of a story, and leads back to one.
-    if model.find.shown.is_some() && model.story.is_none() {
+    // A covering screen is drawn in a story's frame, and leads back to the story.
+    if !model.screen.shows_run() && model.story.is_none() {
         story::update::tell_here(&mut model.story, &mut model.run);
     }
     let needs_indonesian = is_link && model.find.awaits_indonesian;
@@ -61,22 +66,19 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 
 /// Records the reader's progress and opens the preview, after every action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
-    if model.story.is_none() {
-        model.find.shown = None;
-    }
-    catalogue::update::cover(&mut model.find, model.preferences.language);
+    catalogue::update::cover(&mut model.find, &mut model.screen, model.preferences.language);
     if model.find.awaits_indonesian
         && let Some(indonesian) = model.languages.loaded(INDONESIAN)
     {
-        catalogue::update::try_indonesian(&mut model.find, indonesian);
+        catalogue::update::try_indonesian(&mut model.find, &model.screen, indonesian);
     }
     record_progress(model).into_iter().chain(open_preview(model)).collect()
 }
 
 /// Records what is read: not a story that is covered by the list, edited, or in another page.
 fn record_progress(model: &mut Model) -> Option<Effect> {
-    let is_read = model.find.shown.is_none()
-        && model.author.stage == story_editor::Stage::Closed
+    let is_read = model.screen == Screen::Story
+        && model.per_run.author.stage == story_editor::Stage::Closed
         && model.run.origin != Origin::Own
         && model.run.window.embed.is_none();
     let telling = model.story.as_ref().filter(|_| is_read)?;
@@ -85,7 +87,7 @@ fn record_progress(model: &mut Model) -> Option<Effect> {
 
 /// Opens the chosen hit for its preview, once its lab has loaded.
 fn open_preview(model: &mut Model) -> Vec<Effect> {
-    let has_preview = model.find.shown.is_some() && model.run.window.broad;
+    let has_preview = !model.screen.shows_run() && model.run.window.broad;
     let chosen = model.find.chosen.filter(|_| has_preview);
     model.preview.take_if(|preview| Some(preview.run.origin) != chosen.map(Origin::Gallery));
     let Some(story) = chosen.filter(|_| model.preview.is_none()) else { return Vec::new() };
@@ -98,8 +100,8 @@ fn open_preview(model: &mut Model) -> Vec<Effect> {
     Vec::new()
 }
 
-/// A page of its own that tells the story: at its first question, where things have begun to
-/// happen and no answer is given away yet.
+/// Makes the preview of a story. It stops at the first question, where something has happened but
+/// no answer shows yet.
 fn preview(model: &Model, story: Story) -> Model {
     let notes = stories::scenario(story).notes();
     let mut steps = notes.iter().filter(|note| note.branch == 0);

@@ -1,15 +1,32 @@
-//! "Write your own" on the page: its requests.
+//! "Write your own" on the page: the ways into the editor, and its requests.
 
-use lockstep_core::scenario::Scenario;
+use lockstep_core::lab::Lab;
+use lockstep_core::labs::code::Challenge;
+use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
+use web_sys::File;
 
 use crate::app;
 use crate::app::effect::Effect;
-use crate::app::model::Model;
-use crate::app::update::{open, playing, share};
-use crate::app::writing::shown;
+use crate::app::model::{Model, Notice};
+use crate::app::screen::{self, lazy};
+use crate::app::update::{open, playing, say, share};
 use crate::screens::code_editor::{self, Action, Request, list};
 use crate::screens::marking;
+use crate::screens::screen::Screen;
 use crate::shared::run::{Origin, Play};
+
+/// The lab whose runs have the editor.
+pub(crate) const LAB: Lab = Lab::Code;
+
+/// Returns the challenge whose editor is shown.
+pub(crate) fn shown(model: &Model) -> Option<Challenge> {
+    Challenge::of(model.run.session.config()).filter(|_| matches!(model.screen, Screen::CodeEditor))
+}
+
+/// Sends an action to [`update()`] without pulling that out of its chunk.
+fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+    lazy::act(model, app::action::Action::Write(action))
+}
 
 /// Applies an action of the editor.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -74,4 +91,37 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 fn install(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
     model.story = None;
     open::install(model, scenario, Origin::Own)
+}
+
+/// Opens the challenge with this name, or without a name the first that has not been passed.
+pub(crate) fn open(model: &mut Model, name: &str) -> Vec<Effect> {
+    let is_open = |challenge: &_| !model.find.progress.is_solved(&list::record(*challenge));
+    let challenge =
+        if name.is_empty() { list::in_order().find(is_open) } else { Challenge::named(name) };
+    if challenge.is_some() || name.is_empty() {
+        return send(model, Action::Choose(challenge.unwrap_or(Challenge::Blank)));
+    }
+    let mut effects = screen::cover(model, Screen::Exercises);
+    let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
+    effects.extend(say(model, Notice::BadLink(Problem::new(list::ADDRESS, wrong))));
+    effects
+}
+
+/// Returns the name of a chosen file, if it is a program and the only one.
+pub(crate) fn program_in(files: &[File]) -> Option<String> {
+    let [file] = files else { return None };
+    Some(file.name()).filter(|name| list::is_program(name))
+}
+
+/// Makes a file the draft of the open challenge, else of the one that it is named after, else of
+/// the blank one.
+pub(crate) fn load(model: &mut Model, name: &str, bytes: Vec<u8>) -> Vec<Effect> {
+    model.dialog = None;
+    let mut effects = Vec::new();
+    if shown(model).is_none() {
+        let named = Challenge::ALL.into_iter().find(|it| name.starts_with(it.name()));
+        effects = send(model, Action::Choose(named.unwrap_or(Challenge::Blank)));
+    }
+    effects.extend(send(model, Action::Load(bytes)));
+    effects
 }

@@ -6,8 +6,8 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
-use crate::screens::catalogue::Shown;
 use crate::screens::comparison::{self, Action, Board, Request};
+use crate::screens::screen::Screen;
 use crate::shared::run::Origin;
 use crate::shared::worker::Errand;
 use crate::tools::film::still;
@@ -37,7 +37,7 @@ pub(crate) fn keep_up(model: &mut Model, address: &str, frame_ms: Option<f64>) -
         }
     };
     let request = comparison::update::keep_up(&mut board, frame_ms);
-    model.find.shown = Some(Shown::Comparison(board.address.clone()));
+    model.screen = Screen::Comparison(board.address.clone());
     model.comparison = Some(board);
     effects.extend(request.map(|request| carry_out(model, request)).unwrap_or_default());
     effects
@@ -50,7 +50,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Wait(wait_ms) => vec![Effect::LaterFrame(wait_ms)],
         Request::Count(link) => vec![Effect::Ask(Errand::Figures { link }, language)],
         Request::Show(address) => {
-            model.find.shown = Some(Shown::Comparison(address));
+            model.screen = Screen::Comparison(address);
             Vec::new()
         }
         Request::OpenRun(scenario) => {

@@ -1,33 +1,29 @@
 //! The exercise editor on the page: it opens and closes here, and its draft becomes the run.
 
-use std::mem::take;
-
 use lockstep_core::lab::{Choice, Lab, LabConfig, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::Page;
 use crate::app::effect::Effect;
-use crate::app::features::saved;
+use crate::app::features::script;
 use crate::app::model::Model;
 use crate::app::update::open::{decoded, install};
 use crate::app::update::page::page;
 use crate::labs::first_run;
-use crate::player::playback::update as playback;
 use crate::screens::exercise_editor::{Action, Draft, Editor, Request, update as editor};
 use crate::screens::marking;
-use crate::screens::story_editor::update::look_ahead;
-use crate::shared::run::{Origin, Selection};
+use crate::shared::run::Origin;
 use crate::shared::worker::Errand;
 
 /// Returns the editor if the page shows it. It waits behind a story that is told.
 pub(crate) fn shown(model: &Model) -> Option<&Editor> {
-    model.exercise_editor.as_deref().filter(|_| model.story.is_none())
+    model.per_run.exercise_editor.as_deref().filter(|_| model.story.is_none())
 }
 
 /// Applies an action of the editor.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    match (action, &mut model.exercise_editor) {
+    match (action, &mut model.per_run.exercise_editor) {
         (Action::Begin, _) => {
             let set_up = model.run.session.choices().to_vec();
             begin(model, &set_up)
@@ -68,33 +64,35 @@ pub(crate) fn begin_with(model: &mut Model, scenario: &Scenario) -> Vec<Effect> 
 /// Opens a draft as a new entry of the browser's history, so that Back leads to the run before.
 fn open(model: &mut Model, draft: Draft, at: Moment) -> Vec<Effect> {
     let mut effects = page(model, Page::Projector(false));
-    (model.story, model.metrics.is_open) = (None, false);
+    (model.story, model.per_run.metrics.is_open) = (None, false);
     effects.extend(install(model, &draft.saved(at), Origin::Own));
-    model.exercise_editor = Some(Box::new(Editor::new(draft)));
-    arrive(model);
+    model.per_run.exercise_editor = Some(Box::new(Editor::new(draft)));
+    script::arrive(model);
     effects
 }
 
-/// Opens the editor if a scenario that is being installed is a draft, and else closes it.
+/// Opens the editor if a scenario that is being installed is a draft.
 pub(crate) fn restore(model: &mut Model, scenario: &Scenario) {
-    model.exercise_editor = Editor::of(scenario).filter(|_| model.run.window.embed.is_none());
-    if model.exercise_editor.is_some() {
-        model.story = None;
+    model.per_run.exercise_editor =
+        Editor::of(scenario).filter(|_| model.run.window.embed.is_none());
+    if model.per_run.exercise_editor.is_some() && model.story.take().is_some() {
+        model.run.draw(false);
     }
 }
 
 /// Adds a choice at the cursor to the solution. Unlike in the laboratory, no branch grows.
-pub(crate) fn add_move(model: &mut Model, choice: Choice) -> Vec<Effect> {
+/// The choice that `is_first` in its gesture begins a step of undo.
+pub(crate) fn add_move(model: &mut Model, choice: Choice, is_first: bool) -> Vec<Effect> {
     let at = model.run.session.moment();
-    if let Some(open) = &mut model.exercise_editor {
-        editor::add_move(open, at, choice);
+    if let Some(open) = &mut model.per_run.exercise_editor {
+        editor::add_move(open, at, choice, is_first);
     }
     replay(model, Moment { taken: at.taken.saturating_add(1), ..at })
 }
 
 /// Requests the result that the editor's open step lacks.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
-    let request = model.exercise_editor.as_deref_mut().and_then(editor::keep_up);
+    let request = model.per_run.exercise_editor.as_deref_mut().and_then(editor::keep_up);
     request.map(|request| carry_out(model, request)).unwrap_or_default()
 }
 
@@ -113,27 +111,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     }]
 }
 
-/// Shows the draft's run at a moment. The tool in hand, a selected node and playing all stay.
+/// Shows the draft's run at a moment.
 fn replay(model: &mut Model, at: Moment) -> Vec<Effect> {
-    let Some(open) = model.exercise_editor.take() else { return Vec::new() };
-    let node = model.run.selection.filter(|selection| matches!(selection, Selection::Node(_)));
-    let kept = (take(&mut model.interventions), model.run.player.clone(), model.run.focus.line);
-    let layer = model.scenario().layer;
-    let run = Scenario { layer, ..open.draft.run(at) };
-    let effects = install(model, &run, Origin::Own);
-    saved::restore_view(model, &run);
-    (model.exercise_editor, model.run.selection, model.notice) = (Some(open), node, None);
-    (model.interventions, model.run.player, model.run.focus.line) = kept;
-    // It is still the same draft, so it keeps its entry in the browser's history.
-    (model.trail.opened, model.trail.is_behind) = (None, true);
-    arrive(model);
-    effects
-}
-
-/// Goes to the cursor at once, and fills the timeline up to the end of the run.
-fn arrive(model: &mut Model) {
-    while model.run.session.is_travelling() {
-        playback::travel(&mut model.run);
-    }
-    look_ahead(&mut model.run);
+    let run = model.per_run.exercise_editor.as_ref().map(|open| open.draft.run(at));
+    run.map(|run| script::reopen(model, &run)).unwrap_or_default()
 }

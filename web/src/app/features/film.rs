@@ -1,4 +1,4 @@
-//! The film on the page: what it asks for, done.
+//! The export of a video on the page: its requests.
 
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
@@ -6,18 +6,17 @@ use crate::app::view::said;
 use crate::tools::film;
 use crate::tools::film::{Action, Request, Shot};
 
-/// Something about the film.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let asked = film::update::update(&mut model.film, &mut model.run, action);
+    let asked = film::update::update(&mut model.per_run.film, &mut model.run, action);
     asked.map(|request| carry_out(model, request)).unwrap_or_default()
 }
 
-/// After every action: the next picture is taken, unless the dialog was closed.
+/// Takes the next frame after every action, unless the dialog has been closed.
 pub(crate) fn go_on(model: &mut Model) -> Vec<Effect> {
-    if model.film.taking.is_some() && model.dialog != Some(Dialog::Film) {
+    if model.per_run.film.taking.is_some() && model.dialog != Some(Dialog::Film) {
         return update(model, Action::Stop);
     }
-    let asked = film::update::go_on(&mut model.film, &model.run);
+    let asked = film::update::go_on(&mut model.per_run.film, &model.run);
     asked.map(|request| carry_out(model, request)).unwrap_or_default()
 }
 

@@ -24,27 +24,26 @@ use crate::tools::futures::update::actions_for;
 use crate::tools::futures::{Action, Asked, Request};
 use crate::tools::inspect::Tab;
 
-/// Something about futures.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if model.answers.is_counting() && matches!(action, Action::Part(..) | Action::Done(_)) {
         return paper::hear(model, action);
     }
-    let asked = futures::update::update(&mut model.futures, &mut model.run, action);
+    let asked = futures::update::update(&mut model.per_run.futures, &mut model.run, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
-/// The question that was asked at the cursor, and whether its answer may be seen: a story's reader
-/// guesses first.
+/// Returns the question at the cursor, and whether its answer may show. A story's reader has to
+/// guess first.
 pub(crate) fn here(model: &Model) -> Option<(&Asked, bool)> {
-    let asked = model.futures.asked.as_ref().filter(|asked| asked.is_here(&model.run))?;
+    let asked = model.per_run.futures.asked.as_ref().filter(|asked| asked.is_here(&model.run))?;
     match &model.story {
-        Some(telling) if telling.is_on_its_way() || model.author.writes() => None,
+        Some(telling) if telling.is_on_its_way() || model.per_run.author.writes() => None,
         Some(telling) => Some((asked, !telling.asks_futures(&model.run))),
         None => Some((asked, true)),
     }
 }
 
-/// A node is touched: in a story that may be a guess, or the way to a future.
+/// Handles a click on a node that is a guess or opens a future. Returns `None` for any other.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
     let (asked, is_revealed) = here(model).filter(|_| model.story.is_some())?;
     let (_, name) = candidates(asked, &model.run).into_iter().find(|(it, _)| *it == node)?;
@@ -55,10 +54,10 @@ pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
     Some(update(model, action))
 }
 
-/// After every action: what a story asks of futures is counted while its reader guesses, and its
-/// large button learns where it leads.
+/// Counts the futures for a story's question while its reader guesses, and sets where the story's
+/// main button leads.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
-    if let Some(form) = model.futures.form.as_mut().filter(|_| model.tab == Tab::Futures) {
+    if let Some(form) = model.per_run.futures.form.as_mut().filter(|_| model.tab == Tab::Futures) {
         futures::update::keep_up(form, &model.run);
     }
     let actions = question_of_story(model).unwrap_or_default();
@@ -67,7 +66,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     let detour = match here(model) {
         Some((asked, false)) if !asked.marked.is_empty() => Detour::Guessed,
         Some((asked, true)) if asked.shown.is_none() && asked.decision().is_some() => Detour::Ahead,
-        None if model.futures.asked.as_ref().is_some_and(is_visited) => Detour::Taken,
+        None if model.per_run.futures.asked.as_ref().is_some_and(is_visited) => Detour::Taken,
         _ => Detour::None,
     };
     if let Some(telling) = &mut model.story {
@@ -76,14 +75,14 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     effects
 }
 
-/// What it takes to ask what the story asks at the cursor, unless that is done.
+/// Returns the actions that ask the story's question at the cursor, unless it has been asked.
 fn question_of_story(model: &Model) -> Option<Vec<Action>> {
     let (run, session) = (&model.run, &model.run.session);
     // The web worker handles one question at a time, and a handout's question has priority.
-    let is_busy = model.author.writes() || model.answers.is_counting();
+    let is_busy = model.per_run.author.writes() || model.answers.is_counting();
     let telling = model.story.as_ref().filter(|_| !is_busy)?;
     let question = telling.asked(run).filter(|_| !session.is_travelling())?;
-    // Whoever comes to the question again guesses again.
+    // A reader who returns to the question guesses again.
     let known = here(model).map(|(asked, _)| asked).filter(|asked| asked.shown.is_none());
     let actions = actions_for(&question.answer, run);
     let is_known = known.is_some_and(|asked| match (&question.answer, actions.first()) {
@@ -97,7 +96,7 @@ fn question_of_story(model: &Model) -> Option<Vec<Action>> {
 pub(crate) fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Count(link, question) => {
-            // The answer takes the place of all that a story said of a guess.
+            // The answer replaces the story's remark on the guess.
             if let Some(telling) = model.story.as_mut().filter(|it| !it.asks_futures(&model.run)) {
                 telling.verdict = None;
             }
@@ -114,7 +113,7 @@ pub(crate) fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Go(step) => {
             come_back(model);
             playback::set_out(&mut model.run, Goal::Steps(step));
-            let event = model.futures.asked.as_ref().and_then(|asked| asked.events.first());
+            let event = model.per_run.futures.asked.as_ref().and_then(|asked| asked.events.first());
             model.run.selection = event.map(|event| Selection::Event(event.id));
         }
         Request::Show(future, name) => {
@@ -134,12 +133,12 @@ fn reveal(model: &mut Model) {
     }
 }
 
-/// Goes to where the question was asked. `None`: that run is gone.
+/// Returns to the moment of the question. Returns `None` if that run is gone.
 fn come_back(model: &mut Model) -> Option<()> {
-    if let Some((scenario, origin)) = model.futures.left.take() {
+    if let Some((scenario, origin)) = model.per_run.futures.left.take() {
         replace(model, &scenario, origin);
     }
-    let Model { run, futures, story, .. } = model;
+    let (run, futures, story) = (&mut model.run, &mut model.per_run.futures, &mut model.story);
     let asked = futures.asked.as_ref()?;
     playback::switch(run, asked.branch(&run.session)?);
     run.session.go(Goal::Moment(asked.at));
@@ -153,17 +152,17 @@ fn come_back(model: &mut Model) -> Option<()> {
     Some(())
 }
 
-/// Opens another run, and keeps what is known of futures.
+/// Opens another run, but keeps the counted futures.
 fn replace(model: &mut Model, scenario: &Scenario, origin: Origin) {
-    let kept = (std::mem::take(&mut model.futures), model.tab);
+    let kept = (std::mem::take(&mut model.per_run.futures), model.tab);
     install(model, scenario, origin);
-    (model.futures, model.tab) = kept;
+    (model.per_run.futures, model.tab) = kept;
 }
 
 /// Opens a future of the cursor's branch: in the laboratory at its end, and in a story where it
-/// parts, to be played.
+/// diverges.
 fn show(model: &mut Model, future: Future, name: &str) {
-    let Some(asked) = &mut model.futures.asked else { return };
+    let Some(asked) = &mut model.per_run.futures.asked else { return };
     let Future { seed, at, end, .. } = future;
     asked.shown = Some(future.clone());
     if let Some(telling) = &mut model.story {
@@ -171,7 +170,7 @@ fn show(model: &mut Model, future: Future, name: &str) {
     }
     let session = &mut model.run.session;
     if seed == session.seed() {
-        // A story stays as it is, also where one of its futures does the same.
+        // A story's own branch is never reused, even for an identical future.
         let is_free = |branch: &usize| model.story.is_none() || *branch != session.current_branch();
         let branch = asked.branch_of(&future, session).filter(is_free).unwrap_or_else(|| {
             session.grow(session.current_branch(), at, future.choices);
@@ -187,7 +186,7 @@ fn show(model: &mut Model, future: Future, name: &str) {
         let title = worded(model.preferences.language, |it| it.branch(name).to_owned());
         (other.title, other.digest) = (title, None);
         replace(model, &other, Origin::Own);
-        model.futures.left = Some(left);
+        model.per_run.futures.left = Some(left);
     }
     match &mut model.story {
         Some(telling) => story::update::play_through(telling, &mut model.run, at, end.time_us),

@@ -1,21 +1,21 @@
-//! The clients' history on the page: it is judged in slices, between frames.
+//! Checks the clients' history in slices, between frames.
 
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 
-/// From one slice of a judgement to the next, in milliseconds.
+/// The pause between two slices, in milliseconds.
 const SLICE_MS: u32 = 4;
-/// While the run is played, a judgement begins so long after what it is about, in milliseconds.
+/// The delay before a check starts while the run plays, in milliseconds.
 const PLAYED_MS: u32 = 250;
-/// A judgement begins with a copy of the whole history. With more operations than this, that would
-/// hold up a frame: it waits until the run stands still.
+/// The most operations that are checked while the run plays. A check first copies the whole
+/// history, and a longer one would delay a frame.
 const MAX_IN_PLAY: u64 = 2_000;
 
-/// Asks for what the history of the clients still needs.
+/// Schedules the next slice, if the history is not fully checked.
 pub(crate) fn ask(model: &mut Model) -> Vec<Effect> {
-    // While the cursor follows a finger, what it stays at is judged only once it stays there.
-    if model.timeline.press.is_some() || !is_here(Part::Judge) {
+    // While the user drags the cursor, each result would be outdated at once.
+    if model.per_run.timeline.press.is_some() || !is_here(Part::Judge) {
         return Vec::new();
     }
     let begins_in_play = model.run.player.playing && !model.run.watch.is_judging();

@@ -1,4 +1,4 @@
-//! Interventions on the page: the lab is asked first, a story takes note, and what is made is told.
+//! Interventions on the page. A lab's own rules come before the shared ones.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::sim::process::NodeId;
@@ -6,6 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::Page;
 use crate::app::effect::Effect;
 use crate::app::features;
+use crate::app::features::script::{self, make_move};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{page, say, select};
 use crate::app::view::lab_page;
@@ -13,41 +14,38 @@ use crate::labs;
 use crate::player::interventions;
 use crate::player::interventions::view::Offer;
 use crate::player::interventions::{Action, Command, Deed, Request, Verb, condition, lie, verb};
-use crate::screens::exercise;
-use crate::screens::story;
 use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::words::Language;
 use crate::tools::branches;
 
-/// A person does something to the run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let own = if let Action::Do(command) = &action { own_deed(model, *command) } else { None };
     if matches!(action, Action::Press(_) | Action::Do(_)) {
         crate::player::map::update::close_menu(&mut model.run);
     }
-    let interventions = &mut model.interventions;
+    let interventions = &mut model.per_run.interventions;
     let asked = interventions::update::update(interventions, &mut model.run, own, action);
     carry_out_all(model, asked)
 }
 
-/// A node was touched.
+/// Applies the current tool to a clicked node.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Vec<Effect> {
-    let asked = interventions::update::touch(&mut model.interventions, &model.run, node);
+    let asked = interventions::update::touch(&mut model.per_run.interventions, &model.run, node);
     carry_out_all(model, asked)
 }
 
-/// What an intervention comes to now.
+/// Returns what a command would do now.
 ///
 /// # Errors
-/// Why it makes no sense now.
+/// The reason why it does not apply.
 pub(crate) fn deed(model: &Model, command: Command) -> Result<Deed, Reason> {
-    let shared = || interventions::deed(&model.run, model.interventions.one_way, command);
+    let shared = || interventions::deed(&model.run, model.per_run.interventions.one_way, command);
     own_deed(model, command).unwrap_or_else(shared)
 }
 
-/// What it comes to in a lab that has rules of its own.
+/// Returns what a command would do under the lab's own rules, if it has any for it.
 fn own_deed(model: &Model, command: Command) -> Option<Result<Deed, Reason>> {
-    // While the run travels nothing can be done, whatever the lab: the shared rules say so.
+    // The shared rules refuse every command while the run is seeking.
     if model.run.session.is_travelling() {
         None
     } else {
@@ -64,7 +62,7 @@ pub(crate) fn verbs(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     own.unwrap_or_else(|| verb::of_store(run, language, node))
 }
 
-/// An intervention as it is offered now.
+/// Returns a command's label and availability.
 pub(crate) fn offer(model: &Model, command: Command, language: Language) -> Offer {
     let name = match command {
         Command::Lie => Some(language.lie_button(lie::selected(&model.run).is_some())),
@@ -76,41 +74,6 @@ pub(crate) fn offer(model: &Model, command: Command, language: Language) -> Offe
 /// Makes a move of one choice.
 pub(crate) fn make(model: &mut Model, choice: Choice) -> Vec<Effect> {
     make_move(model, vec![choice])
-}
-
-/// Makes a move where the cursor is. A story stays as it is: a branch grows, and is followed.
-pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
-    if model.run.session.is_travelling() {
-        return say(model, Notice::CannotDo(Reason::Travelling));
-    }
-    if model.exercise.is_some() {
-        return features::exercise::send(model, exercise::Action::Tap(choices));
-    }
-    if is_scripting(model) {
-        let add = match model.author.writes() {
-            true => features::story_editor::inject,
-            false => features::exercise_editor::add_move,
-        };
-        return choices.into_iter().flat_map(|choice| add(model, choice)).collect();
-    }
-    let Model { story, run, .. } = model;
-    if let Some(telling) = story {
-        story::update::keep(telling, run);
-    }
-    let branched = interventions::update::make(run, &choices);
-    if let Some(telling) = story {
-        story::update::follow(telling, run);
-        return Vec::new();
-    }
-    // A run that is led by hand shows its moves, and the notice would cover its next tap.
-    if branched && !run.session.is_manual() { say(model, Notice::Branched) } else { Vec::new() }
-}
-
-/// Tells whether the user's choices become the moves of an exercise or the script of a story.
-pub(crate) fn is_scripting(model: &Model) -> bool {
-    model.exercise.is_some()
-        || model.author.writes()
-        || features::exercise_editor::shown(model).is_some()
 }
 
 /// Carries out the requests of one gesture. Its choices become one move.
@@ -127,7 +90,7 @@ fn carry_out_all(model: &mut Model, requests: Vec<Request>) -> Vec<Effect> {
 
 fn carry_out(model: &mut Model, request: Request, choices: &mut Vec<Choice>) -> Vec<Effect> {
     match request {
-        Request::Add(_) if is_scripting(model) => Vec::new(),
+        Request::Add(_) if script::is_owned(model) => Vec::new(),
         Request::Make(choice) | Request::Add(choice) => {
             choices.push(choice);
             Vec::new()
@@ -136,12 +99,12 @@ fn carry_out(model: &mut Model, request: Request, choices: &mut Vec<Choice>) -> 
         Request::Select(selection) => select(model, Some(selection)),
         Request::OpenNodeMenu(node) => {
             let effects = select(model, Some(Selection::Node(node)));
-            model.interventions.node_menu = Some(node);
+            model.per_run.interventions.node_menu = Some(node);
             effects
         }
         Request::OpenMenu(message) => {
             let effects = select(model, Some(Selection::Message(message)));
-            model.interventions.menu = Some(message);
+            model.per_run.interventions.menu = Some(message);
             effects
         }
         Request::ShowSettings => page::page(model, Page::Dialog(Dialog::Settings)),

@@ -1,4 +1,4 @@
-//! The labs on the page: what they ask for, done.
+//! The labs on the page: their requests.
 
 use lockstep_core::scenario::Caption;
 use lockstep_core::sim::transaction::Transaction;
@@ -16,7 +16,7 @@ use crate::shared::worker::Errand;
 use crate::tools::inspect::Tab;
 
 impl From<Action> for PageAction {
-    /// What labs share with the rest of the page is the same wherever it was done.
+    /// Maps the actions that labs share with the rest of the page to the page's own.
     fn from(action: Action) -> Self {
         match action {
             Action::Search(action) => Self::Search(action),
@@ -28,7 +28,7 @@ impl From<Action> for PageAction {
 }
 
 impl Model {
-    /// What a lab reads when it draws.
+    /// Collects the state that a lab draws from.
     #[must_use]
     pub fn shown(&self) -> Shown<'_> {
         let (telling, player) = (self.story.as_ref(), &self.run.player);
@@ -37,34 +37,36 @@ impl Model {
             language: self.preferences.language,
             step: telling.and_then(|one| one.steps(&self.run).get(one.step(&self.run)?).copied()),
             is_still: !(player.playing || player.is_led || telling.is_some_and(Telling::is_moving)),
-            interventions: &self.interventions,
-            timeline_data: self.timeline.reading.timeline_data(),
+            interventions: &self.per_run.interventions,
+            timeline_data: self.per_run.timeline.reading.timeline_data(),
             labs: &self.labs,
         }
     }
 
-    /// The transaction that stands out.
+    /// Returns the highlighted transaction.
     #[must_use]
     pub fn lit_transaction(&self) -> Option<Transaction> {
         labs::lit_transaction(&self.run)
     }
 }
 
-/// Something is done that only one lab has.
+/// Applies an action that only one lab has.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if let Action::Sweep(action) = action {
         let asked = labs::sweep::update(&mut model.labs.sweep, action);
         return carry_out(model, asked);
     }
-    let Model { run, interventions, labs, .. } = model;
+    let (run, interventions, labs) =
+        (&mut model.run, &mut model.per_run.interventions, &mut model.labs);
     let mut changed = Changed { run, tool: &mut interventions.tool, labs };
     let asked = page(changed.run.scene.lab).act(&mut changed, action);
     carry_out(model, asked)
 }
 
-/// What is put together in one lab alone is done.
+/// Confirms the intervention that a lab's own tool has put together.
 pub(crate) fn confirm(model: &mut Model) -> Vec<Effect> {
-    let asked = page(model.run.scene.lab).confirm(&model.run, &mut model.interventions.tool);
+    let asked =
+        page(model.run.scene.lab).confirm(&model.run, &mut model.per_run.interventions.tool);
     carry_out(model, asked)
 }
 
@@ -76,7 +78,7 @@ pub(crate) fn follow_story(model: &mut Model) {
     }
 }
 
-/// After every action: what the run has shown is remembered.
+/// Stores the table cells that the run has shown, after every action.
 pub(crate) fn remember(model: &mut Model) -> Vec<Effect> {
     let asked = page(model.run.scene.lab).remember(&mut model.labs, &model.run);
     carry_out(model, asked)

@@ -9,15 +9,16 @@ use crate::app::effect::{Effect, Slot};
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
+use crate::app::screen;
 use crate::app::update::{self, arrival, say};
 use crate::app::view::{Context, notice};
-use crate::screens::catalogue::{self, Shown};
 use crate::screens::code_editor;
 use crate::screens::exercise;
 use crate::screens::list::view::Picker;
 use crate::screens::list::work::{self, Gathering};
 use crate::screens::list::{self, Action, Following, Request, Stored};
 use crate::screens::marking;
+use crate::screens::screen::Screen;
 use crate::shared::run::Origin;
 
 /// Applies an action of a list.
@@ -25,13 +26,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let requests = list::update::update(&mut model.lists, action);
     // The page of a list that has been left makes room for the catalogue.
     let is_left = model.lists.following.is_none() && shows_page(model);
-    let mut effects = if is_left { show(model, Shown::Overview) } else { Vec::new() };
+    let mut effects = if is_left { screen::cover(model, Screen::Catalogue) } else { Vec::new() };
     effects.extend(requests.into_iter().flat_map(|request| carry_out(model, request)));
     effects
 }
 
 const fn shows_page(model: &Model) -> bool {
-    matches!(model.find.shown, Some(Shown::List(_)))
+    matches!(model.screen, Screen::List(_))
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
@@ -48,10 +49,6 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     }]
 }
 
-fn show(model: &mut Model, shown: Shown) -> Vec<Effect> {
-    features::catalogue::update(model, catalogue::Action::Show(shown))
-}
-
 /// Shows the list that a link leads to, or a list's hand-in as a list of its parts. Returns `None`
 /// for any other link.
 pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
@@ -60,7 +57,7 @@ pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     Some(match model.run.window.embed.is_none().then(read)?? {
         Ok(list) => {
             let following = Following::new(list);
-            let mut effects = show(model, Shown::List(following.link.clone()));
+            let mut effects = screen::cover(model, Screen::List(following.link.clone()));
             if model.lists.following.as_ref().is_none_or(|known| known.link != following.link) {
                 effects.push(Effect::Store(Slot::List(Stored::Place), following.stored()));
                 model.lists.following = Some(Box::new(following));
@@ -69,7 +66,7 @@ pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
             effects
         }
         Err(problem) => {
-            let mut effects = show(model, Shown::Overview);
+            let mut effects = screen::cover(model, Screen::Catalogue);
             effects.extend(say(model, Notice::BadLink(problem)));
             effects
         }
@@ -79,21 +76,26 @@ pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
 /// Opens the list of the page's address, and follows the reader through it, after every action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     let mut effects = Vec::new();
-    if let Some(Shown::List(link)) = &model.find.shown
+    if let Screen::List(link) = &model.screen
         && model.lists.following.as_ref().is_none_or(|following| following.link != *link)
     {
         // An address such as `#list` has no list to show.
         let opened = open_link(model, &link.clone());
-        effects.extend(opened.unwrap_or_else(|| show(model, Shown::Overview)));
+        effects.extend(opened.unwrap_or_else(|| screen::cover(model, Screen::Catalogue)));
     }
     let has_arrived = locate(model, &mut effects);
     let is_listed = model.lists.open_target().is_some();
     let is_task = model.lists.open_target().is_some_and(Target::is_task);
     let is_last = model.lists.following.as_deref().is_some_and(Following::is_at_last_item);
     model.story.iter_mut().for_each(|it| (it.is_listed, it.is_last_item) = (is_listed, is_last));
-    model.exercise.iter_mut().for_each(|it| (it.is_listed, it.is_last_item) = (is_task, is_last));
+    model
+        .per_run
+        .exercise
+        .iter_mut()
+        .for_each(|it| (it.is_listed, it.is_last_item) = (is_task, is_last));
     effects.extend(record_seen(model));
-    let awaits_number = model.exercise.as_ref().is_some_and(|solving| solving.awaits_number());
+    let awaits_number =
+        model.per_run.exercise.as_ref().is_some_and(|solving| solving.awaits_number());
     if has_arrived && is_task && awaits_number && !model.lists.student.is_empty() {
         let action = exercise::Action::StartAs(model.lists.student.clone());
         effects.extend(features::exercise::send(model, action));
@@ -109,14 +111,14 @@ fn locate(model: &mut Model, effects: &mut Vec<Effect>) -> bool {
         following.forget_work();
     }
     let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
-    let shows_run = model.find.shown.is_none() && !is_home;
+    let shows_run = model.screen.shows_run() && !is_home;
     let is_due = !std::mem::replace(&mut following.is_located, shows_run) || !shows_run;
     // A comparison's address changes when its script is edited.
     let is_edited =
-        model.find.shown.as_ref().is_some_and(|it| !following.fragments.contains(&it.fragment()));
+        !model.screen.shows_run() && !following.fragments.contains(&model.screen.fragment());
     let edited = following.open.filter(|_| is_edited).map(|it| following.fragments[it].clone());
-    let is_open = |target: &Target, fragment: &str| match (&model.find.shown, target) {
-        (Some(Shown::Comparison(address)), Target::Comparison(_) | Target::Script(..)) => {
+    let is_open = |target: &Target, fragment: &str| match (&model.screen, target) {
+        (Screen::Comparison(address), Target::Comparison(_) | Target::Script(..)) => {
             address == fragment || edited.as_deref() == Some(fragment)
         }
         _ => shows_run && is_run_of(model, target),
@@ -136,7 +138,7 @@ fn is_run_of(model: &Model, target: &Target) -> bool {
         Target::Scenario(own) if !target.is_task() => {
             (&own.config, own.seed, &own.title) == (config, run.session.seed(), &run.title)
         }
-        _ => (model.exercise.as_ref()).is_some_and(|solving| {
+        _ => (model.per_run.exercise.as_ref()).is_some_and(|solving| {
             target.untranslated_exercise().is_some_and(|it| solving.is_variant_of(&it))
         }),
     }
@@ -159,7 +161,7 @@ fn record_seen(model: &mut Model) -> Option<Effect> {
 
 /// Takes the number with which an exercise of the list is started for the whole list.
 pub(crate) fn take_number(model: &mut Model) -> Vec<Effect> {
-    let solving = model.exercise.as_ref().filter(|solving| solving.is_listed);
+    let solving = model.per_run.exercise.as_ref().filter(|solving| solving.is_listed);
     let stored = solving.and_then(|it| list::update::use_number(&mut model.lists, it.student()));
     stored.map(|request| carry_out(model, request)).unwrap_or_default()
 }
@@ -219,7 +221,7 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
 
 /// Draws the way through the followed list, except on the list's own page and in marking.
 pub(crate) fn bar(model: &Model, page: &Context) -> Html {
-    let is_wanted = !matches!(model.find.shown, Some(Shown::List(_) | Shown::Marking));
+    let is_wanted = !matches!(model.screen, Screen::List(_) | Screen::Marking);
     let following = model.lists.following.as_ref().filter(|_| is_wanted);
     following.map(|it| list::view::bar::bar(it, &page.of(Any::List))).unwrap_or_default()
 }

@@ -4,6 +4,7 @@ use crate::app::effect::Effect;
 use crate::app::features::interventions;
 use crate::app::model::Model;
 use crate::player::map::{self, Action, Request};
+use crate::screens::screen::Screen;
 use crate::shared::run::embed::{Control, shows};
 
 /// Applies an input to the map.
@@ -19,6 +20,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 /// Chooses the run's picture after an action. A student makes moves only with the exercise's forms.
 pub(crate) fn keep_up(model: &mut Model) {
     map::arrange(&mut model.run);
-    let may_act = model.exercise.is_none() && shows(model.run.window.embed, Control::Act);
+    let may_act =
+        !matches!(model.screen, Screen::Exercise) && shows(model.run.window.embed, Control::Act);
     map::update::offer_menus(&mut model.run, may_act);
 }

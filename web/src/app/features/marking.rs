@@ -6,9 +6,10 @@ use crate::app;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::Model;
+use crate::app::screen;
 use crate::app::view::{Context, notice};
-use crate::screens::catalogue::{self, Shown};
 use crate::screens::marking::{self, Action, Marking, Request};
+use crate::screens::screen::Screen;
 use crate::shared::worker::Errand;
 
 /// Applies an action of marking.
@@ -20,9 +21,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
-        Request::Show => {
-            features::catalogue::update(model, catalogue::Action::Show(Shown::Marking))
-        }
+        Request::Show => screen::cover(model, Screen::Marking),
         Request::Work(job) => vec![Effect::Ask(Errand::Marking(job), model.preferences.language)],
         Request::Choose(link) => {
             app::update::update(model, app::action::Action::Marking(Action::Choose(link)))
@@ -36,7 +35,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 
 /// Returns the focus to the row that was watched, when the table is shown again.
 pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
-    let is_shown = model.find.shown == Some(Shown::Marking);
+    let is_shown = model.screen == Screen::Marking;
     marking::update::focus_on_return(model.marking.as_mut()?, is_shown).map(Effect::Focus)
 }
 

@@ -1,8 +1,8 @@
-//! Where features meet.
+//! The connections between features.
 //!
-//! A feature knows the run and its own state. Whatever else it needs is a request of its own type.
-//! Here is a file for each feature: it hands an action on to the feature, and carries out what that
-//! asks of the others and of the browser.
+//! A feature sees only the run and its own state, and returns a request for anything else. Each
+//! module here passes actions to one feature, and turns its requests into other features' actions
+//! and into effects.
 
 pub(crate) mod branches;
 pub(crate) mod by_hand;
@@ -20,13 +20,13 @@ pub(crate) mod list;
 pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;
-pub(crate) mod moves;
 pub(crate) mod new_run;
 pub(crate) mod paper;
 pub(crate) mod practice;
 pub(crate) mod quiz;
 pub(crate) mod recording;
 pub(crate) mod saved;
+pub(crate) mod script;
 pub(crate) mod search;
 pub(crate) mod side_by_side;
 pub(crate) mod still;

@@ -1,15 +1,15 @@
-//! The form of a new run on the page: what it asks for, done.
+//! The form for a new run on the page: its requests.
 
 use crate::app::effect::Effect;
 use crate::app::features::{exercise_editor, side_by_side};
 use crate::app::model::{Dialog, Model};
 use crate::app::update::open;
+use crate::screens::screen::Screen;
 use crate::screens::side_by_side::Action::Add;
 use crate::shared::run::Origin;
 use crate::tools::new_run;
 use crate::tools::new_run::{Action, Request};
 
-/// Something about the form of a new run.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     match new_run::update::update(&mut model.new_run, &model.run, action) {
         None => Vec::new(),
@@ -19,7 +19,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             if model.dialog == Some(Dialog::NewRun) {
                 model.dialog = None;
             }
-            if exercise_editor::shown(model).is_some() {
+            if model.screen == Screen::ExerciseEditor {
                 return exercise_editor::begin_with(model, &scenario);
             }
             open::install(model, &scenario, Origin::Own)

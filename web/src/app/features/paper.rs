@@ -1,4 +1,4 @@
-//! Paper on the page: the links that codes hold, and printing.
+//! QR codes and printing.
 
 use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -13,7 +13,7 @@ use crate::shared::run::stories;
 use crate::tools::futures::{self, Progress};
 use crate::tools::saved::trail::is_only_told;
 
-/// The link of this moment is shown as a code.
+/// Shows the link of this moment as a QR code.
 pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {
     let fragment = match (short_link(model), linkable(model)) {
         (Some(short), _) => short.to_string(),
@@ -31,7 +31,7 @@ pub(crate) fn hear(model: &mut Model, action: futures::Action) -> Vec<Effect> {
     if model.answers.is_counting() { Vec::new() } else { print(model) }
 }
 
-/// After every action: whoever puts the notice away, or goes elsewhere, wants no handout any more.
+/// Cancels a pending handout if its notice has been dismissed or the story has been left.
 pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
     let is_awaited = matches!(model.notice, Some(Notice::Counting));
     if !model.answers.is_counting() || is_awaited && model.story.is_some() {
@@ -42,13 +42,16 @@ pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
     Some(Effect::StopFutures)
 }
 
-/// The page is drawn for paper, and then the browser is asked to print it. Before that, futures
-/// answer what a story asks of them.
+/// Prints the page. A story's questions about futures are answered first.
 pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
-    let is_handout = model.story.is_some() && model.find.shown.is_none();
+    let is_handout = model.story.is_some() && model.screen.shows_run();
     if let Some(count) = is_handout.then(|| model.answers.next(&model.run)).flatten() {
         // The web worker handles one question at a time. The story will ask its question again.
-        model.futures.asked.take_if(|asked| matches!(asked.progress, Progress::Counting(_)));
+        model
+            .per_run
+            .futures
+            .asked
+            .take_if(|asked| matches!(asked.progress, Progress::Counting(_)));
         (model.dialog, model.notice) = (None, Some(Notice::Counting));
         return features::futures::carry_out(model, count);
     }
@@ -57,7 +60,7 @@ pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
     vec![Effect::Dress(model.preferences, model.theme()), Effect::Print]
 }
 
-/// The link that tells a story from its first step; `None` if no link can hold it.
+/// Returns the link to a story's first step, or `None` if the story exceeds a link's limits.
 pub(crate) fn link_of_story(model: &Model, telling: &Telling) -> Option<String> {
     let scenario = linkable(model).ok()?;
     let fragment =

@@ -8,8 +8,8 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui};
 use crate::app::update::{arrival, open};
 use crate::player::playback::update as playback;
-use crate::screens::catalogue::Shown;
 use crate::screens::practice::{self, Action, Practice, Request, Stage};
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
 
@@ -42,7 +42,7 @@ fn watch(model: &mut Model, link: ShortLink) -> Vec<Effect> {
 
 /// Opens the run of the current question once its lab has loaded, after every action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
-    if model.find.shown != Some(Shown::Practice) {
+    if model.screen != Screen::Practice {
         if let Some(practice) = &mut model.practice {
             practice.watched.take_if(|story| model.run.origin != Origin::Gallery(*story));
         }

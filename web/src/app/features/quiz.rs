@@ -1,4 +1,4 @@
-//! The quiz on the page: what it asks for, done.
+//! The bug hunt on the page: its requests.
 
 use crate::app::effect::Effect;
 use crate::app::features;
@@ -9,16 +9,15 @@ use crate::tools::inspect::Tab;
 use crate::tools::quiz;
 use crate::tools::quiz::{Action, Request};
 
-/// Something about the bug that is to be found.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let lab = model.run.session.config().lab();
-    let asked = quiz::update::update(&mut model.quiz, lab, action);
+    let asked = quiz::update::update(&mut model.per_run.quiz, lab, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
-/// After every action: whether the bug has shown itself.
+/// Checks after every action whether the planted bug has made a check fail.
 pub(crate) fn watch(model: &mut Model) -> Vec<Effect> {
-    let asked = quiz::update::watch(&mut model.quiz, &mut model.run);
+    let asked = quiz::update::watch(&mut model.per_run.quiz, &mut model.run);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
@@ -27,7 +26,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Draw => vec![Effect::DrawBug],
         Request::Open(scenario) => {
             let effects = open::install(model, &scenario, Origin::Own);
-            // The task stands among the details.
+            // The side panel shows the task.
             model.shows_details = true;
             effects
         }

@@ -1,4 +1,4 @@
-//! Saved runs on the page: what is asked for them, done.
+//! Saved runs on the page: their requests.
 
 use lockstep_core::scenario::Scenario;
 
@@ -12,7 +12,6 @@ use crate::screens::story_editor::Answers;
 use crate::tools::saved;
 use crate::tools::saved::{Action, Memory, Request, Said, export, received};
 
-/// Something about saved runs.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let here = model.trail.here.as_ref();
     let asked = saved::update::update(&mut model.saved, &mut model.run, here, action);
@@ -24,7 +23,7 @@ pub(crate) fn restore_view(model: &mut Model, scenario: &Scenario) {
     if model.story.is_some() {
         return;
     }
-    model.metrics.is_open |= scenario.metrics;
+    model.per_run.metrics.is_open |= scenario.metrics;
     if let Some(layer) = scenario.layer {
         labs::page(model.run.scene.lab).show_layer(&mut model.run, layer);
     }
@@ -32,9 +31,12 @@ pub(crate) fn restore_view(model: &mut Model, scenario: &Scenario) {
 
 /// Shows a received link as its sender saw it, and says what the sender did by hand.
 pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
-    model.metrics.is_open = scenario.metrics;
+    model.per_run.metrics.is_open = scenario.metrics;
     // A warning matters more, and an exercise or an embedding page explains its own run.
-    if model.notice.is_none() && model.exercise.is_none() && model.run.window.embed.is_none() {
+    if model.notice.is_none()
+        && model.per_run.exercise.is_none()
+        && model.run.window.embed.is_none()
+    {
         let changes = received::changes(scenario, &model.run.session);
         model.notice = (!changes.is_empty()).then_some(Notice::Received(changes));
     }
@@ -53,7 +55,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             Ok(scenario) => {
                 let mut effects = say(model, Notice::Saved(Said::Kept));
                 let fragment = scenario.encode();
-                // After the notice: where the browser refuses, that is what is said.
+                // This comes after the notice, so that a refusal by the browser replaces it.
                 effects.push(Effect::Memory(Memory::Put { name, fragment }));
                 effects
             }
@@ -64,7 +66,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             if let (None, Some(name)) = (&model.notice, name) {
                 model.saved.name = name;
                 // A run that was saved in this browser is the user's own draft.
-                model.author.answers = Answers::Shown;
+                model.per_run.author.answers = Answers::Shown;
             }
             effects
         }

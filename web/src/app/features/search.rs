@@ -1,4 +1,4 @@
-//! Search on the page: what it asks for, done.
+//! The search for events on the page: its requests.
 
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
@@ -7,41 +7,38 @@ use crate::tools::inspect::Tab;
 use crate::tools::search;
 use crate::tools::search::{Action, List, Request, SEARCH_FIELD};
 
-/// Something is looked for.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let asked = search::update::update(&mut model.search, &mut model.run, action);
+    let asked = search::update::update(&mut model.per_run.search, &mut model.run, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
-/// In a frame: goes on with what is looked for.
+/// Continues the search for one frame.
 pub(crate) fn work(model: &mut Model) -> Vec<Effect> {
     let (open, language) = (open_list(model), model.preferences.language);
-    let asked = search::update::work(&mut model.search, &mut model.run, open, language);
+    let asked = search::update::work(&mut model.per_run.search, &mut model.run, open, language);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
-/// After every action: looks for what the page should now show. `true`: that goes on in the next
-/// frame.
+/// Updates the search's results after every action. Returns `true` if work remains.
 pub(crate) fn keep_up(model: &mut Model) -> bool {
     let (open, language) = (open_list(model), model.preferences.language);
-    search::update::keep_up(&mut model.search, &model.run, open, language)
+    search::update::keep_up(&mut model.per_run.search, &model.run, open, language)
 }
 
-/// Finds out what the selected event can have had to do with, of what the timeline has read.
-/// `true`: it came out otherwise than before.
+/// Finds the selected event's causes and effects among the events that the timeline has read.
+/// Returns `true` if they have changed.
 pub(crate) fn find_cone(model: &mut Model) -> bool {
-    let timeline_data = model.timeline.reading.timeline_data();
-    search::update::find_cone(&mut model.search, &model.run, timeline_data)
+    let timeline_data = model.per_run.timeline.reading.timeline_data();
+    search::update::find_cone(&mut model.per_run.search, &model.run, timeline_data)
 }
 
-/// Whether something is being looked for.
 pub(crate) fn is_busy(model: &Model) -> bool {
-    search::update::is_busy(&model.search, &model.run, open_list(model))
+    search::update::is_busy(&model.per_run.search, &model.run, open_list(model))
 }
 
-/// Stops what is being looked for. `true`: there was something.
+/// Stops the search. Returns `true` if one was running.
 pub(crate) fn stop(model: &mut Model) -> bool {
-    let is_stopped = model.search.quest.take().is_some();
+    let is_stopped = model.per_run.search.quest.take().is_some();
     if is_stopped {
         model.notice = None;
     }

@@ -8,9 +8,9 @@ use crate::screens::side_by_side::{self, Action, Request};
 
 /// Applies an input to the runs side by side.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    match side_by_side::update::update(&mut model.side_by_side, action) {
+    match side_by_side::update::update(&mut model.per_run.side_by_side, action) {
         Request::Reveal => {
-            (model.dialog, model.metrics.is_open) = (None, false);
+            (model.dialog, model.per_run.metrics.is_open) = (None, false);
             Vec::new()
         }
         Request::OpenForm => {

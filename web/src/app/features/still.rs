@@ -1,16 +1,16 @@
 //! Saving a picture: what the page shows, and the order to the camera.
 
-use crate::app::comparing;
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::said;
+use crate::screens::screen::Screen;
 use crate::tools::film::Shot;
 use crate::tools::film::still::{Action, Still, Subject};
 
 /// Applies an input to the dialog.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let is_of_protocols = comparing::address(model).is_some();
-    let still = &mut model.film.still;
+    let is_of_protocols = matches!(model.screen, Screen::Comparison(_));
+    let still = &mut model.per_run.film.still;
     still.has_failed = action == Action::Failed;
     match action {
         Action::Show if is_of_protocols => {
@@ -37,13 +37,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// Opens the dialog.
 fn show(model: &mut Model, still: Still) {
-    (model.film.still, model.dialog, model.notice) = (still, Some(Dialog::Still), None);
+    (model.per_run.film.still, model.dialog, model.notice) = (still, Some(Dialog::Still), None);
 }
 
 /// Returns the comparison of runs that is on the screen, if any.
 fn comparison(model: &Model) -> Option<Subject> {
-    if model.run.window.has_columns && !model.metrics.is_open {
+    if model.run.window.has_columns && !model.per_run.metrics.is_open {
         return Some(Subject::Runs);
     }
-    (model.branches.other().is_some() && !model.is_told()).then_some(Subject::Branches)
+    (model.per_run.branches.other().is_some() && !model.is_told()).then_some(Subject::Branches)
 }

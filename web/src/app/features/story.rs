@@ -1,4 +1,4 @@
-//! Stories on the page: what they ask for, done.
+//! Stories on the page: their requests.
 
 use lockstep_core::lab::query::Answers;
 use lockstep_core::sim::process::NodeId;
@@ -16,7 +16,6 @@ use crate::tools::branches;
 use crate::tools::futures;
 use crate::tools::inspect::Tab;
 
-/// Something about how the run is told.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     // In the laboratory, a presenter's remote goes from note to note.
     if model.story.is_none() && model.run.window.projector {
@@ -35,7 +34,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// A node is touched: in a story that may be an answer.
+/// Takes a click on a node as a guess, if it answers the story's question.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
     let answer = answer(model, node)?;
     Some(update(model, Action::Guess(answer)))
@@ -43,7 +42,7 @@ pub(crate) fn touch(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
 
 /// Answers the story's question with a word, if that is among its possible answers.
 pub(crate) fn guess(model: &mut Model, word: &'static str) -> Vec<Effect> {
-    let telling = model.story.as_ref().filter(|_| !model.author.writes());
+    let telling = model.story.as_ref().filter(|_| !model.per_run.author.writes());
     match telling.and_then(|telling| telling.answers(&model.run)) {
         Some(Answers::OneOf(words)) if words.contains(&word) => {
             update(model, Action::Guess(word.to_owned()))
@@ -54,15 +53,15 @@ pub(crate) fn guess(model: &mut Model, word: &'static str) -> Vec<Effect> {
 
 /// Returns the answer that touching a node gives to the story's question, if it gives one.
 pub(crate) fn answer(model: &Model, node: NodeId) -> Option<String> {
-    model.story.as_ref().filter(|_| !model.author.writes())?.answered_by(&model.run, node)
+    model.story.as_ref().filter(|_| !model.per_run.author.writes())?.answered_by(&model.run, node)
 }
 
-/// Another run was opened. `has_cursor`: its author says where it begins.
+/// Starts the story of a new run. `has_cursor` is true if the scenario says where it begins.
 pub(crate) fn begin(model: &mut Model, has_cursor: bool) {
     story::update::begin(&mut model.story, &mut model.run, has_cursor);
 }
 
-/// Shows a run that is told in the laboratory. What the person prefers stays as it is.
+/// Moves a story's run into the laboratory, without changing the user's preferences.
 pub(crate) fn visit_laboratory(model: &mut Model) -> Vec<Effect> {
     if model.story.is_none() {
         return Vec::new();
@@ -103,10 +102,10 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         }
         Request::PreferLaboratory(laboratory) => {
             model.preferences.laboratory = laboratory;
-            model.author.close();
+            model.per_run.author.close();
             let mut effects = vec![Effect::Prefer(model.preferences, model.theme())];
             // The laboratory gets a run of its own, and the attempt stays in the browser's history.
-            if laboratory && model.exercise.is_some() {
+            if laboratory && model.per_run.exercise.is_some() {
                 let open = app::action::Action::Open(Open::Lab(model.run.scene.lab));
                 effects.extend(app::update::update(model, open));
             }

@@ -1,4 +1,4 @@
-//! The tour on the page: where its parts lead, and what the browser remembers of it.
+//! The tour on the page: where its parts lead, and the stored position.
 
 use crate::app::effect::Effect;
 use crate::app::features;
@@ -9,11 +9,11 @@ use crate::tools::inspect::Tab;
 use crate::tools::quiz;
 use crate::tools::search::{self, Filter};
 
-/// Opens the laboratory with what a part is about.
+/// Opens the laboratory on the subject of a part.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let mut effects = features::story::visit_laboratory(model);
-    model.metrics.is_open = action == Action::Metrics;
-    model.shows_details = !model.metrics.is_open;
+    model.per_run.metrics.is_open = action == Action::Metrics;
+    model.shows_details = !model.per_run.metrics.is_open;
     match action {
         Action::Events => {
             page::show_tab(model, Tab::Events);
@@ -26,7 +26,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     effects
 }
 
-/// After every action: the part that is told is remembered, but not within another page.
+/// Stores the current part after every action, unless the page is embedded.
 pub(crate) fn remember(model: &mut Model) -> Option<Effect> {
     let number = model.story.as_ref()?.story?.tour_part()?.number();
     if model.tour.last == number || model.run.window.embed.is_some() {

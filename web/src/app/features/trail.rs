@@ -1,4 +1,5 @@
-//! When the browser is told of the run and the view: see [`crate::tools::saved::trail`].
+//! Keeps the browser's history in step with the run and the view: see
+//! [`crate::tools::saved::trail`].
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
@@ -7,19 +8,19 @@ use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, say};
 use crate::labs::first_run;
-use crate::screens::catalogue::Shown;
+use crate::screens::screen::Screen;
 use crate::shared::geometry::Form;
 use crate::shared::run::Origin;
 use crate::tools::saved::Said;
 use crate::tools::saved::trail::{Action, Entry, Held, Opened, Place, Step, View, is_only_told};
 
-/// For so long the browser is left alone when it was told where the run is, in milliseconds.
-/// Browsers take some tens of such words in a row, and then no more.
+/// The least time between two writes of the history, in milliseconds. Browsers refuse more than a
+/// few dozen writes in quick succession.
 const REST_MS: u32 = 500;
 /// The same while the run is played.
 const PLAYED_REST_MS: u32 = 2_000;
 
-/// The run as it is now.
+/// Captures the run at the cursor.
 pub(crate) fn here(model: &Model) -> Result<Place, Notice> {
     linkable(model).map(|scenario| place(&scenario, model.run.origin))
 }
@@ -34,63 +35,54 @@ pub(crate) fn place(scenario: &Scenario, origin: Origin) -> Place {
     place
 }
 
-/// The same, unless it is on its way to a moment: then it is where the browser says, or will be.
+/// Captures the run unless it is seeking. In that case the history entry already has its target.
 fn resting(model: &Model) -> Option<Place> {
     if model.run.session.is_travelling() { None } else { here(model).ok() }
 }
 
-/// What the page shows.
+/// Returns the kind of history entry for what the page shows.
 fn view(model: &Model) -> View {
     let is_narrow = model.run.window.form == Form::Narrow;
-    // A new entry ends the way forward. Where there is a button for that, no dialog is worth it.
+    // A new entry disables Forward. Outside phones, a dialog is not worth that.
     if model.dialog.is_some() && (is_narrow || !model.trail.has_come_back) {
         return View::Dialog;
     }
-    match (&model.find.shown, &model.story) {
-        (Some(Shown::Overview), _) => View::Questions,
-        (Some(Shown::Search(_)), _) => View::Search,
-        (Some(Shown::Course), _) => View::Course,
-        (Some(Shown::Exercises), _) => View::Exercises,
-        (Some(Shown::Practice), _) => View::Practice,
-        (Some(Shown::Marking), _) => View::Marking,
-        (Some(Shown::Comparison(_)), _) => View::Comparison,
-        (Some(Shown::Logs), _) => View::Logs,
-        (Some(Shown::List(_)), _) => View::List,
-        (None, Some(telling)) if telling.is_home => View::Welcome,
-        (None, Some(_)) => View::Story,
-        _ if model.shows_details && is_narrow => View::TimelineData,
+    match &model.story {
+        _ if !model.screen.shows_run() => View::Cover(model.screen.name()),
+        Some(telling) if telling.is_home => View::Welcome,
+        Some(_) => View::Story,
+        _ if model.shows_details && is_narrow => View::Sheet,
         _ => View::Laboratory,
     }
 }
 
-/// The fragment of a new entry's address; empty where it has none.
+/// Returns the fragment of a new entry's address, which may be empty.
 fn address(model: &Model, view: View, place: &Place) -> String {
-    match (&model.find.shown, place.origin) {
-        (Some(shown), _) => shown.fragment(),
-        (None, Origin::Gallery(story)) if view == View::Story && place.is_mere_story => {
+    match place.origin {
+        Origin::Gallery(story) if view == View::Story && place.is_mere_story => {
             ShortLink::to(story).to_string()
         }
-        _ => String::new(),
+        _ => model.screen.fragment(),
     }
 }
 
 pub(crate) fn trail(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
-        // What the browser is told follows: see [`follow`].
+        // `follow` then writes the history.
         Action::Wake => Vec::new(),
-        // That is said once.
+        // The user is warned only once.
         Action::Refused if std::mem::replace(&mut model.trail.told, true) => Vec::new(),
         Action::Refused => say(model, Notice::Saved(Said::Refused)),
     }
 }
 
-/// The run is about to make room for another.
+/// Records that `place` is about to replace the open run.
 pub(crate) fn leave(model: &mut Model, place: Place) {
     model.trail.opened = Some(Opened { left: resting(model), place, by_browser: false });
 }
 
-/// The browser has gone to an entry with this state and fragment. `true`: it has only come back
-/// from what was closed, or is closed by that, and the run stays as it is.
+/// Handles a navigation that only closes a dialog or the sheet, or that the page itself has
+/// requested. Returns `true` in that case, and the run stays as it is.
 pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str) -> bool {
     let trail = &mut model.trail;
     let was_asked = std::mem::take(&mut trail.is_returning);
@@ -101,15 +93,15 @@ pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str)
     match trail.view {
         _ if was_asked => {}
         Some(View::Dialog) => model.dialog = None,
-        Some(View::TimelineData) if view == Some(View::Laboratory) => model.shows_details = false,
+        Some(View::Sheet) if view == Some(View::Laboratory) => model.shows_details = false,
         _ => return false,
     }
     (trail.view, trail.is_behind) = (view, true);
     true
 }
 
-/// The page shows what the entry says that the browser has gone to, as far as it could.
-/// `is_back`: the entry was there before.
+/// Records that the page now shows the entry that the browser has gone to. `is_back` is true if the
+/// entry existed before.
 pub(crate) fn visited(model: &mut Model, is_back: bool) {
     let trail = &mut model.trail;
     trail.has_come_back = is_back && trail.view.is_some();
@@ -120,13 +112,13 @@ pub(crate) fn visited(model: &mut Model, is_back: bool) {
     }
 }
 
-/// Tells the browser what is new since the last action. `woken`: it has rested for long enough, and
-/// nothing else has happened.
+/// Writes the changes of the last action into the history. `woken` is true if that action was only
+/// the end of the pause between writes.
 pub(crate) fn follow(model: &mut Model, woken: bool) -> Vec<Effect> {
     model.opening.is_asked = false;
     model.trail.changed |= !woken;
     model.trail.rests &= !woken;
-    // Within another page, the browser's history and its memory belong to that one.
+    // An embedded page leaves the history and the storage to its host.
     let is_embedded = model.run.window.embed.is_some();
     if is_embedded || model.trail.is_returning || model.arrivals.is_visited() {
         return Vec::new();
@@ -144,13 +136,13 @@ pub(crate) fn follow(model: &mut Model, woken: bool) -> Vec<Effect> {
         None if was != view => change_view(model, was, view),
         None => Vec::new(),
     };
-    let list = model.find.shown.as_ref().map(Shown::fragment);
+    let list = (!model.screen.shows_run()).then(|| model.screen.fragment());
     model.trail.is_behind |= list != model.trail.list;
     model.trail.list = list;
     steps.into_iter().map(Effect::Tell).chain(refresh(model, view)).collect()
 }
 
-/// Another run was opened: the entry keeps the one before, and the new one gets its own.
+/// Leaves the previous run in its entry, and gives the new run an entry of its own.
 fn change_run(model: &mut Model, opened: Opened, was: View, view: View) -> Vec<Step> {
     let Opened { left, place, by_browser } = opened;
     let address = (!by_browser).then(|| address(model, view, &place));
@@ -171,20 +163,20 @@ fn change_run(model: &mut Model, opened: Opened, was: View, view: View) -> Vec<S
     left.into_iter().chain([Step { entry, view, address, place, before: None }]).collect()
 }
 
-/// The same run is shown in another view, which gets an entry of its own.
+/// Adds an entry for another view of the same run.
 fn change_view(model: &mut Model, was: View, view: View) -> Vec<Step> {
     let Some(place) = resting(model).or_else(|| model.trail.here.clone()) else {
         return Vec::new();
     };
     // What was opened or shared stays in the address bar.
     let keeps_address =
-        was != View::Welcome && model.trail.list.is_none() && model.find.shown.is_none();
+        was != View::Welcome && model.trail.list.is_none() && model.screen.shows_run();
     let address = (!keeps_address).then(|| address(model, view, &place));
     let trail = &mut model.trail;
     let before = trail.here.replace(place.clone());
     let left = Step { entry: Entry::Stays, view: was, address: trail.list.clone(), place, before };
     // Nor does Back lead to a dialog that was closed.
-    if was == View::Dialog || was == View::TimelineData && view == View::Laboratory {
+    if was == View::Dialog || was == View::Sheet && view == View::Laboratory {
         return vec![Step { view, address, ..left }];
     }
     trail.beneath.push(left.held());
@@ -193,17 +185,17 @@ fn change_view(model: &mut Model, was: View, view: View) -> Vec<Step> {
     vec![left, new]
 }
 
-/// Writes into the entry how the run is now: what a person did at once, all else now and then.
+/// Updates the current entry: at once after a user's change, and otherwise at intervals.
 fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
     let revision = model.run.session.revision();
     let trail = &mut model.trail;
     // The addresses of these views change with every key.
-    let is_typed = matches!(view, View::Search | View::Comparison);
+    let is_typed =
+        view != View::Dialog && matches!(model.screen, Screen::Search(_) | Screen::Comparison(_));
     let is_urgent = trail.revision != revision || trail.is_behind && !is_typed;
-    // The page that welcomes has no run of its own yet. A cursor that follows a finger is on its
-    // way.
+    // The first page has no run of its own, and a dragged cursor has not arrived yet.
     let is_on_its_way = model.run.session.is_travelling()
-        || model.timeline.press.is_some()
+        || model.per_run.timeline.press.is_some()
         || view == View::Welcome;
     if !trail.changed || is_on_its_way || trail.rests && !is_urgent {
         return Vec::new();
@@ -218,7 +210,7 @@ fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
                 (model.trail.here.replace(place.clone()), model.trail.list.clone());
             effects.push(Effect::Tell(Step { entry: Entry::Stays, view, address, place, before }));
         }
-        // It has outgrown what a link can say, and is kept no further: that is said once.
+        // The run has outgrown a link, so it is no longer recorded. The user is warned once.
         Err(notice) if !std::mem::replace(&mut model.trail.told, true) => {
             effects.extend(say(model, notice));
         }
@@ -240,7 +232,7 @@ mod tests {
     use crate::shared::run::{Origin, Selection};
     use crate::tools::saved::trail;
 
-    /// What the browser is told after an action.
+    /// Applies an action, and returns the steps that are written into the history.
     fn told(model: &mut Model, action: Action) -> Vec<Step> {
         let woken = action == Action::Trail(trail::Action::Wake);
         update(model, action);

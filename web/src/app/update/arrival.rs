@@ -1,31 +1,29 @@
-//! What needs a part of the program that is not there waits for it.
+//! Queues the actions that need a chunk which has not loaded.
 
 use crate::app::action::{Action, Open};
-use crate::app::classroom;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here, lazy_ui, viewer};
 use crate::app::update::{Before, settle_loaded, update};
 use crate::player::interventions::Action::{Drop, Press};
 use crate::player::timeline;
-use crate::screens::exercise;
 use crate::screens::story::Action::{Back, Next, RunTimers, To};
 use crate::tools::new_run;
 use crate::tools::saved;
 
-/// Parts that were asked for, and what waits for them.
+/// The requested chunks, and the actions that wait for them.
 #[derive(Clone, Debug, Default)]
 pub struct Arrivals {
-    /// Those on their way.
+    /// The chunks that are loading.
     asked: Vec<Part>,
-    /// What is to be done when they are there, in order.
+    /// The waiting actions, in order.
     waiting: Vec<(Part, Action)>,
-    /// One that could not be had.
+    /// A chunk that has failed to load.
     pub missed: Option<Part>,
 }
 
 impl Arrivals {
-    /// Whether somebody waits for something that is on its way.
+    /// Tells whether a user's request waits for a chunk that is loading.
     #[must_use]
     pub fn is_awaited(&self) -> bool {
         // Every tap on the stage is also a press and a release, which alone ask for nothing.
@@ -39,7 +37,7 @@ impl Arrivals {
         !self.asked.is_empty()
     }
 
-    /// Whether the run that the page's address names is still on its way.
+    /// Tells whether the run of the page's address still waits for a chunk.
     #[must_use]
     pub fn is_visited(&self) -> bool {
         let mut on_their_way = self.waiting.iter().filter(|(part, _)| self.asked.contains(part));
@@ -55,22 +53,22 @@ impl Arrivals {
         vec![Effect::Fetch(part)]
     }
 
-    /// Whatever waits for a part that could not be had is given up.
+    /// Drops the actions that wait for a chunk which has failed to load.
     pub(crate) fn give_up(&mut self) {
         if let Some(missed) = self.missed.take() {
             self.waiting.retain(|(part, _)| *part != missed);
         }
     }
 
-    /// The part for which the run that is to be opened waits: until then, what is done is done to
-    /// that run.
+    /// Returns the chunk that a new run waits for. Later actions are meant for that run, so they
+    /// wait too.
     fn opening(&self) -> Option<Part> {
         let mut on_their_way = self.waiting.iter().filter(|(part, _)| self.asked.contains(part));
         on_their_way.find(|(_, action)| opens(action)).map(|(part, _)| *part)
     }
 }
 
-/// Whether an action opens a run.
+/// Tells whether an action opens a run.
 pub(crate) const fn opens(action: &Action) -> bool {
     matches!(
         action,
@@ -80,7 +78,7 @@ pub(crate) const fn opens(action: &Action) -> bool {
     )
 }
 
-/// The part that an action needs and that is not there.
+/// Returns a chunk that an action needs and that has not loaded.
 pub(crate) fn lacks(
     model: &Model,
     action: &Action,
@@ -102,22 +100,7 @@ pub(crate) fn lacks(
             (None, _) => Some(Part::LazyUi),
         };
     }
-    if classroom::takes(action) && !is_here(Part::Classroom) {
-        return Some(Part::Classroom);
-    }
-    if matches!(action, Action::Practice(_)) && !is_here(Part::Practice) {
-        return Some(Part::Practice);
-    }
-    if matches!(action, Action::Recording(_)) && !is_here(Part::Recordings) {
-        return Some(Part::Recordings);
-    }
-    // A goal can be about the clients' history.
-    if matches!(action, Action::Exercise(exercise::Action::Check)) && !is_here(Part::Judge) {
-        return Some(Part::Judge);
-    }
-    let lab = lazy_ui()?.opens(model, action)?;
-    let editor = (lab.has_program() && model.run.window.embed.is_none()).then_some(Part::Write);
-    [Part::Lab(lab)].into_iter().chain(editor).find(|part| !is_here(*part))
+    lazy_ui()?.lacks(model, action, &is_here)
 }
 
 /// Lets an action wait for a part.
@@ -126,14 +109,14 @@ pub(crate) fn wait(model: &mut Model, action: Action, part: Part) -> Vec<Effect>
     model.arrivals.ask(part)
 }
 
-/// A part has come: what has waited is done, in order.
+/// Applies the waiting actions in order, once a chunk has loaded.
 pub(crate) fn arrived(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
     let waited = std::mem::take(&mut model.arrivals.waiting);
     let before = Before::of(model, None);
     let mut effects = settle_loaded(model, before, Vec::new());
     effects.extend(waited.into_iter().flat_map(|(_, action)| update(model, action)));
-    // Whoever is here to stay will need it soon.
+    // Most runs need the checkers soon.
     if part == Part::LazyUi && !is_here(Part::Judge) {
         effects.extend(model.arrivals.ask(Part::Judge));
     }
@@ -161,14 +144,14 @@ fn in_background(model: &mut Model, is_here: impl Fn(Part) -> bool) -> Vec<Effec
     model.arrivals.ask(Part::LazyUi)
 }
 
-/// A part could not be had. Who needs it asks again.
+/// Records that a chunk has failed to load. The next action that needs it tries again.
 pub(crate) fn missed(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
     model.arrivals.missed = Some(part);
     in_background(model, is_here)
 }
 
-/// A part is to be fetched, though nobody waits for it yet; or again.
+/// Fetches a chunk ahead of its use, or again after a failure.
 pub(crate) fn fetch(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.ask(part)
 }
@@ -180,6 +163,7 @@ mod tests {
 
     use super::*;
     use crate::app::update::tests::page;
+    use crate::screens::exercise;
     use crate::shared::run::{Origin, Play};
 
     #[test]

@@ -54,7 +54,7 @@ fn stories_and_the_logo_lead_out_of_the_laboratory_for_the_next_visit_too() {
         model.preferences.laboratory = true;
         act(&mut model, [Action::Page(action)]);
         assert_eq!(model.story.as_ref().map(|telling| telling.is_home), Some(is_home));
-        assert_eq!((model.find.shown.is_some(), model.preferences.laboratory), (!is_home, false));
+        assert_eq!((!model.screen.shows_run(), model.preferences.laboratory), (!is_home, false));
     }
 }
 
@@ -64,9 +64,9 @@ fn the_timeline_unfolds_for_a_closer_look_and_for_a_new_comparison() {
     let fold = || [Action::Timeline(timeline::Action::Unfold(false))];
     assert!(frame(&model).is_folded());
     act(&mut model, [Action::Timeline(timeline::Action::Zoom(0.5, None))]);
-    assert!(!frame(&model).is_folded() && model.timeline.window.is_some());
+    assert!(!frame(&model).is_folded() && model.per_run.timeline.window.is_some());
     act(&mut model, fold());
-    assert!(frame(&model).is_folded() && model.timeline.window.is_none());
+    assert!(frame(&model).is_folded() && model.per_run.timeline.window.is_none());
 
     seek(&mut model, 600_000);
     seek(&mut model, 300_000);

@@ -1,7 +1,7 @@
-//! Update: what an action does to the model, and what must be done about it.
+//! Applies actions to the model.
 //!
-//! Pure: the model and the action decide everything. Time comes in with an action, and whatever
-//! concerns the browser goes out as an [`Effect`].
+//! Updates are pure: time arrives in an action, and all work for the browser leaves as an
+//! [`Effect`].
 
 pub(crate) mod arrival;
 #[cfg(test)]
@@ -24,20 +24,16 @@ use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Page};
-use crate::app::classroom;
-use crate::app::comparing;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{self, is_here, lazy_ui, viewer};
-use crate::app::practising;
-use crate::app::recordings;
+use crate::app::parts::{is_here, lazy_ui, viewer};
+use crate::app::screen;
 use crate::app::speech::Pace;
-use crate::app::writing;
 use crate::player::playback::update as playback;
 use crate::player::timeline;
-use crate::screens::exercise_editor;
+use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
 use crate::screens::story;
 use crate::shared::run::{Play, Selection, stories};
@@ -49,14 +45,14 @@ use crate::tools::metrics;
 use crate::tools::saved::link::Inside;
 use crate::tools::saved::trail::is_only_told;
 
-/// What was so before an action.
+/// The state before an action, for detecting what it has changed.
 #[derive(Clone, Copy, Debug)]
 pub struct Before {
-    /// The browser's clock, in milliseconds, where the action is a frame.
+    /// The browser's clock in milliseconds, if the action is a frame.
     frame_ms: Option<f64>,
-    /// The run and the branch that was shown.
+    /// The run's seed and the shown branch.
     branch: (u64, usize),
-    /// The step of the story that was told.
+    /// The story's step.
     step: Option<usize>,
     playing: bool,
 }
@@ -69,7 +65,7 @@ impl Before {
     }
 }
 
-/// Carries an action out. One that needs a part of the program that is not there waits for it.
+/// Applies an action, or queues it if it needs a chunk that has not loaded.
 pub fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
         Action::Arrived(part) => arrival::arrived(model, part),
@@ -92,11 +88,11 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
     let frame_ms = if let Action::Frame(now_ms) = action { Some(now_ms) } else { None };
     let before = Before::of(model, frame_ms);
     model.run.lists_operations = model.tab == Tab::Clients;
-    let mut effects = act(model, action);
+    let routed = lazy_ui().and_then(|lazy_ui| lazy_ui.route(model, &action));
+    let mut effects = routed.unwrap_or_else(|| act(model, action));
     if let Some(telling) = &mut model.story {
         story::update::judge_guess(telling, &model.run);
     }
-    // Whatever was done, the page looks for what it should now show.
     effects = settle_loaded(model, before, effects);
     playing::keep_going(model, &mut effects);
     effects
@@ -111,9 +107,10 @@ fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec
     }
 }
 
-/// After every action: each feature looks at the run as it is now. One that reads a long stretch of
-/// it reads a slice, and says whether there is more: then the next frame follows.
+/// Lets each feature follow the model, after every action. A feature that reads much of the run
+/// reads one slice, and gets another frame if there is more.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+    screen::keep_up(model);
     effects.extend(features::exercise::keep_up(model));
     arrange_picture(model);
     let mut goes_on = features::search::keep_up(model);
@@ -123,27 +120,28 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     // The timeline may have read more since.
     goes_on |= features::search::find_cone(model);
     goes_on |= features::branches::keep_up(model);
-    goes_on |= metrics::update::measure(&mut model.metrics, &model.run, model.branches.other());
-    goes_on |= side_by_side::update::keep_up(&mut model.side_by_side, &mut model.run);
+    goes_on |= metrics::update::measure(
+        &mut model.per_run.metrics,
+        &model.run,
+        model.per_run.branches.other(),
+    );
+    goes_on |= side_by_side::update::keep_up(&mut model.per_run.side_by_side, &mut model.run);
     model.is_reading = goes_on;
     ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));
     effects.extend(features::quiz::watch(model));
     effects.extend(features::list::keep_up(model));
-    effects.extend(practising::settle(model));
-    effects.extend(classroom::settle(model));
-    effects.extend(comparing::settle(model, before.frame_ms));
-    effects.extend(recordings::settle(model));
-    effects.extend(writing::settle(model));
+    effects.extend(screen::lazy::settle(model, before.frame_ms));
     effects.extend(features::film::go_on(model));
     effects.extend(features::paper::keep_up(model));
     effects.extend(features::futures::keep_up(model));
     effects.extend(features::labs::remember(model));
     effects.extend(features::tour::remember(model));
+    screen::keep_up(model);
     effects.extend(features::catalogue::keep_up(model));
     if model.run.player.playing && !before.playing {
         // The menu would hide part of what the user wants to watch.
-        model.interventions.node_menu = None;
+        model.per_run.interventions.node_menu = None;
     }
     effects.extend(narrate(model, before));
     effects.extend(features::history::ask(model));
@@ -172,17 +170,18 @@ pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
     }
     speak(model, before.frame_ms);
     let is_new_step = before.step.zip(now.step).is_some_and(|(before, now)| before != now);
-    (is_new_step && !model.author.writes()).then_some(Effect::ShowSentence)
+    (is_new_step && !model.per_run.author.writes()).then_some(Effect::ShowSentence)
 }
 
-/// Whether the page is looking for something in the run.
+/// Tells whether a search or a comparison is still running.
 pub(crate) fn is_looking(model: &Model) -> bool {
     features::search::is_busy(model)
-        || model.side_by_side.lags()
-        || branches::update::lags(&model.branches, &model.run)
+        || model.per_run.side_by_side.lags()
+        || branches::update::lags(&model.per_run.branches, &model.run)
 }
 
-/// What the first program does by itself: it plays the run, and keeps up with its window.
+/// Applies the first chunk's actions, which play the run and follow the window, and passes on the
+/// others.
 pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
         Action::Frame(now_ms) => {
@@ -213,13 +212,13 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// What a key for playing does in a story.
+/// Translates a playback command into a story's action.
 fn told(model: &Model, play: &Play) -> Option<story::Action> {
-    // Its author plays it as in the laboratory.
-    let story = model.story.as_ref().filter(|_| !model.author.writes());
+    // The story editor plays as the laboratory does.
+    let story = model.story.as_ref().filter(|_| !matches!(model.screen, Screen::StoryEditor));
     let (telling, tempo) = (story?, model.run.player.tempo);
     match play {
-        // Pressed twice by mistake, it does not stop what has just begun.
+        // An accidental second press does not stop a step that has just begun.
         Play::Toggle if telling.is_on_its_way() && !telling.has_just_set_out(&model.run) => {
             Some(story::Action::Halt)
         }
@@ -231,17 +230,8 @@ fn told(model: &Model, play: &Play) -> Option<story::Action> {
     }
 }
 
-/// What a person does besides playing.
+/// Applies the actions of the lazy UI chunk.
 pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
-    if let Some(effects) = comparing::intercept(model, &action) {
-        return effects;
-    }
-    if let Some(effects) = recordings::intercept(model, &action) {
-        return effects;
-    }
-    if let Some(effects) = features::exercise::intercept(model, &action) {
-        return effects;
-    }
     match action {
         Action::Frame(_)
         | Action::Play(_)
@@ -278,12 +268,8 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         Action::Interventions(action) => features::interventions::update(model, action),
         Action::ByHand(action) => features::by_hand::update(model, action),
-        Action::Moves(action) => features::moves::update(model, action),
+        Action::Moves(action) => features::script::update(model, action),
         Action::Open(open) => open::open(model, open),
-        // The link of a draft's run would hold the solution.
-        Action::Share if features::exercise_editor::shown(model).is_some() => {
-            update(model, Action::ExerciseEditor(exercise_editor::Action::CopyLink))
-        }
         Action::Share => share(model),
         Action::Copied { link, copied } => page::copied(model, link, copied),
         Action::Save => {
@@ -316,13 +302,13 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::List(action) => features::list::update(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::story_editor::update(model, action),
-        Action::Exercise(_) | Action::ExerciseEditor(_) | Action::Marking(_) => {
-            parts::classroom().map(|classroom| classroom.act(model, action)).unwrap_or_default()
-        }
-        Action::Practice(action) => practising::act(model, action),
-        Action::Comparison(action) => comparing::act(model, action),
-        Action::Recording(action) => recordings::act(model, action),
-        Action::Write(action) => writing::act(model, action),
+        Action::Exercise(_)
+        | Action::ExerciseEditor(_)
+        | Action::Marking(_)
+        | Action::Practice(_)
+        | Action::Comparison(_)
+        | Action::Recording(_)
+        | Action::Write(_) => screen::lazy::act(model, action),
         Action::Tuning(action) => features::tuning::update(model, action),
         Action::Film(action) => features::film::update(model, action),
         Action::Still(action) => features::still::update(model, action),
@@ -330,7 +316,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// The scenario of this moment, if a link can hold it.
+/// Returns the scenario of this moment, if a link can hold it.
 pub(crate) fn linkable(model: &Model) -> Result<Scenario, Notice> {
     let scenario = model.scenario();
     match scenario.check() {
@@ -339,7 +325,7 @@ pub(crate) fn linkable(model: &Model) -> Result<Scenario, Notice> {
     }
 }
 
-/// A person can do more than a link can say: hundreds of branches, say.
+/// Copies the link to this moment. A run can outgrow a link, for example with hundreds of branches.
 pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
     match linkable(model) {
         Ok(scenario) => {
@@ -352,8 +338,8 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
     }
 }
 
-/// The short link of the step that is shown, if a story of the gallery is told and nobody has
-/// changed it. Whoever has stopped between two steps means that very moment, which has none.
+/// Returns the short link of the current step of an unchanged built-in story. A moment between two
+/// steps has none.
 pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
     let (telling, run) = (model.story.as_ref()?, &model.run);
     let story = telling.story.filter(|_| run.session.current_branch() == 0)?;
@@ -366,7 +352,7 @@ pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
 }
 
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) -> Vec<Effect> {
-    (model.interventions.menu, model.interventions.node_menu) = (None, None);
+    (model.per_run.interventions.menu, model.per_run.interventions.node_menu) = (None, None);
     crate::player::map::update::close_menu(&mut model.run);
     model.run.selection = selection;
     if selection.is_some() {
@@ -387,7 +373,7 @@ fn next_message(model: &Model) -> Option<Selection> {
 
 fn next_client(model: &Model) -> Option<Selection> {
     let names = model.run.session.names();
-    // Who else takes part comes after the clients.
+    // Other non-server nodes come after the clients.
     let parties: Vec<NodeId> =
         names.nodes().map(|(node, _)| node).filter(|node| node.0 >= names.servers).collect();
     let current = match model.run.selection {
@@ -398,10 +384,12 @@ fn next_client(model: &Model) -> Option<Selection> {
     parties.get(next).map(|node| Selection::Node(*node)).or(model.run.selection)
 }
 
-/// Tells whoever listens what is new.
+/// Updates the text for screen readers.
 fn speak(model: &mut Model, frame_ms: Option<f64>) {
     let pace = match frame_ms {
-        _ if model.run.session.is_travelling() || model.film.taking.is_some() => Pace::Rushed,
+        _ if model.run.session.is_travelling() || model.per_run.film.taking.is_some() => {
+            Pace::Rushed
+        }
         _ if !model.run.player.playing => Pace::Still,
         Some(now_ms) if model.run.player.speed.can_be_heard() => Pace::Played(now_ms),
         _ => Pace::Rushed,
@@ -410,7 +398,7 @@ fn speak(model: &mut Model, frame_ms: Option<f64>) {
     model.speech.look(&model.run.scene, names, language, pace);
 }
 
-/// Says something to the person.
+/// Shows a notice.
 pub(crate) fn say(model: &mut Model, notice: Notice) -> Vec<Effect> {
     let expires = notice.expires();
     model.notice = Some(notice);

@@ -1,5 +1,7 @@
 //! Opening another run: from the gallery, a link, a file, or set up on the page.
 
+use std::mem::replace;
+
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
@@ -11,44 +13,39 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::languages;
-use crate::app::model::{Dialog, Model, Notice};
+use crate::app::model::{Dialog, Model, Notice, PerRun};
 use crate::app::parts::lazy_ui;
-use crate::app::recordings;
+use crate::app::screen;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
-use crate::app::writing;
 use crate::labs::first_run;
 use crate::labs::sweep::Sweep;
 use crate::player::interventions::Interventions;
 use crate::player::playback::update as playback;
-use crate::screens::catalogue::{self, Shown};
 use crate::screens::code_editor;
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::screens::side_by_side::SideBySide;
 use crate::screens::story::{self, Telling};
-use crate::screens::story_editor::Author;
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
-use crate::shared::run::{Origin, Play, Player, Replay, stories};
+use crate::shared::run::{Origin, Play, Player, Replay, Run, Scene, stories};
 use crate::shared::worker::{Answer, Errand};
-use crate::tools::branches::Branches;
-use crate::tools::film::Film;
 use crate::tools::inspect::Tab;
 use crate::tools::quiz::Quiz;
 
-/// What was asked for and has not begun.
+/// The requests to open a run that have not been carried out yet.
 #[derive(Debug, Default)]
 pub struct Opening {
     /// The number of files that the web worker has not read yet.
     pub reading: usize,
-    /// A file is to be opened when it is read, and this is to be done then.
+    /// The playback commands to apply once the file has been read. `None` if no file is awaited.
     pub then: Option<Vec<Play>>,
-    /// Another program has asked for something a moment ago.
+    /// Whether a call of the page's API is about to be dispatched.
     pub is_asked: bool,
 }
 
 impl Opening {
-    /// Whether there is such a thing.
     #[must_use]
     pub const fn awaits(&self) -> bool {
         self.is_asked || self.then.is_some()
@@ -56,11 +53,12 @@ impl Opening {
 }
 
 pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
+    // A lab opens on its picture, which the charts would hide.
+    model.per_run.metrics.is_open &= !matches!(open, Open::Lab(_));
     match open {
         Open::Welcome => {
             let first = Story::ALL[0];
             let effects = install(model, &stories::scenario(first), Origin::Gallery(first));
-            model.author = Author::default();
             model.story = Some(story::update::welcome(&mut model.run));
             effects
         }
@@ -69,8 +67,8 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             let scenario = model.scenario().by_rules(Rules::TODAY);
             install(model, &scenario, model.run.origin)
         }
-        Open::Lab(lab) if lab.has_program() => writing::open(model, ""),
-        Open::Lab(lab) if features::exercise_editor::shown(model).is_some() => {
+        Open::Lab(lab) if lab.has_program() => features::code_editor::open(model, ""),
+        Open::Lab(lab) if model.screen == Screen::ExerciseEditor => {
             features::exercise_editor::begin_in(model, lab)
         }
         Open::Lab(lab) => {
@@ -84,17 +82,19 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         Open::Chosen(files, _) if files.iter().any(|it| languages::is_catalogue(&it.name())) => {
             languages::read(model, files)
         }
-        Open::Chosen(files, bytes) if let Some(name) = writing::program_in(&files) => {
-            writing::load(model, &name, bytes)
+        Open::Chosen(files, bytes)
+            if let Some(name) = features::code_editor::program_in(&files) =>
+        {
+            features::code_editor::load(model, &name, bytes)
         }
         Open::Chosen(files, start)
-            if recordings::are_logs(
+            if features::recording::are_logs(
                 model,
                 &Vec::from_iter(files.iter().map(File::name)),
                 &start,
             ) =>
         {
-            recordings::open(model, files)
+            features::recording::open(model, files)
         }
         Open::File(bytes) | Open::Chosen(_, bytes) => {
             model.opening.reading += 1;
@@ -113,12 +113,12 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
     }
 }
 
-/// Opens what a link says.
+/// Opens the run in a link.
 pub(crate) fn decoded(model: &mut Model, link: &str, origin: Origin) -> Vec<Effect> {
     show(model, Scenario::decode(link), origin)
 }
 
-/// Shows what was in a link, or says why that cannot be opened.
+/// Opens a decoded link, or shows why it is invalid.
 pub(super) fn show(
     model: &mut Model,
     link: Result<Scenario, Problem>,
@@ -135,14 +135,14 @@ pub(super) fn show(
             effects
         }
         Err(problem) => {
-            // The run that is still there may be told as a story now, or no longer.
+            // The caller may have switched the remaining run between story and laboratory.
             model.run.lay_out(model.is_told());
             say(model, Notice::BadLink(problem))
         }
     }
 }
 
-/// Opens the story or exercise that a short link names; `None` if the link is no short one.
+/// Opens what a short link names. Returns `None` for any other link.
 pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     if let Some(effects) = of_comparison(model, link) {
         return Some(effects);
@@ -153,14 +153,13 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     if let Some(name) =
         code_editor::list::name_in(link).filter(|_| model.run.window.embed.is_none())
     {
-        return Some(writing::open(model, name));
+        return Some(features::code_editor::open(model, name));
     }
     if let Some(name) = exercise::list::name_in(link) {
         return Some(match BuiltIn::named(name) {
             Some(exercise) => install(model, &exercise.in_english(), Origin::Link),
             None => {
-                let mut effects =
-                    features::catalogue::update(model, catalogue::Action::Show(Shown::Exercises));
+                let mut effects = screen::cover(model, Screen::Exercises);
                 let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
                 effects.extend(say(model, Notice::BadLink(Problem::new("exercise", wrong))));
                 effects
@@ -173,7 +172,7 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
             let mut effects = match &unknown {
                 Unknown::Step { story, .. } => tell(model, ShortLink::to(*story)),
                 _ if model.run.window.embed.is_some() => Vec::new(),
-                // What was meant may be among what these words find.
+                // A search for these words may find the intended story.
                 Unknown::Story(name) => search(model, &name.replace('-', " ")),
                 Unknown::Part(_) => search(model, "tour"),
             };
@@ -183,18 +182,18 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     })
 }
 
-/// Shows the comparison of protocols that a link leads to; `None` if it leads to none.
+/// Shows the comparison of protocols that a link leads to. Returns `None` for any other link.
 fn of_comparison(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
-    let shown = Shown::of_fragment(link.rsplit('#').next()?)?;
-    let is_shown = matches!(shown, Shown::Comparison(_)) && model.run.window.embed.is_none();
+    let shown = Screen::of_fragment(link.rsplit('#').next()?)?;
+    let is_shown = matches!(shown, Screen::Comparison(_)) && model.run.window.embed.is_none();
     is_shown.then(|| {
         model.dialog = None;
-        features::catalogue::update(model, catalogue::Action::Show(shown))
+        screen::cover(model, shown)
     })
 }
 
 fn search(model: &mut Model, text: &str) -> Vec<Effect> {
-    features::catalogue::update(model, catalogue::Action::Show(Shown::search(text)))
+    screen::cover(model, Screen::search(text))
 }
 
 /// Tells a story of the gallery from one of its steps on.
@@ -224,73 +223,81 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
     }
 }
 
-/// Puts another run in the place of the one before. The scenario was checked. Whatever a feature
-/// knows of the run before is put away here.
+/// Opens a checked scenario as another run, with an entry of its own in the browser's history.
 pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) -> Vec<Effect> {
     trail::leave(model, trail::place(scenario, origin));
     model.opening.then = None;
-    // Another run does not take the place of the one that was kept under this name.
+    // Saving the new run must not overwrite the one that was saved under this name.
     model.saved.name.clear();
-    model.run.session = scenario.open();
-    model.run.origin = origin;
-    model.run.until_us = scenario.until_us;
-    model.run.captions = scenario.notes().into();
-    model.run.title.clone_from(&scenario.title);
-    model.run.source.clone_from(&scenario.source);
-    model.quiz = Quiz::of(scenario);
-    // The task of a quiz stands among the details.
-    model.shows_details |= model.quiz.is_some() && !model.has_sheet();
-    model.find.shown = None;
-    model.film = Film::default();
-    if let Some(writing) = &mut model.writing {
-        writing.forget_run();
+    let (_, before) = replace_run(model, scenario, origin);
+    // The side panel shows a bug hunt's task.
+    model.shows_details |= model.per_run.quiz.is_some() && !model.has_sheet();
+    // An exercise keeps its engine on purpose, so that a protocol fix does not change its task.
+    let is_older = scenario.config.rules < Rules::TODAY && scenario.exercise.is_none();
+    model.notice = is_older.then_some(Notice::OlderRules);
+    // These dialogs are about the run before.
+    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film | Dialog::Still)) {
+        model.dialog = None;
     }
-    (model.tray, model.moves) = Default::default();
-    model.author = Author::default();
     // Without the lazy UI, neither this run nor the one before has a draft or an exercise.
     if let Some(lazy_ui) = lazy_ui() {
         lazy_ui.open_draft(model, scenario);
     }
-    model.branches = Branches::of(scenario);
-    let beside = if scenario.exercise.is_none() { scenario.beside.clone() } else { Vec::new() };
-    model.side_by_side = SideBySide::of(beside);
-    model.run.replay = match scenario.digest {
-        Some(expected) => {
-            Replay::Underway { expected, same_engine: scenario.config.rules <= Rules::TODAY }
-        }
-        None => Replay::Unclaimed,
-    };
-    let Player { speed, tempo, .. } = model.run.player;
-    model.run.player = Player { speed, tempo, ..Player::default() };
-    model.run.selection = None;
-    model.timeline = model.timeline.cleared();
-    model.metrics = model.metrics.cleared();
-    let was_asked = std::mem::take(&mut model.futures).asked.is_some();
+    features::story::begin(model, scenario.cursor.is_some());
+    if let Some(lazy_ui) = lazy_ui() {
+        lazy_ui.open_exercise(model, scenario, before.exercise.as_deref());
+    }
+    screen::show_run(model);
+    playback::travel(&mut model.run);
+    Vec::from_iter(before.futures.asked.is_some().then_some(Effect::StopFutures))
+}
+
+/// Replaces the run and all of its state, and returns the old ones. Only the user's settings of the
+/// view carry over, such as the speed and the timeline's filter.
+pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin) -> (Run, PerRun) {
     if model.tab == Tab::Futures {
         model.tab = Tab::Inspect;
     }
-    model.run.watch = Watch::default();
-    let one_way = model.interventions.one_way;
-    model.interventions = Interventions { one_way, ..Interventions::default() };
-    // An exercise keeps its engine on purpose, so that a protocol fix does not change its task.
-    let is_older = scenario.config.rules < Rules::TODAY && scenario.exercise.is_none();
-    model.notice = is_older.then_some(Notice::OlderRules);
+    let (session, window) = (scenario.open(), model.run.window);
+    let (lists_operations, before) = (model.tab == Tab::Clients, &model.per_run);
+    let beside = if scenario.exercise.is_none() { scenario.beside.clone() } else { Vec::new() };
+    let one_way = before.interventions.one_way;
+    let per_run = PerRun {
+        quiz: Quiz::of(scenario),
+        side_by_side: SideBySide::of(beside),
+        timeline: before.timeline.cleared(),
+        metrics: before.metrics.cleared(),
+        interventions: Interventions { one_way, ..Interventions::default() },
+        search: before.search.of_another(&session, &scenario.breakpoints),
+        ..PerRun::of(scenario)
+    };
+    let Player { speed, tempo, .. } = model.run.player;
+    let same_engine = scenario.config.rules <= Rules::TODAY;
+    let underway = |expected| Replay::Underway { expected, same_engine };
+    let mut run = Run {
+        // The run shows its beginning while it seeks a distant moment.
+        scene: Scene::of(&session, window.room(), lists_operations, model.story.is_some()),
+        session,
+        origin,
+        until_us: scenario.until_us,
+        captions: scenario.notes().into(),
+        title: scenario.title.clone(),
+        source: scenario.source.clone(),
+        is_outdated: false,
+        replay: scenario.digest.map_or(Replay::Unclaimed, underway),
+        player: Player { speed, tempo, ..Player::default() },
+        selection: None,
+        focus: Focus::default(),
+        watch: Watch::default(),
+        window,
+        lists_operations,
+        map: None,
+    };
+    run.judge();
+    if let Some(writing) = &mut model.writing {
+        writing.forget_run();
+    }
     model.speech.forget();
-    model.search = model.search.of_another(&model.run.session, &scenario.breakpoints);
-    model.run.focus = Focus::default();
-    model.run.map = None;
     model.labs.sweep = Sweep::default();
-    // It was opened from there, and is to be seen; and what was filmed is gone.
-    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film | Dialog::Still)) {
-        model.dialog = None;
-    }
-    // On its way to a far moment, the run is shown at its beginning.
-    model.run.lists_operations = model.tab == Tab::Clients;
-    model.run.draw(model.story.is_some());
-    features::story::begin(model, scenario.cursor.is_some());
-    if let Some(lazy_ui) = lazy_ui() {
-        lazy_ui.open_exercise(model, scenario);
-    }
-    playback::travel(&mut model.run);
-    if was_asked { vec![Effect::StopFutures] } else { Vec::new() }
+    (replace(&mut model.run, run), replace(&mut model.per_run, per_run))
 }

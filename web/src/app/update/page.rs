@@ -1,4 +1,4 @@
-//! The page itself: language, theme, panels and dialogs.
+//! The page's own actions: language, theme, panels and dialogs.
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;
@@ -7,7 +7,8 @@ use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{say, update};
 use crate::player::interventions::Tool;
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
+use crate::screens::screen::Screen;
 use crate::tools::branches;
 use crate::tools::futures;
 use crate::tools::inspect::Tab;
@@ -46,7 +47,7 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         }
         Page::Home => return leave(model, Action::Open(Open::Welcome)),
         Page::Stories => {
-            return leave(model, Action::Find(catalogue::Action::Show(Shown::Overview)));
+            return leave(model, Action::Find(catalogue::Action::Show(Screen::Catalogue)));
         }
         Page::Dialog(dialog) => return open_dialog(model, dialog),
         Page::ShowCode => return features::paper::show_code(model),
@@ -54,9 +55,9 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         Page::CloseDialog => model.dialog = None,
         Page::Escape => return escape(model),
         Page::Dismiss => model.notice = None,
-        // What has been said since may be there to stay.
+        // A notice that has appeared since may be one that stays.
         Page::Expire => model.notice = model.notice.take().filter(|notice| !notice.expires()),
-        // Done already: see `crate::app::update::act`.
+        // `update::act` has handled it.
         Page::Window(_) => {}
     }
     Vec::new()
@@ -74,7 +75,7 @@ fn leave(model: &mut Model, action: Action) -> Vec<Effect> {
     effects
 }
 
-/// Projector mode begins or ends.
+/// Enters or leaves projector mode.
 fn project(model: &mut Model, on: bool) -> Vec<Effect> {
     if model.run.window.projector == on {
         return Vec::new();
@@ -96,7 +97,7 @@ pub(crate) fn open_tab(model: &mut Model, tab: Tab) -> Vec<Effect> {
 pub(crate) fn show_tab(model: &mut Model, tab: Tab) {
     model.tab = tab;
     model.run.lists_operations = tab == Tab::Clients;
-    // Some pages show what is fetched only for them.
+    // Some tabs show data that is computed only for them.
     if !model.run.session.is_travelling() {
         model.run.refresh();
     }
@@ -107,8 +108,8 @@ fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
     let draws = dialog == Dialog::NewRun;
     if draws {
         model.new_run = NewRun::of(model.run.session.config());
-        if model.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
-            // What is planted is not told.
+        if model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
+            // The form must not reveal the planted bug.
             model.new_run.conceal_bugs();
         }
     }
@@ -118,7 +119,7 @@ fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
 
 /// Closes the topmost thing that is open.
 fn escape(model: &mut Model) -> Vec<Effect> {
-    if model.find.shown.is_some() && model.dialog.is_none() {
+    if !model.screen.shows_run() && model.dialog.is_none() {
         model.notice = None;
         return features::catalogue::update(model, catalogue::Action::Leave);
     }
@@ -128,17 +129,17 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         return vec![Effect::Focus(place)];
     }
     if model.dialog.take().is_some()
-        || model.interventions.menu.take().is_some()
-        || model.interventions.drag.take().is_some()
-        || model.author.asking.take().is_some()
-        || branches::update::escape(&mut model.branches)
+        || model.per_run.interventions.menu.take().is_some()
+        || model.per_run.interventions.drag.take().is_some()
+        || model.per_run.author.asking.take().is_some()
+        || branches::update::escape(&mut model.per_run.branches)
         || features::search::stop(model)
     {
         return Vec::new();
     }
-    // A tool says on its face that this key puts it away: a notice must not come in between.
-    if model.interventions.tool != Tool::None {
-        model.interventions.tool = Tool::None;
+    // A tool's row says that Escape closes it, so the tool comes before the notice.
+    if model.per_run.interventions.tool != Tool::None {
+        model.per_run.interventions.tool = Tool::None;
     } else if model.notice.is_some() {
         model.notice = None;
     } else if model.shows_details && model.has_sheet() {

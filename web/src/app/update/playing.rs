@@ -1,5 +1,4 @@
-//! Playing, as the page does it: breakpoints stop it, a story has its own pace, and what was found
-//! is told until one leaves.
+//! Playback on the page, with breakpoints, a story's own pace and the notices about them.
 
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -13,7 +12,7 @@ use crate::screens::story::{Telling, update as story};
 use crate::shared::run::{Play, Run};
 use crate::tools::search::Finding;
 
-/// The browser is about to draw.
+/// Advances the run by one animation frame.
 pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     if model.run.session.is_travelling() {
         playback::go_on(&mut model.run, now_ms);
@@ -22,7 +21,7 @@ pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     {
         story::advance(telling, &mut model.run, now_ms);
     } else if model.run.player.playing {
-        let Model { run, search, notice, .. } = model;
+        let (run, search, notice) = (&mut model.run, &mut model.per_run.search, &mut model.notice);
         playback::advance(run, now_ms, |run: &mut Run, to_us| {
             let Some(lazy_ui) = lazy_ui() else { return Goal::Moment(Moment::after(to_us)) };
             let (goal, stopped) = lazy_ui.goal(run, search, to_us);
@@ -34,7 +33,6 @@ pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     }
 }
 
-/// Something about playing.
 pub(crate) fn play(model: &mut Model, play: Play) -> Vec<Effect> {
     let leaves = !matches!(play, Play::Stop | Play::Speed(_) | Play::Faster(_));
     let tells = matches!(
@@ -50,8 +48,7 @@ pub(crate) fn play(model: &mut Model, play: Play) -> Vec<Effect> {
     }
 }
 
-/// After every action: a run that is under way goes on with the next frame, and one that has come
-/// to a limit says so.
+/// Requests the next frame for a moving run, and reports a run that has reached a limit.
 pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
     if let Some(problem) = model.run.player.limit.take() {
         model.notice = Some(Notice::AtLimit(problem));
@@ -61,7 +58,7 @@ pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
     if !model.is_moving() || effects.iter().any(is_asked) {
         return;
     }
-    // Where only timers run, the style sheet draws what is between two frames: after the first one.
+    // While only timers run, CSS animates them between frames, once the first has been drawn.
     let runs_timers = model.story.as_ref().is_some_and(Telling::runs_timers);
     effects.push(match runs_timers && model.run.player.last_frame_ms.is_some() {
         true => Effect::LaterFrame(story::TIMERS_FRAME_MS),

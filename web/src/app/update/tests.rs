@@ -31,7 +31,7 @@ pub(crate) fn act(model: &mut Model, actions: impl IntoIterator<Item = Action>) 
     actions.into_iter().flat_map(|action| update(model, action)).collect()
 }
 
-/// What is done in a lab's own part of the page.
+/// Wraps a lab's own action.
 pub(crate) fn of_lab(action: impl Into<labs::Action>) -> Action {
     action.into().into()
 }
@@ -46,7 +46,7 @@ pub(crate) fn open_file(model: &mut Model, text: &str) {
     }
 }
 
-/// Goes on frame by frame until nothing moves, as the browser would.
+/// Sends frames until nothing moves, as the browser would.
 pub(crate) fn settle(model: &mut Model) {
     for frame in 0..10_000 {
         if !model.is_moving() {
@@ -184,15 +184,21 @@ fn a_partition_asks_for_both_sides() {
     let mut model = page();
     seek(&mut model, 600_000);
     act(&mut model, [Action::from(Command::Partition)]);
-    assert_eq!(model.interventions.tool, Tool::Partition { side: Vec::new() });
+    assert_eq!(model.per_run.interventions.tool, Tool::Partition { side: Vec::new() });
     act(&mut model, [Action::Interventions(Act::Confirm)]);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::OneSided)));
     let touches = [3, 0, 2, 2].map(|node| Action::Touch(NodeId(node)));
     act(&mut model, touches);
-    assert_eq!(model.interventions.tool, Tool::Partition { side: vec![NodeId(0), NodeId(3)] });
+    assert_eq!(
+        model.per_run.interventions.tool,
+        Tool::Partition { side: vec![NodeId(0), NodeId(3)] }
+    );
     act(&mut model, [Action::Interventions(Act::Confirm)]);
     // Two servers on one side, three on the other: six links, each cut both ways.
-    assert_eq!((model.run.scene.view.cuts.len(), &model.interventions.tool), (12, &Tool::None));
+    assert_eq!(
+        (model.run.scene.view.cuts.len(), &model.per_run.interventions.tool),
+        (12, &Tool::None)
+    );
     act(&mut model, [Action::from(Command::Heal)]);
     assert_eq!(model.run.scene.view.cuts, []);
 }
@@ -214,8 +220,8 @@ fn a_client_does_what_the_form_says() {
     let mut model = page();
     seek(&mut model, 600_000);
     act(&mut model, [Action::from(Command::Operate)]);
-    let Tool::Operate(mut form) = model.interventions.tool.clone() else {
-        panic!("{:?}", model.interventions.tool)
+    let Tool::Operate(mut form) = model.per_run.interventions.tool.clone() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     form.value = "a value that is much too long for the box".to_owned();
     act(&mut model, [Action::Interventions(Act::Form(form)), Action::Interventions(Act::Confirm)]);
@@ -329,9 +335,9 @@ fn escape_closes_one_thing_at_a_time() {
     model.notice = Some(Notice::Branched);
     let escape = || Action::Page(Page::Escape);
     act(&mut model, [escape()]);
-    assert!(model.dialog.is_none() && model.interventions.tool != Tool::None);
+    assert!(model.dialog.is_none() && model.per_run.interventions.tool != Tool::None);
     act(&mut model, [escape()]);
-    assert!(model.interventions.tool == Tool::None && model.notice.is_some());
+    assert!(model.per_run.interventions.tool == Tool::None && model.notice.is_some());
     act(&mut model, [escape()]);
     assert!(model.notice.is_none() && model.run.selection == Some(Selection::Node(NodeId(0))));
     act(&mut model, [escape()]);
@@ -381,7 +387,7 @@ fn where_less_motion_is_asked_for_the_stage_steps() {
 #[test]
 fn a_run_that_reaches_a_limit_stops_there_and_says_why() {
     let mut model = page();
-    // Every message takes a minute, so that those on their way are ever more.
+    // Every message takes a minute, so the messages in flight pile up.
     let text = r#"{ "lockstep": 1, "lab": "raft", "until": "3600s",
         "config": { "servers": 9, "heartbeat": "1ms", "network": { "delay": ["60s", "60s"] },
                     "election_timeout": ["100ms", "200ms"] } }"#;
@@ -419,7 +425,7 @@ fn escape_leaves_projector_mode_last() {
     act(&mut model, [Action::Branches(branches::Action::Rename)]);
     let escape = || [Action::Page(Page::Escape)];
     assert_eq!(act(&mut model, escape()), []);
-    assert!(model.branches.entry.is_none() && model.run.window.projector);
+    assert!(model.per_run.branches.entry.is_none() && model.run.window.projector);
     assert_eq!(act(&mut model, escape()), [Effect::Fullscreen(false)]);
     assert!(!model.run.window.projector);
 }
@@ -432,7 +438,7 @@ fn a_link_with_a_condition_that_cannot_be_meant_opens_with_a_warning() {
         let mut model = page();
         act(&mut model, [Action::Open(Open::Link(scenario.clone().by_rules(rules).encode()))]);
         settle(&mut model);
-        assert_eq!(model.search.breakpoints, scenario.breakpoints);
+        assert_eq!(model.per_run.search.breakpoints, scenario.breakpoints);
         let notice = model.notice.as_ref().expect("a warning");
         let said = Language::ENGLISH.notice(Lab::Raft, model.run.session.names(), notice);
         let end = "in breakpoints[0]: the answer is never “leder”; did you mean “leader”?";
@@ -451,7 +457,7 @@ fn an_older_run_is_said_to_be_one_and_can_be_seen_by_todays_rules() {
     settle(&mut model);
     assert_eq!(model.notice, Some(Notice::OlderRules));
     let moment = model.run.scene.moment;
-    // Whoever goes on in it and shares it, shares the older run.
+    // A link from this run keeps the older rules.
     assert_eq!(model.scenario().config.rules, Rules::FIRST);
     act(&mut model, [Action::Open(Open::TodaysRules)]);
     settle(&mut model);

@@ -1,4 +1,4 @@
-//! The browser has gone to an entry of its history, or to an address: the page shows what is there.
+//! Shows the history entry or the address that the browser has gone to.
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{ShortLink, Story};
@@ -9,9 +9,10 @@ use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::Model;
 use crate::app::parts::Part;
+use crate::app::screen;
 use crate::app::update::open::{decoded, of_short, open, show, tell};
-use crate::screens::catalogue::{self, Shown};
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::screens::story::{Telling, begins_at_a_step, is_story};
 use crate::shared::run::{Origin, stories};
 use crate::tools::saved::trail::{Held, View, with_edited_story};
@@ -26,8 +27,9 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     let is_reload = cfg!(development) && model.trail.here.is_none();
     let edited = state.filter(|_| is_reload).and_then(with_edited_story);
     let held = edited.as_deref().or(state).and_then(Held::of_text);
-    let list = Shown::of_fragment(fragment).filter(|_| !is_embedded);
-    (model.dialog, model.find.shown) = (None, None);
+    let list = Screen::of_fragment(fragment).filter(|_| !is_embedded);
+    model.dialog = None;
+    screen::show_run(model);
     model.uncover();
     let mut effects = match &held {
         Some(held) => resume(model, held),
@@ -37,7 +39,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
         None => of_short(model, fragment).unwrap_or_else(|| shared(model, fragment)),
     };
     if let Some(list) = list {
-        effects.extend(features::catalogue::update(model, catalogue::Action::Show(list)));
+        effects.extend(screen::cover(model, list));
     }
     let is_back = held.is_some() || fragment.is_empty();
     // The next visit begins where this one has ended.
@@ -56,7 +58,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
 fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
     let was_told = model.story.is_some();
     let is_told = match view {
-        Some(View::Laboratory | View::TimelineData) => false,
+        Some(View::Laboratory | View::Sheet) => false,
         // The entry does not say: a story is told again where stories are preferred.
         Some(View::Dialog) | None => {
             let is_one = matches!(place.origin, Origin::Gallery(_))
@@ -65,7 +67,7 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
         }
         Some(_) => true,
     };
-    // A run that is still there keeps what no link holds: a guess, say.
+    // An unchanged run keeps the state that no link holds, such as a guess.
     let is_there = trail::here(model).is_ok_and(|here| here.text() == place.text());
     if is_there && is_told == was_told {
         if let Some(telling) = model.story.as_mut().filter(|_| *view == Some(View::Story)) {
@@ -75,13 +77,13 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
     }
     model.story = is_told.then(Telling::default);
     let effects = decoded(model, &place.link, place.origin);
-    if let Some(solving) = &mut model.exercise {
+    if let Some(solving) = &mut model.per_run.exercise {
         solving.come_back();
     }
     effects
 }
 
-/// Somebody was sent a link. If it tells a story it is shown as one, else in the laboratory.
+/// Opens a shared link: as a story if it tells one, and else in the laboratory.
 fn shared(model: &mut Model, link: &str) -> Vec<Effect> {
     let scenario = Scenario::decode(link);
     model.story = scenario.as_ref().is_ok_and(|run| is_told(model, run)).then(Telling::default);
@@ -104,7 +106,7 @@ fn is_told(model: &Model, run: &Scenario) -> bool {
 /// the viewer cannot open it at all.
 pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -> Option<Part> {
     let missing = |part| (!is_here(part)).then_some(part);
-    if Shown::of_fragment(link).is_some() || exercise::list::name_in(link).is_some() {
+    if Screen::of_fragment(link).is_some() || exercise::list::name_in(link).is_some() {
         return Some(Part::LazyUi);
     }
     match ShortLink::story_in(link) {

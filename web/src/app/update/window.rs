@@ -1,4 +1,4 @@
-//! What becomes of the window.
+//! Follows the changes of the browser's window.
 
 use crate::app::action::Window;
 use crate::app::effect::Effect;
@@ -6,7 +6,7 @@ use crate::app::model::Model;
 
 pub(crate) fn changed(model: &mut Model, change: Window) -> Vec<Effect> {
     match change {
-        // Paper is no window: the stage stays as it is.
+        // Printing reports the paper's size, which must not change the stage.
         Window::Form(_) | Window::Stage(_) if model.run.window.prints => return Vec::new(),
         Window::Form(form) => {
             model.run.window.form = form;

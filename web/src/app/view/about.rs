@@ -1,4 +1,4 @@
-//! What the side panel says where nothing is selected: what this run is about.
+//! The side panel's description of the run, shown while nothing is selected.
 
 use lockstep_core::lab::config::Field;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ use crate::shared::words::{Text, text, tr, words};
 use crate::tools::film;
 use crate::tools::quiz;
 
-/// What the run is about, and how the lab is set up.
+/// Draws the run's subject and the lab's settings.
 pub(crate) fn run(model: &Model, page: &Context) -> Html {
     let config = model.run.session.config();
     let set = |field: Field| page.language.decimal(&as_set(field, config));
@@ -30,7 +30,7 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
         (text!("seed"), model.run.session.seed().to_string()),
         (text!("digest"), digest(model.run.scene.digest)),
     ];
-    // Without Raft, nobody is elected.
+    // A lab without Raft has no election settings.
     let first = if config.lab().has_raft() { 0 } else { 2 };
     let fact = |(name, value): (Text, String)| {
         let name = page.language.translate(name);
@@ -38,7 +38,7 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
     };
     html! {
         <div class="about">
-            if let Some(quiz) = &model.quiz {
+            if let Some(quiz) = &model.per_run.quiz {
                 { quiz::view::card(quiz, &page.of(Action::Quiz)) }
             } else {
                 { story(page, model.run.origin) }
@@ -68,7 +68,7 @@ fn story(page: &Context, origin: Origin) -> Html {
     html! { <div class="story"><h3 class="question">{ page.language.translate(word) }</h3></div> }
 }
 
-/// The run as a scenario file, and the way back.
+/// Draws the buttons that save and open a scenario file.
 pub(crate) fn files(page: &Context) -> Html {
     html! {
         <>
@@ -79,7 +79,7 @@ pub(crate) fn files(page: &Context) -> Html {
     }
 }
 
-/// Offers the run as a scenario file.
+/// Draws the button that saves the run as a scenario file.
 pub(crate) fn save_file(page: &Context) -> Html {
     html! {
         <button type="button" class="button" onclick={page.on::<MouseEvent>(Action::Save)}>
@@ -88,7 +88,7 @@ pub(crate) fn save_file(page: &Context) -> Html {
     }
 }
 
-/// Leads to a film of the run.
+/// Draws the button that exports a video.
 pub(crate) fn film(page: &Context) -> Html {
     let show = Action::Film(film::Action::Show);
     html! {
@@ -108,7 +108,7 @@ pub(crate) fn still(page: &Context) -> Html {
     }
 }
 
-/// Opens a scenario file, or logs, from this machine.
+/// Draws the button that opens a scenario file or logs.
 pub(crate) fn open_file(page: &Context, label: &'static str) -> Html {
     let open = page.dispatch.reform(|(files, start)| Action::Open(Open::Chosen(files, start)));
     let onchange = Callback::from(move |event: Event| {

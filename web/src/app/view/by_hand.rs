@@ -15,8 +15,8 @@ pub(crate) fn tray(model: &Model, page: &Context) -> Option<Html> {
     let (run, shown) = (&model.run, model.shown());
     (run.scene.view.manual && shows(run.window.embed, Control::Act)).then(|| {
         let says = |message: &MessageView| lab_page(model).list_text(&shown, message);
-        let may_drop = model.exercise.as_ref().is_none_or(|solving| solving.may_drop());
-        by_hand::view::tray(model.tray, run, &page.of(Action::ByHand), (&says, may_drop))
+        let may_drop = model.per_run.exercise.as_ref().is_none_or(|solving| solving.may_drop());
+        by_hand::view::tray(model.per_run.tray, run, &page.of(Action::ByHand), (&says, may_drop))
     })
 }
 
@@ -25,8 +25,8 @@ pub(crate) fn in_story(model: &Model, page: &Context) -> Html {
     let run = &model.run;
     html! {
         if run.window.embed.is_none() {
-            if model.moves.can_undo(run) {
-                { moves::view::undo(&model.moves, run, &page.of(Action::Moves)) }
+            if model.per_run.moves.can_undo(run) {
+                { moves::view::undo(true, &page.of(Action::Moves)) }
             }
             { by_hand::view::switch(run, &page.of(Action::ByHand)) }
         }

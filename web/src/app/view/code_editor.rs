@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::code_editor::shown;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{
     Context, exercise, header, notice, panel, spoken, stage_card, timeline_card,
 };
 use crate::app::words::stated;
-use crate::app::writing::shown;
 use crate::screens::code_editor::hand_in;
 use crate::screens::code_editor::view::banner::Banner;
 use crate::screens::code_editor::view::{Additions, challenges, pane, switch};
@@ -30,7 +30,7 @@ pub(crate) fn page(model: &Model, page: &Context) -> Option<Html> {
         None => hand_in::view(writing, &own),
     };
     let hand_in = html! { <>{ hand_in }{ exercise::way_back(model, page) }</> };
-    let additions = Additions { timeline: &model.timeline, hand_in };
+    let additions = Additions { timeline: &model.per_run.timeline, hand_in };
     let has_run = writing.shows_run || !model.has_sheet();
     let class = classes!("page", "with-editor", run.window.projector.then_some("large"));
     Some(html! {

@@ -1,4 +1,4 @@
-//! Dialogs: keys and a new run; the frame of all others.
+//! The frame of all dialogs, and the list of keys.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ use crate::tools::new_run::view as new_run;
 use crate::tools::saved;
 use crate::tools::tuning;
 
-/// The dialog that is open, if one is.
+/// Draws the open dialog, if there is one.
 pub(crate) fn open(model: &Model, page: &Context) -> Html {
     let dialog = model.dialog.as_ref().map(|dialog| match dialog {
         Dialog::Keys => keys(page),
@@ -55,11 +55,11 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
             framed(model, page, text!("Save, open, export"), content)
         }
         Dialog::Film => {
-            let content = film::view::dialog(&model.film, &page.of(Action::Film));
+            let content = film::view::dialog(&model.per_run.film, &page.of(Action::Film));
             framed(model, page, text!("Export a five-second video"), content)
         }
         Dialog::Still => {
-            let content = film::still::dialog(&model.film.still, &page.of(Action::Still));
+            let content = film::still::dialog(&model.per_run.film.still, &page.of(Action::Still));
             framed(model, page, text!("Save a picture"), content)
         }
         Dialog::Tuning => {
@@ -80,7 +80,7 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
     html! { <div class="dialogs">{ for dialog }</div> }
 }
 
-/// A dialog that says itself what the page has to say.
+/// Draws a dialog that shows the page's notice inside itself.
 fn framed(model: &Model, page: &Context, title: Text, content: Html) -> Html {
     html! {
         <Frame {title} class="keeping">
@@ -90,7 +90,7 @@ fn framed(model: &Model, page: &Context, title: Text, content: Html) -> Html {
     }
 }
 
-/// Whether the dialog that is open says itself what the page has to say.
+/// Tells whether the open dialog shows the page's notice.
 pub(crate) const fn speaks(model: &Model) -> bool {
     matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. } | Dialog::Tuning))
 }
@@ -103,14 +103,14 @@ pub(crate) struct FrameProps {
     pub(crate) children: Html,
 }
 
-/// A dialog's frame. The browser keeps the focus in it and closes it with Escape.
+/// Draws a dialog's frame. The browser keeps the focus in it, and closes it with Escape.
 #[component]
 pub(crate) fn Frame(props: &FrameProps) -> Html {
     let page = use_page();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
-            // Fails only where it is open already.
+            // This fails only if the dialog is already open.
             let _ = dialog.show_modal();
         }
     });
@@ -137,7 +137,7 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
     }
 }
 
-/// Every key and what it does.
+/// Draws the list of keys.
 fn keys(page: &Context) -> Html {
     let group = |group: Group| {
         let of_group = Shortcut::ALL.into_iter().filter(move |shortcut| shortcut.group() == group);

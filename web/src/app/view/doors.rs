@@ -4,13 +4,14 @@ use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
+use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::Context;
-use crate::app::writing;
 use crate::labs::register::doors::{Family, emblem, opening, subject};
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
 use crate::screens::code_editor;
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::screens::tour::view::{Entry, entry};
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Language, tr};
@@ -64,16 +65,16 @@ fn Doors(props: &Props) -> Html {
     let start_tour = Action::Open(Open::Story(tour.story));
     let (outages, exercises) = (catalogue::outages(language), exercise::list::heading(language));
     let [own, about_own] = code_editor::list::door(language);
-    let open_own = Action::Open(Open::Lab(writing::LAB));
+    let open_own = Action::Open(Open::Lab(features::code_editor::LAB));
     html! {
         <>
             { families(language, lab) }
             <div class="other-doors">
                 { door(paths::TOUR, &tour.title, about_tour, start_tour) }
-                { door(paths::OUTAGE, outages, about_outages, show(Shown::search(outages))) }
-                { door(TARGET, exercises, about_exercises, show(Shown::Exercises)) }
+                { door(paths::OUTAGE, outages, about_outages, show(Screen::search(outages))) }
+                { door(TARGET, exercises, about_exercises, show(Screen::Exercises)) }
                 { door(code_editor::list::ICON, own, about_own, open_own) }
-                { door(paths::LIST, stories, about_stories, show(Shown::Overview)) }
+                { door(paths::LIST, stories, about_stories, show(Screen::Catalogue)) }
             </div>
         </>
     }
@@ -96,7 +97,7 @@ pub(crate) fn choices(page: &Context, current: Lab) -> Html {
         }
     };
     let [own, about_own] = code_editor::list::door(language);
-    let onclick = page.on::<MouseEvent>(Action::Open(Open::Lab(writing::LAB)));
+    let onclick = page.on::<MouseEvent>(Action::Open(Open::Lab(features::code_editor::LAB)));
     html! {
         <>
             { families(language, lab) }

@@ -5,9 +5,10 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::{Context, by_hand, dialogs, header, notice, spoken, stage_card};
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
 use crate::screens::exercise::Solving;
 use crate::screens::exercise::view::{self, Additions};
+use crate::screens::screen::Screen;
 use crate::shared::words::tr;
 
 /// Draws the whole page.
@@ -40,7 +41,7 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
 /// Draws the button that returns to marking, if a hand-in has been opened from there.
 pub(super) fn way_back(model: &Model, page: &Context) -> Html {
     let is_watching = model.marking.as_ref().is_some_and(|marking| marking.has_watched());
-    let onclick = page.click(|| Action::Find(catalogue::Action::Show(Shown::Marking)));
+    let onclick = page.click(|| Action::Find(catalogue::Action::Show(Screen::Marking)));
     let label = tr!(page.language, "Back to marking");
     html! { if is_watching { <button class="button" {onclick}>{ label }</button> } }
 }

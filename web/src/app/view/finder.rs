@@ -1,37 +1,38 @@
-//! The page while a story is looked for, with what other features add to it.
+//! The screens that cover the run.
 
 use yew::prelude::*;
 
 use crate::app::action::Action;
-use crate::app::classroom;
-use crate::app::comparing;
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::practising;
-use crate::app::recordings;
+use crate::app::screen::lazy;
 use crate::app::view::{Context, dialogs, notice, stage_card};
 use crate::screens::catalogue;
 use crate::screens::catalogue::view::Additions;
+use crate::screens::screen::Screen;
 use crate::screens::tour;
 
-/// All below the bar; `None` where nothing is looked for.
+/// Draws everything below the bar. Returns `None` on a screen of the run.
 pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
-    let (shown, own) = (model.find.shown.as_ref()?, page.of(Action::Find));
-    if *shown == catalogue::Shown::Practice {
-        return Some(practising::view(model, page));
-    }
-    if *shown == catalogue::Shown::Marking {
-        return Some(classroom::view(model, page));
-    }
-    if matches!(shown, catalogue::Shown::List(_)) {
-        return features::list::view(model, page);
-    }
-    if comparing::address(model).is_some() {
-        return Some(html! { <>{ comparing::view(model, page) }{ dialogs::open(model, page) }</> });
-    }
-    if recordings::is_shown(model) {
-        return Some(recordings::view(model, page));
-    }
+    Some(match model.screen {
+        Screen::Story
+        | Screen::StoryEditor
+        | Screen::Laboratory
+        | Screen::Exercise
+        | Screen::ExerciseEditor
+        | Screen::CodeEditor => return None,
+        Screen::Catalogue | Screen::Search(_) | Screen::Course | Screen::Exercises => {
+            catalogue(model, page)
+        }
+        Screen::Practice | Screen::Marking | Screen::Logs => lazy::view(model, page),
+        Screen::Comparison(_) => {
+            html! { <>{ lazy::view(model, page) }{ dialogs::open(model, page) }</> }
+        }
+        Screen::List(_) => features::list::view(model, page)?,
+    })
+}
+
+fn catalogue(model: &Model, page: &Context) -> Html {
     let added = Additions {
         tour: tour::view::entry(&model.tour, page.language),
         picture: model.preview.as_ref().map(|preview| stage_card::picture(&preview.shown(), page)),
@@ -39,5 +40,5 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
         notice: notice::shown(model, page),
         address: model.saved.address.clone(),
     };
-    Some(catalogue::view::finder(&model.find, shown, &own, added))
+    catalogue::view::finder(&model.find, &model.screen, &page.of(Action::Find), added)
 }

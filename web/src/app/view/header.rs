@@ -7,54 +7,35 @@ use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, language_menu};
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::screens::story::strip;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Language, plural, tr};
 
-/// The part of the page that is shown below the bar.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
-    /// The first page.
-    Home,
-    /// The list of stories, a search or the course.
-    Stories,
-    Story,
-    Comparison,
-    /// The list of exercises, one of them, practice or marking.
-    Exercises,
-    Logs,
-    Laboratory,
-}
-
-/// Returns the part of the page that is shown.
-pub(crate) fn place(model: &Model) -> Place {
-    match (&model.find.shown, &model.story) {
-        (Some(Shown::Exercises | Shown::Practice | Shown::Marking), _) => Place::Exercises,
-        (Some(Shown::Comparison(_)), _) => Place::Comparison,
-        (Some(Shown::Logs), _) => Place::Logs,
-        (Some(Shown::Overview | Shown::Search(_) | Shown::Course | Shown::List(_)), _) => {
-            Place::Stories
-        }
-        (None, Some(telling)) if telling.is_home => Place::Home,
-        (None, Some(_)) => Place::Story,
-        (None, None) if model.exercise.is_some() => Place::Exercises,
-        (None, None) => Place::Laboratory,
-    }
+/// Tells whether the first page is shown.
+pub(crate) fn is_home(model: &Model) -> bool {
+    matches!(model.screen, Screen::Story) && model.story.as_ref().is_some_and(|it| it.is_home)
 }
 
 /// Draws the bar. The first page has the product's purpose in it, and leads to the lists by itself.
 pub(crate) fn bar(model: &Model, page: &Context) -> Html {
-    let place = place(model);
+    let (screen, is_home) = (&model.screen, is_home(model));
     let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
         let (current, onclick) = (is_current.then_some("page"), page.click(action));
         html! { <button class="lab" aria-current={current} {onclick}>{ label }</button> }
     };
-    let in_stories = matches!(place, Place::Stories | Place::Story | Place::Comparison);
+    let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
+    let in_exercises =
+        matches!(screen, Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking);
+    let in_stories = !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs);
+    let shares = in_laboratory
+        || !is_home
+            && matches!(screen, Screen::Story | Screen::StoryEditor | Screen::Comparison(_));
     let to_stories = || Action::Page(Page::Stories);
-    let to_exercises = || Action::Find(catalogue::Action::Show(Shown::Exercises));
+    let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
     let to_laboratory = || Action::Story(story::Action::Tell(false));
     let (stories, laboratory) = (tr!(page.language, "Stories"), tr!(page.language, "Laboratory"));
     let exercises = exercise::list::heading(page.language);
@@ -69,7 +50,7 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     };
     html! {
         <header class="bar">
-            if place == Place::Home {
+            if is_home {
                 { logo() }
                 <div class="product">
                     <h1>{ "Lockstep" }</h1>
@@ -83,13 +64,13 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
             } else {
                 <h1 class="brand">{ home(page) }</h1>
                 { part(stories, in_stories, to_stories) }
-                { part(exercises, place == Place::Exercises, to_exercises) }
+                { part(exercises, in_exercises, to_exercises) }
             }
-            { part(laboratory, place == Place::Laboratory, to_laboratory) }
+            { part(laboratory, in_laboratory, to_laboratory) }
             <div class="page-tools">
                 { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
-                if matches!(place, Place::Story | Place::Comparison | Place::Laboratory) {
-                    { share(model, page, place) }
+                if shares {
+                    { share(model, page, in_laboratory) }
                 }
             </div>
         </header>
@@ -108,14 +89,14 @@ pub(crate) fn home(page: &Context) -> Html {
 }
 
 /// Draws Share. It stands back while a story waits for a guess.
-fn share(model: &Model, page: &Context, place: Place) -> Html {
-    let telling = model.story.as_ref().filter(|_| place == Place::Story && !model.author.writes());
+fn share(model: &Model, page: &Context, in_laboratory: bool) -> Html {
+    let telling = model.story.as_ref().filter(|_| matches!(model.screen, Screen::Story));
     let asks = telling.is_some_and(|telling| strip::asks_quietly(telling, &model.run));
     let label = tr!(page.language, "Share this moment");
     html! {
         <button
             class={classes!("primary", "share", asks.then_some("quiet"))}
-            aria-label={(place == Place::Laboratory).then(|| label)}
+            aria-label={in_laboratory.then_some(label)}
             onclick={page.click(|| Action::Share)}
         >
             { tr!(page.language, "Share") }

@@ -1,9 +1,8 @@
-//! The view: small components that draw the model and turn clicks into actions.
+//! Draws the model, and turns clicks into actions.
 //!
-//! What would be drawn anew in every frame for nothing (the servers with their logs, the lanes, the
-//! ruler) is a component: it gets no more than it draws, and compares that with what it drew
-//! before. All else is a plain function: a component costs two kilobytes of program, and a frame
-//! that draws some texts again costs nothing that could be measured.
+//! A large part that rarely changes, such as a server's log or the lanes, is a component, so Yew
+//! skips it while its properties are equal. Everything else is a plain function: a component adds
+//! two kilobytes to the program, and drawing a few texts again costs no measurable time.
 
 pub(crate) mod about;
 pub(crate) mod by_hand;
@@ -37,19 +36,20 @@ use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::Action;
-use crate::app::classroom;
 use crate::app::model::Model;
 use crate::app::parts::{self, lazy_ui, viewer};
+use crate::app::screen::lazy;
 use crate::labs::{LabPage, page as page_of};
 use crate::player::stage::space_time::Diagram;
+use crate::screens::screen::Screen;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr, words};
 
-/// What every component may need.
+/// The language and the callbacks that every view gets.
 pub type Context = Page<Action>;
 
-/// What the lab on the stage adds to the page: the run's own, or one of its layers.
+/// Returns the views of the lab on the stage, which may be a layer of the run's lab.
 pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
     page_of(model.run.scene.layout.lab)
 }
@@ -59,7 +59,7 @@ pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'stati
     if Diagram::of(run).is_some() { language.diagram_key() } else { lab.signs(language) }
 }
 
-/// What is said of this moment: the story's sentence, a caption, or what is going on.
+/// Returns the text for this moment: the story's sentence, a caption, or the situation.
 pub(crate) fn said(model: &Model, language: Language) -> String {
     if let Some(telling) = &model.story {
         return story::sentence(&model.run, telling, language);
@@ -68,20 +68,20 @@ pub(crate) fn said(model: &Model, language: Language) -> String {
     caption.unwrap_or_else(|| lab_page(model).head(language, &model.run.scene.view).0)
 }
 
-/// Language and dispatcher, within a component.
+/// Returns the page's context within a component.
 #[hook]
 pub fn use_page() -> Context {
     use_context().expect("every component is drawn within the page")
 }
 
-/// The whole page: a run that is told as a story, or the laboratory.
+/// Draws the whole page.
 pub fn page(model: &Model, page: &Context) -> Html {
     if let Some(telling) = &model.story {
-        let printer = lazy_ui().filter(|_| model.run.window.prints && model.find.shown.is_none());
+        let printer = lazy_ui().filter(|_| model.run.window.prints && model.screen.shows_run());
         let handout = printer.and_then(|lazy_ui| lazy_ui.handout(model, telling, page));
         return handout.unwrap_or_else(|| story::page(model, telling, page));
     }
-    // Whoever opens a link does not want to see another run first.
+    // A visitor who opens a link should not see another run first.
     match parts::laboratory().filter(|_| !model.arrivals.is_visited()) {
         Some(laboratory) => laboratory.view(model, page),
         None => opening(model, page),
@@ -114,13 +114,13 @@ fn opening(model: &Model, page: &Context) -> Html {
 
 /// Draws the laboratory: a sentence, the picture and the bottom bar, with details on request.
 pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
-    if model.exercise.is_some() || model.exercise_editor.is_some() {
-        return classroom::view(model, page);
+    if matches!(model.screen, Screen::Exercise | Screen::ExerciseEditor) {
+        return lazy::view(model, page);
     }
     if model.run.window.embed.is_some() {
         return embedded(model, page);
     }
-    if let Some(editor) = parts::workshop().and_then(|chunk| chunk.view(model, page)) {
+    if let Some(editor) = lazy::open(model).and_then(|chunk| chunk.view(model, page)) {
         return editor;
     }
     let window = &model.run.window;
@@ -142,7 +142,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
 
 /// Returns the bugs that are planted now, unless the user is still to guess them.
 pub(crate) fn named_bugs(model: &Model) -> Vec<AnyBug> {
-    if model.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
+    if model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
         return Vec::new();
     }
     let session = &model.run.session;
@@ -159,12 +159,12 @@ pub(crate) fn named_bugs(model: &Model) -> Vec<AnyBug> {
     bugs
 }
 
-/// What a screen reader hears of the run: see [`speech`](crate::app::speech).
+/// Draws the live region for screen readers: see [`speech`](crate::app::speech).
 pub(crate) fn spoken(model: &Model) -> Html {
     html! { <p class="unseen spoken" aria-live="polite">{ &model.speech.text }</p> }
 }
 
-/// The page inside another page: stage and timeline.
+/// Draws an embedded page, which has only the stage and the timeline.
 pub(crate) fn embedded(model: &Model, page: &Context) -> Html {
     html! {
         <div class="page">

@@ -5,15 +5,15 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
-use crate::app::features::exercise_editor;
 use crate::app::features::interventions::{offer, verbs};
 use crate::app::model::Model;
-use crate::app::parts::classroom;
+use crate::app::screen::lazy;
 use crate::app::view::{Context, stage_card};
 use crate::player::interventions::node_menu::{self, Entry};
 use crate::player::interventions::update::cut_off;
 use crate::player::interventions::view::offered;
 use crate::player::interventions::{self, Command, Tool, Verb, condition, leads};
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::geometry::Form;
 use crate::shared::run::Selection;
@@ -35,7 +35,7 @@ pub(crate) fn sheet(model: &Model, page: &Context) -> Option<Html> {
 
 /// Draws the row of the intervention that is being put together, for a page that has no toolbar.
 pub(crate) fn tool(model: &Model, page: &Context) -> Option<Html> {
-    (model.interventions.tool != Tool::None).then(|| stage_card::actions(model, page))
+    (model.per_run.interventions.tool != Tool::None).then(|| stage_card::actions(model, page))
 }
 
 /// Names the first verb of a run that has neither choices nor a workload. After a request in a
@@ -59,21 +59,21 @@ pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
 
 /// Returns the node whose menu is open in a picture of this form, and the menu's entries.
 fn open(model: &Model, page: &Context, form: Form) -> Option<(NodeId, Vec<Entry>)> {
-    let (run, node) = (&model.run, model.interventions.node_menu?);
+    let (run, node) = (&model.run, model.per_run.interventions.node_menu?);
     let is_shown = run.scene.layout.form == form
         && run.selection == Some(Selection::Node(node))
         && node.index() < run.scene.layout.bodies()
-        && model.interventions.tool == Tool::None
+        && model.per_run.interventions.tool == Tool::None
         && model.dialog.is_none()
-        && model.find.shown.is_none()
+        && model.screen.shows_run()
         && !run.window.prints
         && (model.is_told() || shows(run.window.embed, Control::Act));
     if !is_shown {
         return None;
     }
     let verbs = verbs(run, page.language, node);
-    let entries = if model.exercise.is_some() {
-        classroom()?.allowed_moves(model, page, node, &verbs)
+    let entries = if model.screen == Screen::Exercise {
+        lazy::open(model)?.node_menu(model, page, node, &verbs)
     } else {
         entries(model, page, node, verbs)
     };
@@ -84,7 +84,7 @@ fn open(model: &Model, page: &Context, form: Form) -> Option<(NodeId, Vec<Entry>
 fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) -> Vec<Entry> {
     let (language, view) = (page.language, &model.run.scene.view);
     let own = page.of(Action::Interventions);
-    let is_drafting = exercise_editor::shown(model).is_some();
+    let is_drafting = model.screen == Screen::ExerciseEditor;
     // An exercise cannot allow the `connect` that sends a request to one server.
     verbs.retain(|verb| !is_drafting || verb.call.server.is_none());
     let verb = |Verb { label, call, change }| {
@@ -109,11 +109,12 @@ fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) ->
         entries.push(Entry::of_button(label, offered(&own, offer, is_paused)));
     }
 
-    let look = match model.story {
-        _ if is_drafting || model.author.writes() => None,
-        Some(_) => Some(Action::Story(story::Action::LookInside)),
-        None if model.run.window.embed.is_some() => None,
-        None => Some(Action::Page(Page::Tab(Tab::Inspect))),
+    let look = match model.screen {
+        Screen::Story => Some(Action::Story(story::Action::LookInside)),
+        Screen::Laboratory | Screen::CodeEditor if model.run.window.embed.is_none() => {
+            Some(Action::Page(Page::Tab(Tab::Inspect)))
+        }
+        _ => None,
     };
     let label = tr!(language, "Look inside");
     entries.extend(look.map(|action| Entry::new(label, page.on(action))));

@@ -1,4 +1,4 @@
-//! What the page has to say, for a while or until it has been read.
+//! The page's notice.
 
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ use crate::tools::search;
 use crate::tools::search::Finding;
 use crate::tools::tuning;
 
-/// What the page has to say. That something is missing to say it, is said here.
+/// Draws the notice, or reports a chunk that has failed to load.
 pub(crate) fn shown(model: &Model, page: &Context) -> Html {
     let Some(part) = model.arrivals.missed else {
         if model.arrivals.is_awaited() {
@@ -54,7 +54,7 @@ fn awaited(page: &Context) -> Html {
     }
 }
 
-/// A line over the page. Its region is always there, so that a screen reader hears what appears.
+/// Draws the notice's bar. Its live region always exists, so that screen readers announce new text.
 pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Html {
     let event = match notice {
         Some(Notice::Search(Finding::Found(event) | Finding::Stopped(_, Some(event)))) => {

@@ -7,9 +7,10 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
-use crate::app::view::header::{Place, place};
+use crate::app::view::header::is_home;
 use crate::app::view::{Context, language_menu};
 use crate::screens::exercise_editor;
+use crate::screens::screen::Screen;
 use crate::screens::story_editor;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::{icon, paths};
@@ -20,14 +21,16 @@ use crate::shared::words::{text, tr};
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
     let is_embedded = model.run.window.embed.is_some();
     let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));
-    html! { <Menu page={page.clone()} {theme} place={place(model)} {is_embedded} {offers} /> }
+    let (screen, is_home) = (model.screen.clone(), is_home(model));
+    html! { <Menu page={page.clone()} {theme} {screen} {is_home} {is_embedded} {offers} /> }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct Props {
     page: Context,
     theme: Theme,
-    place: Place,
+    screen: Screen,
+    is_home: bool,
     is_embedded: bool,
     offers: Rc<Vec<Offer>>,
 }
@@ -35,7 +38,7 @@ struct Props {
 /// Draws the items that apply to this part of the page. As a component, it is skipped in frames.
 #[component]
 fn Menu(props: &Props) -> Html {
-    let Props { page, theme, place, is_embedded, offers } = props;
+    let Props { page, theme, screen, is_home, is_embedded, offers } = props;
     let item = |class: &'static str, label: &'static str, picture: Html, action: Action| {
         html! {
             <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(action)}>
@@ -49,9 +52,11 @@ fn Menu(props: &Props) -> Html {
         Theme::Light => text!("Light theme"),
         Theme::Dark => text!("Dark theme"),
     };
-    let has_run = matches!(place, Place::Story | Place::Laboratory) && !is_embedded;
-    let can_project = has_run || *place == Place::Comparison;
-    let print = if *place == Place::Story { text!("Print a handout") } else { text!("Print") };
+    let is_story = matches!(screen, Screen::Story | Screen::StoryEditor) && !is_home;
+    let is_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
+    let has_run = (is_story || is_laboratory) && !is_embedded;
+    let can_project = has_run || matches!(screen, Screen::Comparison(_));
+    let print = if is_story { text!("Print a handout") } else { text!("Print") };
     let (projector, editor) =
         (tr!(page.language, "Projector mode"), tr!(page.language, "Story editor"));
     let (write, key) =
@@ -62,7 +67,7 @@ fn Menu(props: &Props) -> Html {
     let keys = tr!(page.language, "Keys");
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
-            if *place != Place::Home {
+            if !*is_home {
                 <div class="narrow-only">{ language_menu::items(offers, page) }</div>
             }
             { of_page("", page.language.translate(theme), icon(paths::THEME), Page::OtherTheme) }
@@ -72,7 +77,7 @@ fn Menu(props: &Props) -> Html {
             if has_run {
                 { of_page("", page.language.translate(print), icon(paths::PRINTER), Page::Print) }
                 { item("", editor, icon(paths::EDIT), write) }
-                if *place == Place::Laboratory {
+                if is_laboratory {
                     { item("", make, Html::default(), make_exercise) }
                 }
                 { of_page("wide-only", keys, key, Page::Dialog(Dialog::Keys)) }

@@ -21,7 +21,7 @@ use crate::tools::inspect::{Tab, checks, clients, liar, logs, rules, view as ins
 use crate::tools::quiz;
 use crate::tools::search::{events, view as breakpoints};
 
-/// The panel's card.
+/// Draws the panel.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let current = shown_tab(model);
     let close = tr!(page.language, "Close details");
@@ -51,10 +51,10 @@ fn shown_tab(model: &Model) -> Tab {
     if model.has_tab(model.tab) { model.tab } else { Tab::Inspect }
 }
 
-/// What the panel's page says.
+/// Draws the open tab.
 pub(crate) fn content(model: &Model, page: &Context) -> Html {
-    let Model { run, search, timeline, .. } = model;
-    // On paper nobody turns to another page of it.
+    let (run, search, timeline) = (&model.run, &model.per_run.search, &model.per_run.timeline);
+    // Print shows the checks, because paper has no tabs.
     let tab = if run.window.prints { Tab::Checks } else { shown_tab(model) };
     let lab = lab_page(model);
     let (shown, of_labs) = (model.shown(), page.of(Action::from));
@@ -78,11 +78,13 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         Tab::Logs => logs::matrix(&own, &run.scene.view),
         Tab::Events => events::panel(&search.listing, run, &searches),
         Tab::Notes => notes::panel(run, &page.of(Action::Branches)),
-        Tab::Futures => futures::panel::page(&model.futures, run, &page.of(Action::Futures)),
+        Tab::Futures => {
+            futures::panel::page(&model.per_run.futures, run, &page.of(Action::Futures))
+        }
         Tab::Rules => rules::panel(run, &own),
         Tab::Checks => html! {
             <>
-                if let Some(quiz) = &model.quiz {
+                if let Some(quiz) = &model.per_run.quiz {
                     { quiz::view::card(quiz, &page.of(Action::Quiz)) }
                 }
                 { checks::reports(run, search, &own) }
@@ -92,9 +94,9 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         Tab::Clients => clients::list(run, search.operation_outcome.as_deref(), &own),
     };
     let language = page.language;
-    let beside = model.branches.compared.as_ref().map(|compared| {
+    let beside = model.per_run.branches.compared.as_ref().map(|compared| {
         let figures = || figures::table(compared, run, language, &|it| lab.figures(language, it));
-        let details = || compare::details(compared, &model.metrics, run, language);
+        let details = || compare::details(compared, &model.per_run.metrics, run, language);
         match tab {
             Tab::Inspect if model.has_tab(Tab::Clients) => details(),
             Tab::Inspect => html! { <>{ figures() }{ details() }</> },
@@ -106,8 +108,7 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
     html! { <>{ beside.unwrap_or_default() }{ content }</> }
 }
 
-/// What only the lab knows of the selected node: what a server carries, or all of a node that is
-/// neither server nor client.
+/// Draws the lab's own details of the selected node.
 fn of_lab(model: &Model, page: &Context) -> Option<Html> {
     let Some(Selection::Node(node)) = model.run.selection else { return None };
     let lab = lab_page(model);
@@ -117,7 +118,7 @@ fn of_lab(model: &Model, page: &Context) -> Option<Html> {
     }
 }
 
-/// The pages that have a failure to show.
+/// Lists the tabs that have a failure to show.
 pub(crate) fn alarms(model: &Model) -> Vec<Tab> {
     let fails = |CheckReport { verdict, .. }: &CheckReport| {
         matches!(verdict, Verdict::Fails(_)) || failure_by_liars(verdict).is_some()
@@ -144,7 +145,7 @@ const fn tab_id(tab: Tab) -> &'static str {
     }
 }
 
-/// The panel's pages. Left and right go from one to the next, as in any list of tabs.
+/// Draws the tabs. The left and right arrows move between them.
 fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static str)]) -> Html {
     let tab = |(index, &(tab, name)): (usize, &(Tab, &'static str))| {
         let beside = [shown.len() - 1, 1].map(|step| shown[(index + step) % shown.len()].0);
@@ -173,7 +174,7 @@ fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static st
     }
 }
 
-/// Goes to a neighbour with an arrow, and takes the focus along.
+/// Returns the handler that moves to a neighbouring tab, and moves the focus with it.
 fn neighbours(page: &Context, [left, right]: [Tab; 2]) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {

@@ -1,4 +1,4 @@
-//! What the page puts together for paper and for a wall.
+//! The views for print and for projection.
 
 use lockstep_core::scenario::Caption;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use crate::screens::story::Telling;
 use crate::shared::run::Run;
 use crate::shared::words::{text, tr};
 
-/// The story that is told, as a handout; `None` if it has no steps.
+/// Draws the story as a handout. Returns `None` if it has no steps.
 pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
     let (language, nothing_in_hand) = (page.language, Interventions::default());
     let draw = |run: &Run, step: &Caption| {
@@ -37,18 +37,18 @@ pub(crate) fn handout(model: &Model, telling: &Telling, page: &Context) -> Optio
     (!steps.is_empty()).then(|| view::handout(language, head, &steps))
 }
 
-/// A link, for a room to scan.
+/// Draws a link as a QR code that a whole room can scan.
 pub(crate) fn wall(model: &Model, page: &Context, link: &str) -> Html {
     let title = model.story.as_ref().map(|telling| story::title(model, telling, page.language));
     code::wall(page.language, title.unwrap_or_default(), link)
 }
 
-/// Shows the link of this moment as a code.
+/// Draws the button that shows the QR code.
 pub(crate) fn code_button(page: &Context) -> Html {
     button(page, tr!(page.language, "QR code"), Page::ShowCode)
 }
 
-/// Prints the run, or the handout of its story.
+/// Draws the button that prints the run or its story's handout.
 pub(crate) fn print_button(model: &Model, page: &Context) -> Html {
     let word = if model.story.is_some() { text!("Print a handout") } else { text!("Print") };
     button(page, page.language.translate(word), Page::Print)

@@ -11,8 +11,7 @@ use crate::shared::run::Origin;
 use crate::shared::words::{text, tr};
 use crate::tools::quiz;
 
-/// The stories of the gallery that play in this lab. A run that is not of the gallery is listed
-/// first.
+/// Draws the lab's built-in stories. An open run that is not one of them comes first.
 pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html {
     let other = match origin {
         _ if quiz => None,

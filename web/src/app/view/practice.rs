@@ -9,10 +9,11 @@ use crate::labs::Shown;
 use crate::player::interventions::Interventions;
 use crate::screens::catalogue;
 use crate::screens::practice::{self, Stage};
+use crate::screens::screen::Screen;
 
 /// Draws everything below the bar, if practice is shown.
 pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
-    let is_shown = model.find.shown == Some(catalogue::Shown::Practice);
+    let is_shown = model.screen == Screen::Practice;
     let practice = model.practice.as_ref().filter(|_| is_shown)?;
     let draw = |Stage { run, telling }: &Stage| {
         let step = telling.step(run).map(|step| telling.steps(run)[step]);
@@ -28,6 +29,6 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
 /// Draws the way back to the round, in a story that was opened from it.
 pub(crate) fn way_back(model: &Model, page: &Context) -> Option<Html> {
     model.practice.as_ref()?.watched?;
-    let show = page.click(|| Action::Find(catalogue::Action::Show(catalogue::Shown::Practice)));
+    let show = page.click(|| Action::Find(catalogue::Action::Show(Screen::Practice)));
     Some(practice::view::way_back(page.language, show))
 }

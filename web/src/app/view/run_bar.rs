@@ -14,6 +14,7 @@ use crate::labs;
 use crate::player::interventions::Command;
 use crate::player::interventions::view::{Offer, network_menu, offered};
 use crate::player::playback::view as playback;
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Origin, Reason};
@@ -25,7 +26,7 @@ use crate::tools::metrics;
 use crate::tools::saved;
 use crate::tools::tuning;
 
-/// A window with a panel at its right.
+/// The icon of a window with a panel at its right.
 const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
 
 /// Draws the row. An embedded page has only the parts that its controls allow.
@@ -43,8 +44,8 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
                     page={page.clone()}
                     lab={model.run.session.config().lab()}
                     origin={model.run.origin}
-                    is_quiz={model.quiz.is_some()}
-                    is_draft={model.exercise_editor.is_some()}
+                    is_quiz={model.per_run.quiz.is_some()}
+                    is_draft={matches!(model.screen, Screen::ExerciseEditor)}
                     offers={of_run().collect::<Vec<_>>()}
                     bugs={named_bugs(model)}
                 />
@@ -72,7 +73,7 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
 
 /// Tells whether the page has details. An embedded page and the exercise editor do not.
 pub(crate) const fn has_details(model: &Model) -> bool {
-    model.run.window.embed.is_none() && model.exercise_editor.is_none()
+    model.run.window.embed.is_none() && !matches!(model.screen, Screen::ExerciseEditor)
 }
 
 fn is_offered(offer: &Offer) -> bool {
@@ -166,7 +167,7 @@ fn view_menu(model: &Model, page: &Context) -> Html {
         <Dropdown class="pictures" {label}>
             if model.run.window.embed.is_none() {
                 { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
-                { metrics::view::button(model.metrics.is_open, &page.of(Action::Metrics)) }
+                { metrics::view::button(model.per_run.metrics.is_open, &page.of(Action::Metrics)) }
                 { labs::page(model.run.scene.lab).layers(&model.run, &of_labs) }
             }
             { legend }

@@ -34,8 +34,9 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
 
 /// Draws the same with a `banner` in place of the sentence, if there is one.
 pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) -> Html {
-    let (run, interventions) = (&model.run, &model.interventions);
-    // Not left to `:has` in a style sheet: the browser would style the card anew in every frame.
+    let (run, interventions) = (&model.run, &model.per_run.interventions);
+    // A class is used instead of `:has`, which would make the browser restyle the card in every
+    // frame.
     let asks = interventions.tool != Tool::None || interventions.is_dragging();
     // A node's menu has this button itself.
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
@@ -58,7 +59,7 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
                 aria-labelledby="headline"
             >
                 { tray.unwrap_or_default() }
-                if model.metrics.is_open {
+                if model.per_run.metrics.is_open {
                     { charts(model, page) }
                 } else {
                     { drawing(model, page) }
@@ -80,11 +81,17 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     }
 }
 
-/// The figures of the run, over the time that the timeline shows.
+/// Draws the run's metrics over the time that the timeline shows.
 fn charts(model: &Model, page: &Context) -> Html {
     let page = page.of(Action::Metrics);
-    let window = model.timeline.window_us(&model.run);
-    metrics::view::charts(&model.metrics, &model.run, model.branches.other(), window, &page)
+    let window = model.per_run.timeline.window_us(&model.run);
+    metrics::view::charts(
+        &model.per_run.metrics,
+        &model.run,
+        model.per_run.branches.other(),
+        window,
+        &page,
+    )
 }
 
 /// Draws the stage, and beside it the runs of other configurations if there are any.
@@ -95,8 +102,8 @@ pub(crate) fn drawing(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// The drawing in its room, with what the lab adds to it. Where all of it would be too small to be
-/// read, it is larger than the room and scrolls, unless the reader asks for the whole.
+/// Draws the picture with the lab's additions. A picture that would be too small to read scrolls
+/// instead, unless the reader asks for all of it.
 fn room(model: &Model, page: &Context) -> Html {
     let menu = lazy_ui().map(|lazy_ui| lazy_ui.menu(model, page)).unwrap_or_default();
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
@@ -127,26 +134,25 @@ fn room(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// Whether the drawing is too large for its room. It is always whole on paper, within another page,
-/// beside other runs, on the first page and for an author; and a low room hides no answer to a
-/// question.
+/// Tells whether the picture is too large for its room. It never is in print, when embedded, beside
+/// other runs, on the first page or in the story editor. A low room hides no answer to a question.
 fn is_cramped(model: &Model) -> bool {
     let (window, telling) = (&model.run.window, model.story.as_ref());
     let [too_narrow, too_low] = window.room().lacks(&model.run.scene.layout);
     let is_whole = window.prints
         || window.embed.is_some()
         || window.has_columns
-        || telling.is_some_and(|telling| telling.is_home || model.author.writes());
+        || telling.is_some_and(|telling| telling.is_home || model.per_run.author.writes());
     let asks = telling.is_some_and(|telling| telling.asked(&model.run).is_some());
     !is_whole && (too_narrow || too_low && !asks)
 }
 
-/// The whole drawing of any run, with nothing marked in it.
+/// Draws any run's whole picture, without marks.
 pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
     drawn(shown, page, Default::default(), None)
 }
 
-/// A drawing, with what its nodes are marked with and what stands open at a message.
+/// Draws a picture with the marks on its nodes and a message's open menu.
 fn drawn(
     shown: &Shown<'_>,
     page: &Context,
@@ -179,13 +185,13 @@ fn drawn(
     stage::view::drawing(shown.run, shown.interventions, &page, &own)
 }
 
-/// The shares of futures, or what can be tapped to answer. An author sees which answer is right.
+/// Draws the shares of futures, or the nodes that answer a question. An author sees the right one.
 fn marked(model: &Model, page: &Context) -> Html {
     if let Some(shares) = lazy_ui().and_then(|lazy_ui| lazy_ui.shares(model)) {
         return shares;
     }
     match &model.story {
-        Some(_) if model.author.writes() => {
+        Some(_) if model.per_run.author.writes() => {
             lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).unwrap_or_default()
         }
         Some(telling) => marks(telling, &model.run),
@@ -200,7 +206,7 @@ pub(crate) fn actions(model: &Model, page: &Context) -> Html {
     let form = |form: &Own| {
         labs::page(model.run.scene.lab).tool(&model.shown(), &page.of(Action::from), form)
     };
-    interventions::view::bar(&model.interventions, &model.run, &own, offer, form)
+    interventions::view::bar(&model.per_run.interventions, &model.run, &own, offer, form)
 }
 
 /// Draws a line of text below the picture.

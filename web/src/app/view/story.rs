@@ -11,19 +11,19 @@ use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::{Context, header, notice, stage_card};
 use crate::app::words::stated;
 use crate::labs;
-use crate::screens::catalogue::Shown;
+use crate::screens::screen::Screen;
 use crate::screens::story::course::Drawn;
 use crate::screens::story::strip::Texts;
 use crate::screens::story::{Telling, answers, course, strip};
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::{Language, tr};
 
-/// The page.
+/// Draws a story, or the screen that covers it.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
         let bar = header::bar(model, page);
-        let explains = matches!(model.find.shown, Some(Shown::Practice))
+        let explains = matches!(model.screen, Screen::Practice)
             && model.practice.as_ref().is_some_and(|practice| practice.is_answered());
         let class = if explains { "page told" } else { "page told asking" };
         return html! { <div {class}>{ bar }{ finder }</div> };
@@ -37,7 +37,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         "page",
         "told",
         telling.is_home.then_some("home"),
-        // What is asked is not shown beforehand.
+        // The picture must not show the answer.
         telling.asked(run).is_some().then_some("asking"),
         run.window.projector.then_some("large"),
     );
@@ -80,11 +80,11 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     }
 }
 
-/// The page while its story is written.
+/// Draws the story editor's page.
 fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html {
     let Form { strip, panel, foot, course } = form;
     let asks = panel.is_some().then_some("asks-class");
-    let is_open = model.author.hides_answers() && telling.asked(&model.run).is_some();
+    let is_open = model.per_run.author.hides_answers() && telling.asked(&model.run).is_some();
     html! {
         <div class={classes!("page", "told", is_open.then_some("asking"))}>
             { header::bar(model, page) }
@@ -101,8 +101,8 @@ fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html
     }
 }
 
-/// The title, else the question that the story is about. The first one can be said before the
-/// others are there.
+/// Returns the title, or else the story's question. The first story's is known before other texts
+/// have loaded.
 pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> String {
     let title = language.text(&model.run.title);
     if !title.is_empty() {
@@ -113,7 +113,7 @@ pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> Str
     viewer().map_or_else(first, |viewer| viewer.question(language, origin))
 }
 
-/// What is asked in a line of its own.
+/// Returns the question that has a line of its own.
 fn asked(run: &Run, telling: &Telling, language: Language) -> Option<String> {
     match &telling.asked(run).filter(|_| !telling.defers_question(run))? {
         Question { words: Words::Written(words), .. } => Some(language.text(words).to_owned()),
@@ -125,7 +125,7 @@ fn asked(run: &Run, telling: &Telling, language: Language) -> Option<String> {
     }
 }
 
-/// The page's own question says when it is answered.
+/// Adds the time of the answer to a generated question.
 fn at_its_time(telling: &Telling, run: &Run, language: Language, question: String) -> String {
     let is_usual = telling.asked(run).is_some_and(|asked| asked.words == Words::Usual);
     match telling.answered_at_us(run).filter(|_| is_usual) {
@@ -134,7 +134,7 @@ fn at_its_time(telling: &Telling, run: &Run, language: Language, question: Strin
     }
 }
 
-/// What the story says at this step. Where nobody tells the run, it is what is going on.
+/// Returns the story's sentence at this step. A run without captions gets its situation.
 pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> String {
     if let Some(trouble) = viewer().and_then(|viewer| viewer.trouble(run, telling, language)) {
         return trouble;
@@ -148,14 +148,14 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Stri
     lazy_ui.and_then(|it| it.after_move(run, language, &situation)).unwrap_or(situation)
 }
 
-/// What is said where the run is, and what is asked there in a line of its own.
+/// Returns the sentence and the question at the cursor.
 pub(crate) fn texts(run: &Run, telling: &Telling, language: Language) -> (String, Option<String>) {
     let question = asked(run, telling, language);
     let question = question.map(|question| at_its_time(telling, run, language, question));
     (sentence(run, telling, language), question)
 }
 
-/// Next to the picture: the answers to what is asked, and what can be done to what is selected.
+/// Draws the row beside the picture: the question's answers, and the actions for the selection.
 fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
     let answers = answers::row(telling, &model.run, &page.of(Action::Story));
     let is_free = telling.asked(&model.run).is_none() || model.run.selection.is_some();

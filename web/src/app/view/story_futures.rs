@@ -1,4 +1,4 @@
-//! What futures put in the place of a story's sentence, foot and timeline.
+//! The sentence, foot and timeline of a story while it shows futures.
 
 use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::lab::Choice;
@@ -18,15 +18,15 @@ use crate::tools::futures::told::{self, Lines};
 use crate::tools::futures::update::failure;
 use crate::tools::search::compose::fact;
 
-/// From one node's line to the next, in pixels: there is room for their names.
+/// The distance between the nodes' lines in pixels, which leaves room for their names.
 const PITCH: f64 = 13.0;
 
-/// The parts of the story's page, where a question about futures is shown.
+/// Draws the replaced parts, if a question about futures is shown.
 pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Option<Instead> {
     let (run, language, own) = (&model.run, page.language, page.of(Action::Futures));
     let is_away = telling.detour == Detour::Taken;
     let (asked, is_revealed) =
-        if is_away { (model.futures.asked.as_ref()?, true) } else { here(model)? };
+        if is_away { (model.per_run.futures.asked.as_ref()?, true) } else { here(model)? };
     let found = || language.finding_of_futures(&run.session, asked);
     let sentence = match language.tapped(asked) {
         _ if is_away => language.in_future(&run.session, asked, !telling.is_on_its_way()),
@@ -40,7 +40,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
             let say = |choice: &Choice| Some(language.choice_label(run.session.names(), choice));
             let drawn = course::line(run, language, extent, &say, None);
             let lines = Lines { drawn, end_us, top: course::first_middle(PITCH), pitch: PITCH };
-            // The curve needs the room of the foot, unless something is to be done there.
+            // The curve takes the foot's room, unless that has actions for a selection.
             let foot = run.selection.is_none().then(Html::default);
             (foot, Some(told::timeline(asked, is_revealed, &lines, run, &own)))
         }

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
 use crate::app::features;
-use crate::app::model::Model;
+use crate::app::features::script;
+use crate::app::model::{Model, PerRun};
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page};
 use crate::player::playback::view as playback;
@@ -24,8 +25,9 @@ use crate::tools::search::view as search;
 
 /// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let is_folded = model.timeline.is_folded(&model.run);
-    let form = if is_folded { Some("folded") } else { model.branches.other().map(|_| "compares") };
+    let is_folded = model.per_run.timeline.is_folded(&model.run);
+    let form =
+        if is_folded { Some("folded") } else { model.per_run.branches.other().map(|_| "compares") };
     html! {
         <section class={classes!("timeline", form)} aria-label={tr!(page.language, "Timeline")}>
             { bar(model, page) }
@@ -40,10 +42,12 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
 fn bar(model: &Model, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Timeline));
     let (hand, undoing) = (page.of(Action::ByHand), page.of(Action::Moves));
-    let (is_folded, is_manual) = (model.timeline.is_folded(run), run.scene.view.manual);
+    let (is_folded, is_manual) = (model.per_run.timeline.is_folded(run), run.scene.view.manual);
     let is_whole_page = run.window.embed.is_none();
     let line = match is_folded {
-        true if is_manual && is_whole_page => moves::view::strip(&model.moves, run, &undoing),
+        true if is_manual && is_whole_page => {
+            moves::view::strip(&model.per_run.moves, run, &undoing)
+        }
         true => marked(model, page, folded(model, page)),
         false => lens(model, page),
     };
@@ -65,7 +69,7 @@ fn bar(model: &Model, page: &Context) -> Html {
             }
             <div class="line-box">{ line }</div>
             if is_whole_page {
-                { moves::view::buttons(&model.moves, run, &undoing) }
+                { moves::view::buttons(script::can_undo_and_redo(model), &undoing) }
             }
             if let Some(embed) = run.window.embed {
                 if embed.has(Control::Step) {
@@ -92,7 +96,7 @@ fn speed(model: &Model, page: &Context) -> Html {
     html! {
         <Dropdown class="skip upwards" stays_open=true {name} {label}>
             { slider }
-            { search::steps(model.search.target, run, &page.of(Action::Search)) }
+            { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
             <button class="button" data-closes="" {onclick}>
                 { tr!(language, "Breakpoints") }
             </button>
@@ -116,7 +120,7 @@ fn folded(model: &Model, page: &Context) -> Html {
     let input = features::timeline::input(model);
     let flags = notes::flags(&model.run, &page.of(Action::Branches), &input.frame);
     let over = Over { below_cursor: html! { <g>{ for flags }</g> }, ..Over::default() };
-    timeline::line((&model.timeline, &input), &model.run, &page.of(Action::Timeline), over)
+    timeline::line((&model.per_run.timeline, &input), &model.run, &page.of(Action::Timeline), over)
 }
 
 /// Draws the controls of the unfolded lanes.
@@ -126,12 +130,12 @@ fn lens(model: &Model, page: &Context) -> Html {
         let (word, kind) = lab.group(page.language, *group);
         (*group, word, kind)
     });
-    controls::row(&model.timeline, &model.run, &page.of(Action::Timeline), groups.collect())
+    controls::row(&model.per_run.timeline, &model.run, &page.of(Action::Timeline), groups.collect())
 }
 
 /// Draws everything below the bar.
 fn unfolded(model: &Model, page: &Context) -> Html {
-    let Model { run, branches, metrics, timeline, futures, .. } = model;
+    let (run, PerRun { branches, metrics, timeline, futures, .. }) = (&model.run, &model.per_run);
     let frame = features::timeline::frame(model);
     html! {
         <>
@@ -146,13 +150,13 @@ fn unfolded(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// The lanes, with what other features mark on them.
+/// Draws the lanes, with the marks of other features.
 pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
     let input = features::timeline::input(model);
     let frame = &input.frame;
-    let compared = model.branches.compared.as_ref().map(|compared| {
+    let compared = model.per_run.branches.compared.as_ref().map(|compared| {
         let side = compare::Side::Current;
-        compare::overlay(compared, side, &model.metrics, &model.run, frame, page.language)
+        compare::overlay(compared, side, &model.per_run.metrics, &model.run, frame, page.language)
     });
     let branches = page.of(Action::Branches);
     let mut key_moments = lab_page(model).key_moments(page.language, &model.run.scene.view);
@@ -167,8 +171,8 @@ pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
                 <g>{ for notes::flags(&model.run, &branches, frame) }</g>
             </>
         },
-        above_cursor: metrics::pointed(model.metrics.pointed_us, frame, page.language),
+        above_cursor: metrics::pointed(model.per_run.metrics.pointed_us, frame, page.language),
     };
     let own = page.of(Action::Timeline);
-    timeline::line((&model.timeline, &input), &model.run, &own, over)
+    timeline::line((&model.per_run.timeline, &input), &model.run, &own, over)
 }

@@ -16,7 +16,7 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
 use crate::app::view::Context;
-use crate::app::{features, view};
+use crate::app::{features, screen, view};
 use crate::labs::Shown;
 use crate::player::interventions::lie;
 use crate::player::map;
@@ -124,6 +124,7 @@ impl Viewer for WholeViewer {
     }
 
     fn settle(&self, model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+        screen::keep_up(model);
         update::arrange_picture(model);
         let goes_on = laboratory().is_some_and(|laboratory| laboratory.settle(model));
         update::ask_for_frame(goes_on, &mut effects);

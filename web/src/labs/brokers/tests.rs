@@ -135,7 +135,7 @@ fn what_is_typed_is_what_the_producer_is_to_put() {
     }
     update(&mut model, of_lab(Deal::Type(typed)));
     update(&mut model, Action::Interventions(Act::Confirm));
-    assert_eq!(model.interventions.tool, Tool::None);
+    assert_eq!(model.per_run.interventions.tool, Tool::None);
     seek(&mut model, 80_000);
     assert_eq!(own(&model.run.scene.view).metrics.waiting, 3);
 }

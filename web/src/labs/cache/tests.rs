@@ -90,7 +90,7 @@ fn what_is_selected_pointed_at_or_followed_stands_out() {
 #[test]
 fn to_follow_a_transaction_is_to_look_at_its_line_and_its_messages_stand_out_on_the_timeline() {
     let mut model = upgrade(150_000);
-    model.timeline.is_unfolded = true;
+    model.per_run.timeline.is_unfolded = true;
     settle(&mut model);
     act(&mut model, [of_lab(Look::Line(1))]);
     let classes = |model: &Model, shade: &str| {

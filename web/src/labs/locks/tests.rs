@@ -67,14 +67,17 @@ fn a_client_s_script_is_there_to_be_changed_and_a_wrong_one_is_not_run() {
     let mut model = locks();
     act(&mut model, [Action::Select(Some(Selection::Node(CLIENT)))]);
     act(&mut model, [Action::from(Command::Operate)]);
-    let Some(form) = model.interventions.tool.own::<ScriptForm>() else {
-        panic!("{:?}", model.interventions.tool)
+    let Some(form) = model.per_run.interventions.tool.own::<ScriptForm>() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     assert_eq!(form.text, "lock stock x; work 20ms; repeat after 30ms");
     let before = model.run.session.choices().len();
     write(&mut model, CLIENT, "lock stock y");
     act(&mut model, [Action::Interventions(Act::Confirm), of_lab(Ordered::RunAfter)]);
-    assert!(model.interventions.tool.own::<ScriptForm>().is_some(), "it stays open to be fixed");
+    assert!(
+        model.per_run.interventions.tool.own::<ScriptForm>().is_some(),
+        "it stays open to be fixed"
+    );
     assert_eq!(model.run.session.choices().len(), before);
 }
 
@@ -83,7 +86,7 @@ fn a_script_that_is_run_takes_the_place_of_what_is_under_way() {
     let mut model = locks();
     write(&mut model, CLIENT, "lock orders x; write; work 1s");
     act(&mut model, [Action::Interventions(Act::Confirm)]);
-    assert_eq!(model.interventions.tool, Tool::None);
+    assert_eq!(model.per_run.interventions.tool, Tool::None);
     assert_eq!(model.run.session.choices().len(), 2, "it is told to stop, and to run");
     seek(&mut model, 2_500_000);
     let client = locker(&model, CLIENT);
@@ -94,8 +97,8 @@ fn a_script_that_is_run_takes_the_place_of_what_is_under_way() {
     assert_eq!(view(&model).vault.accepted, 2, "a write is a read and a write");
     // What it did last is there to be done again.
     act(&mut model, [Action::from(Command::Operate)]);
-    let Some(form) = model.interventions.tool.own::<ScriptForm>() else {
-        panic!("{:?}", model.interventions.tool)
+    let Some(form) = model.per_run.interventions.tool.own::<ScriptForm>() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     assert_eq!(form.text, "lock orders x; write; work 1s");
 }
@@ -157,7 +160,7 @@ fn playing_stops_where_a_deadlock_is_found() {
     let link = fragment(&act(&mut model, [Action::Share]));
     let mut other = page();
     act(&mut other, [Action::Open(Open::Link(link))]);
-    assert_eq!(other.search.breakpoints, [deadlock.into()]);
+    assert_eq!(other.per_run.search.breakpoints, [deadlock.into()]);
 }
 
 #[test]

@@ -64,19 +64,19 @@ fn a_message_is_delayed_by_what_the_form_says() {
     let (mut model, id) = with_message();
     let due_us = find(&model, id).expect("it is on its way").due_us;
     act(&mut model, [Action::from(Command::Delay)]);
-    let Tool::Numbers(mut form) = model.interventions.tool.clone() else {
-        panic!("{:?}", model.interventions.tool)
+    let Tool::Numbers(mut form) = model.per_run.interventions.tool.clone() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     assert_eq!(form.asked, Asked::Delay(id));
     form.texts[0] = "soon".to_owned();
     act(&mut model, [Action::Interventions(Act::Numbers(form.clone()))]);
     act(&mut model, [Action::Interventions(Act::Confirm)]);
-    assert_ne!(model.interventions.tool, Tool::None, "what is no number is not applied");
+    assert_ne!(model.per_run.interventions.tool, Tool::None, "what is no number is not applied");
     form.texts[0] = "2.5".to_owned();
     act(&mut model, [Action::Interventions(Act::Numbers(form))]);
     act(&mut model, [Action::Interventions(Act::Confirm)]);
     let delayed = find(&model, id).expect("it is on its way");
-    assert_eq!((delayed.due_us, &model.interventions.tool), (due_us + 2_500, &Tool::None));
+    assert_eq!((delayed.due_us, &model.per_run.interventions.tool), (due_us + 2_500, &Tool::None));
 }
 
 #[test]
@@ -100,16 +100,16 @@ fn any_timer_that_runs_can_be_made_to_run_out() {
 fn the_network_and_a_clock_behave_otherwise_from_now_on() {
     let (mut model, _) = with_message();
     act(&mut model, [Action::from(Command::Network)]);
-    let Tool::Numbers(mut form) = model.interventions.tool.clone() else {
-        panic!("{:?}", model.interventions.tool)
+    let Tool::Numbers(mut form) = model.per_run.interventions.tool.clone() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     form.texts[2] = "100".to_owned();
     act(&mut model, [Action::Interventions(Act::Numbers(form))]);
     act(&mut model, [Action::Interventions(Act::Confirm)]);
     assert_eq!(model.run.session.network().loss.parts(), 1 << 32);
     act(&mut model, [Action::Touch(NodeId(1)), Action::from(Command::Clock)]);
-    let Tool::Numbers(mut form) = model.interventions.tool.clone() else {
-        panic!("{:?}", model.interventions.tool)
+    let Tool::Numbers(mut form) = model.per_run.interventions.tool.clone() else {
+        panic!("{:?}", model.per_run.interventions.tool)
     };
     form.texts[0] = "50".to_owned();
     act(&mut model, [Action::Interventions(Act::Numbers(form))]);
@@ -121,10 +121,10 @@ fn the_network_and_a_clock_behave_otherwise_from_now_on() {
 fn the_menu_of_a_message_stops_time_and_closes_first() {
     let (mut model, id) = with_message();
     act(&mut model, [Action::Play(Play::Start), Action::Interventions(Act::Menu(id))]);
-    assert_eq!((model.interventions.menu, model.run.player.playing), (Some(id), false));
+    assert_eq!((model.per_run.interventions.menu, model.run.player.playing), (Some(id), false));
     act(&mut model, [Action::Page(Page::Escape)]);
     assert_eq!(
-        (model.interventions.menu, model.run.selection),
+        (model.per_run.interventions.menu, model.run.selection),
         (None, Some(Selection::Message(id)))
     );
 }

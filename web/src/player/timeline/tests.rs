@@ -61,7 +61,7 @@ fn press(model: &mut Model, touch: Touch) {
 
 /// A vote request that arrived, and the middle of its line.
 fn message(model: &Model) -> (Arrow, (f64, f64)) {
-    let timeline_data = model.timeline.reading.timeline_data().expect("few messages");
+    let timeline_data = model.per_run.timeline.reading.timeline_data().expect("few messages");
     let arrived =
         |arrow: &&Arrow| arrow.kind == MessageKind::VoteRequest && arrow.end == End::Arrived;
     let arrow = *timeline_data.arrows().iter().find(arrived).expect("there was an election");
@@ -113,7 +113,7 @@ fn a_message_is_selected_where_it_is_pressed_and_a_drag_from_there_scrubs() {
     act(&mut model, timeline::Action::Release(touch(1, middle)));
     assert_eq!(model.run.selection, Some(Selection::Message(arrow.id)));
     assert_eq!(model.run.scene.moment.time_us, 1_000_000);
-    let (gone, fields) = model.timeline.gone.as_ref().expect("what it said is found");
+    let (gone, fields) = model.per_run.timeline.gone.as_ref().expect("what it said is found");
     assert_eq!(gone.id, arrow.id);
     assert!(fields.iter().any(|(name, _)| *name == "lastLogIndex"));
     // The second gesture goes there.
@@ -133,7 +133,7 @@ fn the_end_of_a_line_is_the_event_of_its_arrival() {
     press(&mut model, touch(1, (to.0 + 1.0, to.1 + 1.0)));
     act(&mut model, timeline::Action::Release(touch(1, to)));
     let Some(Selection::Event(event)) = model.run.selection else { panic!("no event is selected") };
-    let selected = model.timeline.selected.as_ref().expect("it is found");
+    let selected = model.per_run.timeline.selected.as_ref().expect("it is found");
     assert_eq!((selected.id, selected.time_us), (event, frame(&model).time_us(to.0)));
 }
 
@@ -153,25 +153,28 @@ fn two_fingers_zoom_and_leave_the_cursor_alone() {
     assert_eq!(cursor(&model), before_us);
     act(&mut model, timeline::Action::Release(touch(2, (700.0, 5.0))));
     act(&mut model, timeline::Action::Release(touch(1, (300.0, 5.0))));
-    assert_eq!(model.timeline.press, None);
+    assert_eq!(model.per_run.timeline.press, None);
 }
 
 #[test]
 fn a_window_follows_the_cursor_and_not_the_other_way_round() {
     let mut model = page(1_000_000);
     act(&mut model, timeline::Action::Zoom(0.1, None));
-    let window = model.timeline.window_us(&model.run);
+    let window = model.per_run.timeline.window_us(&model.run);
     assert!(window.from_us <= 1_000_000 && 1_000_000 <= window.to_us);
     act(&mut model, timeline::Action::Pan(2.0));
     assert_eq!(model.run.scene.moment.time_us, 1_000_000);
-    let moved = model.timeline.window_us(&model.run);
+    let moved = model.per_run.timeline.window_us(&model.run);
     assert!(moved.from_us > 1_000_000, "the cursor is out of sight, as was asked for");
     seek(&mut model, 200_000);
-    let shown = model.timeline.window_us(&model.run);
+    let shown = model.per_run.timeline.window_us(&model.run);
     assert!(shown.from_us <= 200_000 && 200_000 <= shown.to_us, "what is gone to is shown");
     assert_eq!(shown.length_us(), window.length_us());
     act(&mut model, timeline::Action::Whole);
-    assert_eq!(model.timeline.window_us(&model.run), Window::new(0, horizon_us(&model.run)));
+    assert_eq!(
+        model.per_run.timeline.window_us(&model.run),
+        Window::new(0, horizon_us(&model.run))
+    );
 }
 
 #[test]
@@ -184,7 +187,7 @@ fn keys_walk_along_one_lane_and_back() {
     let mut walked = Vec::new();
     for _ in 0..5 {
         act(&mut model, timeline::Action::Walk(-1));
-        let event = model.timeline.selected.as_ref().expect("something happened before");
+        let event = model.per_run.timeline.selected.as_ref().expect("something happened before");
         assert_eq!(event.node, node);
         walked.push(event.id);
     }
@@ -199,9 +202,11 @@ fn keys_walk_along_one_lane_and_back() {
 fn switching_a_group_on_shows_messages_too() {
     let mut model = page(300_000);
     act(&mut model, timeline::Action::Messages);
-    assert!(!model.timeline.filter.messages);
+    assert!(!model.per_run.timeline.filter.messages);
     act(&mut model, timeline::Action::Group(Group::Beats));
-    assert!(model.timeline.filter.messages && model.timeline.filter.has(Group::Beats));
+    assert!(
+        model.per_run.timeline.filter.messages && model.per_run.timeline.filter.has(Group::Beats)
+    );
 }
 
 #[test]
@@ -221,7 +226,7 @@ fn the_lanes_follow_their_handle_while_it_is_held() {
     let mut model = page(0);
     let mut extra_after = |action| {
         act(&mut model, action);
-        model.timeline.extra
+        model.per_run.timeline.extra
     };
     let actions =
         [Pull(300), Grip(Some(500)), Pull(440), Pull(600), Pull(470), Grip(None), Pull(0)];

@@ -1,8 +1,8 @@
 //! The search results that are not in the catalogue: the editor for own code, and the view of logs.
 
-use crate::screens::catalogue::Shown;
 use crate::screens::catalogue::query::{Query, Words, versions};
 use crate::screens::code_editor::list;
+use crate::screens::screen::Screen;
 use crate::shared::words::{Text, text};
 
 /// The words by which a search finds the view of logs.
@@ -35,7 +35,7 @@ pub(super) fn finds_own_code(query: &Query) -> bool {
 /// Lists the fragments of those that a search finds, in the order in which they are shown.
 pub(super) fn found(query: &Query) -> Vec<String> {
     let editor = finds_own_code(query).then(|| list::ADDRESS.to_owned());
-    editor.into_iter().chain(finds_logs(query).then(|| Shown::Logs.fragment())).collect()
+    editor.into_iter().chain(finds_logs(query).then(|| Screen::Logs.fragment())).collect()
 }
 
 #[cfg(test)]

@@ -42,33 +42,29 @@ use crate::screens::catalogue::hits::Hits;
 use crate::screens::catalogue::progress::Progress;
 pub(crate) use crate::screens::catalogue::register::PRACTISED;
 pub(crate) use crate::screens::catalogue::subjects::{Subject, SubjectName, subjects};
+use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 
 /// The id of the search field.
 pub(crate) const FIELD: &str = "find";
-/// The id of what scrolls below it.
+/// The id of the scrolling area below it.
 pub(crate) const BODY: &str = "found";
-/// The most characters of a search.
-const LONGEST_SEARCH: usize = 80;
 
 /// Returns the name of the real outages' topic. A search for it lists them.
 pub(crate) fn outages(language: Language) -> &'static str {
     language.translate(register::INCIDENTS.name)
 }
 
-/// What a person is looking for.
+/// The catalogue's state.
 #[derive(Debug, Default)]
 pub struct Find {
-    /// What is shown in place of the story; `None`: the story is.
-    pub shown: Option<Shown>,
-    /// What the search has found.
     hits: Hits,
     /// Whether a link's search has found nothing, and is still to be repeated in Indonesian.
     /// Released versions searched both languages, so their links can have Indonesian words.
     pub(crate) awaits_indonesian: bool,
     /// The hit that is previewed, and that Enter plays.
     pub chosen: Option<Story>,
-    /// The story that was opened from here last. Who comes back finds the focus on it.
+    /// The story last opened from here. It gets the focus when the user returns.
     played: Option<Story>,
     /// The story that the reader returned from. If it has a planted bug, its list is expanded.
     returned_from: Option<Story>,
@@ -76,116 +72,38 @@ pub struct Find {
     pub progress: Progress,
 }
 
-/// A view that takes the place of the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Shown {
-    /// The catalogue: every lab with its stories and exercises.
-    Overview,
-    /// What this text finds.
-    Search(String),
-    /// The weeks of a course.
-    Course,
-    /// The exercises, with the ways to practice and marking.
-    Exercises,
-    /// Practice questions.
-    Practice,
-    /// The marking of hand-ins.
-    Marking,
-    /// The comparison of protocols whose address has this fragment.
-    Comparison(String),
-    /// The logs of a real system.
-    Logs,
-    /// The list whose address has this fragment.
-    List(String),
-}
-
-impl Shown {
-    /// The search for a text; the overview if there is none.
-    #[must_use]
-    pub fn search(text: &str) -> Self {
-        if text.trim().is_empty() {
-            return Self::Overview;
-        }
-        Self::Search(text.chars().take(LONGEST_SEARCH).collect())
-    }
-
-    /// Its address, without `#`.
-    #[must_use]
-    pub fn fragment(&self) -> String {
-        match self {
-            Self::Overview => "find".to_owned(),
-            Self::Search(text) => {
-                format!(
-                    "find={}",
-                    String::from_iter(form_urlencoded::byte_serialize(text.as_bytes()))
-                )
-            }
-            Self::Course => "course".to_owned(),
-            Self::Exercises => "exercises".to_owned(),
-            Self::Practice => "practice".to_owned(),
-            Self::Marking => "marking".to_owned(),
-            Self::Comparison(fragment) | Self::List(fragment) => fragment.clone(),
-            Self::Logs => "logs".to_owned(),
-        }
-    }
-
-    /// The view at such an address, if it is one.
-    #[must_use]
-    pub fn of_fragment(fragment: &str) -> Option<Self> {
-        let (key, text) = form_urlencoded::parse(fragment.as_bytes()).next()?;
-        match &*key {
-            "find" => Some(Self::search(&text)),
-            "course" => Some(Self::Course),
-            "exercises" => Some(Self::Exercises),
-            "practice" => Some(Self::Practice),
-            "marking" => Some(Self::Marking),
-            "logs" => Some(Self::Logs),
-            "list" => Some(Self::List(fragment.to_owned())),
-            "compare" => Some(Self::Comparison(fragment.to_owned())),
-            _ => None,
-        }
-    }
-}
-
-/// Something that a person does to find a story.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// A link or the browser leads to a view.
-    Show(Shown),
+    /// Shows a screen that covers the run.
+    Show(Screen),
     /// The text in the search field has changed.
     Type(String),
-    /// From a search or the course to the overview, and from there back to the story.
+    /// Goes up one level: from a search or the course to the overview, and from there to the story.
     Leave,
-    /// A hit is pointed at, or has the focus.
+    /// Previews a result that is hovered or focused.
     Choose(Story),
-    /// A story is to be told.
     Play(Story),
-    /// The chosen story is to be told. Without one, the first other result is opened.
+    /// Opens the chosen story, or else the first other result.
     PlayChosen,
-    /// The story that one learns after this one is to be told.
+    /// Opens the story that follows this one in teaching order.
     PlayNext(Story),
-    /// The link to a story is to be copied.
     CopyLink(Story),
-    /// A story is to be told, and printed as a handout.
+    /// Opens a story and prints its handout.
     PrintHandout(Story),
-    /// The course is to be copied as text, with a link for each story and exercise.
+    /// Copies the course as text, with a link for each story and exercise.
     CopyCourse,
-    /// What is shown is to be printed.
     Print,
-    /// A new story is to be written.
+    /// Opens the story editor on an empty run.
     Write,
-    /// A new exercise is to be made.
     MakeExercise,
-    /// The search for a planted bug is to begin in this lab.
+    /// Starts a bug hunt in this lab.
     FindBug(Lab),
-    /// The reader's progress is to be forgotten.
     Forget,
 }
 
-/// What only the page can do.
+/// Work that the catalogue needs from the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Tell a story.
     Play(Story),
     /// Go to the address with this fragment, as a click on a link does.
     GoTo(String),
@@ -193,7 +111,6 @@ pub enum Request {
     Focus(&'static str),
     /// Copy lines of text, some of them followed by a link with this fragment.
     Copy(Vec<(String, Option<String>)>),
-    /// Print the page.
     Print,
     /// Open the editor on an empty run.
     Write,

@@ -8,6 +8,7 @@ use crate::app::effect::Effect;
 use crate::app::languages::{self, Languages};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
+use crate::screens::catalogue;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hints::hints;
@@ -16,7 +17,7 @@ use crate::screens::catalogue::progress::{Progress, Score};
 use crate::screens::catalogue::query::{items, versions};
 use crate::screens::catalogue::register::{ABSENT, SHELVES, WEEKS};
 use crate::screens::catalogue::shelves::{Group, after, labs};
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
 use crate::shared::words::Language;
@@ -47,7 +48,7 @@ fn sorted(stories: impl IntoIterator<Item = Story>) -> Vec<&'static str> {
 #[test]
 fn a_list_address_without_a_list_shows_the_catalogue() {
     for fragment in ["list", "list&x"] {
-        assert_eq!(visited(fragment).find.shown, Some(Shown::Overview), "{fragment}");
+        assert_eq!(visited(fragment).screen, Screen::Catalogue, "{fragment}");
     }
 }
 
@@ -284,9 +285,9 @@ fn a_link_s_search_that_finds_nothing_is_repeated_in_indonesian() {
 
 #[test]
 fn each_view_has_an_address() {
-    let searches = ["deadlock", "φ & 100% #1+2"].map(Shown::search);
-    for shown in searches.into_iter().chain([Shown::Overview, Shown::Course]) {
-        assert_eq!(visited(&shown.fragment()).find.shown, Some(shown));
+    let searches = ["deadlock", "φ & 100% #1+2"].map(Screen::search);
+    for shown in searches.into_iter().chain([Screen::Catalogue, Screen::Course]) {
+        assert_eq!(visited(&shown.fragment()).screen, shown);
     }
     assert_eq!(visited("find=split%20brain").find.chosen, Some(Story::MinorityLeader));
     assert_eq!(visited("find=%ff%").find.chosen, None);
@@ -296,9 +297,9 @@ fn each_view_has_an_address() {
 fn escape_leads_from_a_search_to_the_overview_and_on_to_the_story() {
     let mut model = visited("find=twice");
     act(&mut model, [Action::Page(Page::Escape)]);
-    assert_eq!(model.find.shown, Some(Shown::Overview));
+    assert_eq!(model.screen, Screen::Catalogue);
     act(&mut model, [Action::Page(Page::Escape)]);
-    assert!(model.find.shown.is_none() && model.story.is_some());
+    assert!(model.screen.shows_run() && model.story.is_some());
 }
 
 #[test]
@@ -317,7 +318,7 @@ fn the_next_question_is_the_one_that_one_learns_next() {
     for story in [Story::LeaderCrash, last] {
         act(&mut model, [Action::Find(catalogue::Action::Play(story))]);
         settle(&mut model);
-        while model.run.origin == Origin::Gallery(story) && model.find.shown.is_none() {
+        while model.run.origin == Origin::Gallery(story) && model.screen.shows_run() {
             act(&mut model, [Action::Story(story::Action::Next)]);
             settle(&mut model);
         }
@@ -325,7 +326,7 @@ fn the_next_question_is_the_one_that_one_learns_next() {
             assert_eq!(model.run.origin, Origin::Gallery(Story::SmallestCluster));
         }
     }
-    assert_eq!(model.find.shown, Some(Shown::Overview), "after the last one");
+    assert_eq!(model.screen, Screen::Catalogue, "after the last one");
 }
 
 /// Performs a story's action, and adds what the browser is asked to store to `stored`.
@@ -354,7 +355,7 @@ fn progress_has_the_stories_seen_to_their_end_and_the_latest_guess_at_each_quest
     reads(&mut model, story::Action::To(last), &mut stored);
     assert_eq!(stored.score([first]), Score { seen: 1, guesses: 1, right: 1 });
     let forgets = [
-        Action::Find(catalogue::Action::Show(Shown::Overview)),
+        Action::Find(catalogue::Action::Show(Screen::Catalogue)),
         Action::Find(catalogue::Action::Forget),
     ];
     assert!(act(&mut model, forgets).contains(&Effect::RememberProgress(String::new())));
@@ -501,7 +502,7 @@ fn the_links_to_logs_and_to_own_code_count_as_results() {
     }
     let mut model = visited("find=journalctl");
     assert_eq!(model.find.hits.count_with_links(), 1);
-    assert_eq!(entered(&mut model), Some(Shown::Logs.fragment()));
+    assert_eq!(entered(&mut model), Some(Screen::Logs.fragment()));
 }
 
 #[test]

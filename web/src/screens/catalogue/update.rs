@@ -1,4 +1,4 @@
-//! What an action does to the search for a story.
+//! Applies the catalogue's actions.
 
 use lockstep_core::scenario::gallery::Story;
 
@@ -6,18 +6,23 @@ use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::Hits;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::register::WEEKS;
-use crate::screens::catalogue::{Action, BODY, Find, Request, Shown, links, shelves};
+use crate::screens::catalogue::{Action, BODY, Find, Request, links, shelves};
 use crate::screens::exercise::list;
+use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 
-/// Carries an action out.
-pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec<Request> {
+pub(crate) fn update(
+    find: &mut Find,
+    screen: &mut Screen,
+    language: Language,
+    action: Action,
+) -> Vec<Request> {
     match action {
         Action::Show(shown) => {
-            let is_search = matches!(shown, Shown::Search(_));
-            show(find, language, shown);
+            let is_search = matches!(shown, Screen::Search(_));
+            show(find, screen, language, shown);
             find.awaits_indonesian = is_search && find.hits.is_empty() && !language.is_indonesian();
-            // What was pressed is gone, so the focus needs a new place.
+            // The pressed control is gone, so the focus needs a new place.
             let mut requests = vec![Request::Focus(BODY)];
             find.returned_from = find.played.take();
             if let Some(story) = find.returned_from {
@@ -26,17 +31,17 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             requests
         }
         Action::Type(text) => {
-            show(find, language, Shown::search(&text));
+            show(find, screen, language, Screen::search(&text));
             Vec::new()
         }
-        Action::Leave if find.shown == Some(Shown::Overview) => {
-            find.shown = None;
+        Action::Leave if *screen == Screen::Catalogue => {
+            *screen = Screen::Story;
             Vec::new()
         }
-        Action::Leave if matches!(find.shown, Some(Shown::Practice | Shown::Marking)) => {
-            update(find, language, Action::Show(Shown::Exercises))
+        Action::Leave if matches!(screen, Screen::Practice | Screen::Marking) => {
+            update(find, screen, language, Action::Show(Screen::Exercises))
         }
-        Action::Leave => update(find, language, Action::Show(Shown::Overview)),
+        Action::Leave => update(find, screen, language, Action::Show(Screen::Catalogue)),
         Action::Choose(story) => {
             find.chosen = Some(story);
             Vec::new()
@@ -46,9 +51,9 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
             vec![Request::Play(story)]
         }
         Action::PlayChosen => match (find.chosen, find.hits.others.first()) {
-            (Some(story), _) => update(find, language, Action::Play(story)),
+            (Some(story), _) => update(find, screen, language, Action::Play(story)),
             (None, Some(entry @ Entry::Comparison(_))) => {
-                show(find, language, Shown::Comparison(entry.fragment()));
+                show(find, screen, language, Screen::Comparison(entry.fragment()));
                 Vec::new()
             }
             (None, Some(entry)) => vec![Request::GoTo(entry.fragment())],
@@ -58,7 +63,7 @@ pub(crate) fn update(find: &mut Find, language: Language, action: Action) -> Vec
         },
         Action::PlayNext(story) => match shelves::after(story) {
             Some(next) => vec![Request::Play(next)],
-            None => update(find, language, Action::Show(Shown::Overview)),
+            None => update(find, screen, language, Action::Show(Screen::Catalogue)),
         },
         Action::CopyLink(story) => {
             vec![Request::Copy(vec![(language.story_question(story), fragment(story))])]
@@ -100,17 +105,17 @@ fn fragment(story: Story) -> Option<String> {
 }
 
 /// Repeats the search that is shown if it did not cover `language`. Every search covers English.
-pub(crate) fn cover(find: &mut Find, language: Language) {
+pub(crate) fn cover(find: &mut Find, screen: &mut Screen, language: Language) {
     let is_covered = [Language::ENGLISH, find.hits.language].contains(&language);
-    if !is_covered && let Some(shown @ Shown::Search(_)) = find.shown.clone() {
-        show(find, language, shown);
+    if !is_covered && let shown @ Screen::Search(_) = screen.clone() {
+        show(find, screen, language, shown);
     }
 }
 
 /// Repeats the search that is shown in Indonesian, and keeps the result if it has found anything.
-pub(crate) fn try_indonesian(find: &mut Find, indonesian: Language) {
+pub(crate) fn try_indonesian(find: &mut Find, screen: &Screen, indonesian: Language) {
     find.awaits_indonesian = false;
-    let Some(Shown::Search(text)) = &find.shown else { return };
+    let Screen::Search(text) = screen else { return };
     let hits = Hits::of(indonesian, text);
     if !hits.is_empty() {
         // The page's language has been searched too, so `cover` need not repeat that.
@@ -119,12 +124,12 @@ pub(crate) fn try_indonesian(find: &mut Find, indonesian: Language) {
     }
 }
 
-fn show(find: &mut Find, language: Language, shown: Shown) {
+fn show(find: &mut Find, screen: &mut Screen, language: Language, shown: Screen) {
     find.awaits_indonesian = false;
     find.hits = match &shown {
-        Shown::Search(text) => Hits::of(language, text),
+        Screen::Search(text) => Hits::of(language, text),
         _ => Hits::default(),
     };
     find.chosen = find.hits.first();
-    find.shown = Some(shown);
+    *screen = shown;
 }

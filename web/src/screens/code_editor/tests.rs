@@ -107,7 +107,7 @@ impl Tab {
     }
 
     fn marks(&self) -> Marks {
-        Marks::of(self.writing(), &self.model.run, &self.model.timeline)
+        Marks::of(self.writing(), &self.model.run, &self.model.per_run.timeline)
     }
 }
 

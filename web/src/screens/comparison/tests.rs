@@ -6,10 +6,11 @@ use crate::app::action::{Action as Any, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, open_file, page};
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
 use crate::screens::comparison::draft::Mistake;
 use crate::screens::comparison::scale::Scale;
 use crate::screens::comparison::{Action, Board, Counting, Edit, Kind, heading};
+use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
 use crate::shared::worker::{Errand, carry_out};
@@ -36,7 +37,8 @@ fn board(model: &Model) -> &Board {
 }
 
 fn address(model: &Model) -> String {
-    model.find.shown.as_ref().expect("it is shown").fragment()
+    assert!(!model.screen.shows_run(), "it is shown");
+    model.screen.fragment()
 }
 
 fn send(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -93,7 +95,7 @@ fn each_run_opens_at_the_cursor_and_its_address_leads_back_to_that_moment() {
     for (run, contender) in CONTENDERS.iter().enumerate() {
         send(&mut model, Action::OpenRun(run));
         crate::app::update::tests::settle(&mut model);
-        assert!(model.story.is_none() && model.find.shown.is_none(), "the laboratory is shown");
+        assert!(model.story.is_none() && model.screen.shows_run(), "the laboratory is shown");
         assert_eq!((model.run.scene.lab, model.run.scene.moment.time_us), (contender.lab, 700_000));
         act(&mut model, [Any::Open(Open::Visit(None, left.clone()))]);
         assert_eq!(board(&model).cursor.time_us, 700_000);
@@ -186,7 +188,7 @@ fn a_search_finds_the_comparisons_and_the_course_lists_them() {
     let actions =
         [catalogue::Action::Type("which protocol copes".to_owned()), catalogue::Action::PlayChosen];
     act(&mut model, actions.map(Any::Find));
-    assert_eq!(model.find.shown, Some(Shown::Comparison(first.short_link())));
+    assert_eq!(model.screen, Screen::Comparison(first.short_link()));
     let effects = act(&mut model, [Any::Find(catalogue::Action::CopyCourse)]);
     let [Effect::Copy(course), ..] = &effects[..] else { panic!("{effects:?}") };
     assert!(Story::all().all(|story| course.matches(&story.short_link()).count() == 1));

@@ -35,6 +35,7 @@ use lockstep_core::sim::time::Moment;
 pub use crate::screens::exercise::form::MoveForm;
 use crate::screens::exercise::kept::Kept;
 use crate::shared::words::Language;
+use crate::tools::moves::History;
 
 /// An exercise that a student works on.
 #[derive(Debug)]
@@ -50,6 +51,8 @@ pub struct Solving {
     number: String,
     /// The moves, in the order in which the student made them.
     moves: Vec<Timed>,
+    /// The moves as they were before each undo.
+    history: History<Vec<Timed>>,
     /// The moves as they are counted: in taps if the exercise is played by hand.
     taps: Vec<Range<usize>>,
     /// The moment at which the next tap is made, if the exercise is played by hand.
@@ -132,6 +135,8 @@ pub enum Action {
     Tap(Vec<Choice>),
     /// Takes back the last move or tap.
     Undo,
+    /// Repeats the move or tap that was last taken back.
+    Redo,
     /// Removes the move with this index.
     Remove(usize),
     /// Sets the attempt aside, and starts an empty one.
@@ -208,6 +213,7 @@ impl Solving {
             assignment,
             stage: if handed_in.is_some() { Stage::Moves } else { Stage::Number },
             moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
+            history: History::default(),
             taps: Vec::new(),
             tap_moment: None,
             own: handed_in.unwrap_or_default(),

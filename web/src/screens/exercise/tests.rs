@@ -14,7 +14,8 @@ use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek};
 use crate::app::update::update;
 use crate::player::interventions::Command;
-use crate::screens::catalogue::{self, Shown};
+use crate::screens::catalogue;
+use crate::screens::screen::Screen;
 use crate::shared::run::Selection;
 use crate::shared::words::Language;
 
@@ -26,7 +27,7 @@ fn send(model: &mut Model, action: Action) -> Vec<Effect> {
 }
 
 pub(super) fn solving(model: &Model) -> &Solving {
-    model.exercise.as_ref().expect("an exercise is open")
+    model.per_run.exercise.as_ref().expect("an exercise is open")
 }
 
 fn started() -> Model {
@@ -160,25 +161,25 @@ fn another_number_starts_again_and_the_same_number_keeps_the_moves() {
 #[test]
 fn closing_a_list_leads_back_to_the_exercise_and_the_laboratory_leaves_it() {
     let mut model = solved();
-    act(&mut model, [Any::Find(catalogue::Action::Show(Shown::Overview))]);
+    act(&mut model, [Any::Find(catalogue::Action::Show(Screen::Catalogue))]);
     act(&mut model, [Any::Find(catalogue::Action::Leave)]);
     assert!(model.story.is_none() && solving(&model).moves.len() == 2);
     act(&mut model, [Any::Story(crate::screens::story::Action::Tell(false))]);
-    assert!(model.exercise.is_none() && !model.run.is_told());
+    assert!(model.per_run.exercise.is_none() && !model.run.is_told());
 }
 
 #[test]
 fn an_unknown_name_shows_the_list_and_says_so() {
     let mut model = page();
     act(&mut model, [Any::Open(Open::Link("#exercise=nothing".into()))]);
-    assert_eq!(model.find.shown, Some(Shown::Exercises));
+    assert_eq!(model.screen, Screen::Exercises);
     assert!(model.notice.is_some_and(|notice| notice.is_trouble()));
 }
 
 #[test]
 fn the_list_starts_the_search_for_a_planted_bug_in_its_lab() {
     let mut model = page();
-    act(&mut model, [Any::Find(catalogue::Action::Show(Shown::Exercises))]);
+    act(&mut model, [Any::Find(catalogue::Action::Show(Screen::Exercises))]);
     let effects = update(&mut model, Any::Find(catalogue::Action::FindBug(Lab::Locks)));
     assert!(effects.contains(&Effect::DrawBug));
     assert!(model.story.is_none() && model.run.scene.lab == Lab::Locks);
@@ -314,7 +315,7 @@ fn a_nodes_menu_has_only_the_allowed_moves() {
     seek(&mut model, allow.from_us + 1);
     let node = NodeId(0);
     act(&mut model, [Any::Touch(node)]);
-    assert_eq!(model.interventions.node_menu, Some(node));
+    assert_eq!(model.per_run.interventions.node_menu, Some(node));
 
     let verbs = crate::app::features::interventions::verbs(&model.run, Language::ENGLISH, node);
     let offers = menu::offers(solving(&model), &model.run, node, &verbs);
@@ -370,4 +371,17 @@ fn a_stored_number_that_is_not_plain_keeps_its_variant() {
     send(&mut model, Action::ChangeNumber);
     send(&mut model, Action::Start);
     assert_eq!(solving(&model).scenario(), plain);
+}
+
+#[test]
+fn an_undone_move_can_be_redone_until_another_is_made() {
+    use crate::tools::moves::Action::{Redo, Undo};
+    let mut model = solved();
+    let (moves, choices) = (solving(&model).moves.clone(), model.run.session.choices().to_vec());
+    act(&mut model, [Undo, Undo, Redo, Redo].map(Any::Moves));
+    assert_eq!((&solving(&model).moves, model.run.session.choices()), (&moves, &choices[..]));
+    act(&mut model, [Undo, Undo].map(Any::Moves));
+    isolate_leader(&mut model);
+    act(&mut model, [Undo, Redo, Redo].map(Any::Moves));
+    assert_eq!(solving(&model).moves.len(), 1);
 }

@@ -18,7 +18,11 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
     if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
         solving.link = None;
     }
+    let before = (!matches!(action, Action::Undo | Action::Redo)).then(|| solving.moves.clone());
     let requests = apply(solving, run, action);
+    if before.is_some_and(|moves| moves != solving.moves) {
+        solving.history.forget_undone();
+    }
     solving.count_taps();
     solving.notice_change(is_stale);
     requests
@@ -70,10 +74,16 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         }
         Action::Undo => {
             let Some(first) = solving.taps.last().map(|tap| tap.start) else { return Vec::new() };
+            solving.history.keep_undone(solving.moves.clone());
             let (at, _) = solving.moves.split_off(first).swap_remove(0);
             let before =
                 solving.tap_moment.map(|_| solving.assignment.cursor_after(&solving.moves));
             return changed(solving, before.unwrap_or(at));
+        }
+        Action::Redo => {
+            let Some(moves) = solving.history.take_undone() else { return Vec::new() };
+            solving.moves = moves;
+            return changed(solving, solving.assignment.cursor_after(&solving.moves));
         }
         Action::Remove(index) if solving.tap_moment.is_none() && index < solving.moves.len() => {
             let (at, _) = solving.moves.remove(index);
@@ -125,6 +135,7 @@ fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
     if variant_key(student) != variant_key(&solving.own.student) {
         solving.assignment = handout.for_student(student);
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
+        solving.history.forget_undone();
         solving.detach();
     }
     student.trim().clone_into(&mut solving.own.student);

@@ -28,12 +28,16 @@ use crate::screens::story_editor::notes::as_typed;
 use crate::shared::words::Language;
 use crate::shared::worker::Answer;
 use crate::shared::worker::exercise::Job;
+use crate::tools::moves::History;
 
 /// The state of the editor.
 #[derive(Clone, Debug)]
 pub struct Editor {
     /// The exercise and its solution.
     pub draft: Draft,
+    pub(crate) history: History<Draft>,
+    /// The field that made the last change. All typing in one field is one step of undo.
+    typing: Option<Field>,
     step: Step,
     /// The goal line that is being typed, and the reason why it was refused.
     line: (String, Option<Problem>),
@@ -102,6 +106,12 @@ pub enum Text {
     Words(usize),
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Field {
+    Text(Text),
+    Number(Number),
+}
+
 /// An input of the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -111,6 +121,9 @@ pub enum Action {
     MakeOwn,
     /// Closes the editor, and keeps the run in the laboratory.
     Close,
+    /// Takes back the last change of the draft.
+    Undo,
+    Redo,
     /// Opens a step.
     Show(Step),
     /// Makes the choice with this index a move of the solution, or a part of the set-up.
@@ -191,6 +204,8 @@ impl Editor {
         Self {
             step: if draft.unfinished().is_none() { Step::Trial } else { Step::Solution },
             draft,
+            history: History::default(),
+            typing: None,
             line: Default::default(),
             number: None,
             typed: String::new(),

@@ -23,7 +23,7 @@ const RUN: &str = r#"{ lockstep: 1, lab: "raft", until: "900ms", config: { serve
 const N1: NodeId = NodeId(0);
 
 fn editor(model: &Model) -> &Editor {
-    model.exercise_editor.as_ref().expect("the editor is open")
+    model.per_run.exercise_editor.as_ref().expect("the editor is open")
 }
 
 fn draft(model: &Model) -> &Draft {
@@ -190,7 +190,7 @@ fn the_editor_stays_open_in_another_lab() {
         assert!(model.run.captions.is_empty() && model.run.session.choices().is_empty());
     }
     edit(&mut model, [Action::Close]);
-    assert!(model.exercise_editor.is_none());
+    assert!(model.per_run.exercise_editor.is_none());
 }
 
 #[test]
@@ -199,9 +199,9 @@ fn back_from_the_students_page_leads_to_the_draft() {
     edit(&mut model, [Action::Show(Step::Trial)]);
     let (before, state) = (draft(&model).clone(), trail::here(&model).expect("a link").text());
     edit(&mut model, [Action::TryAsStudent]);
-    assert!(model.exercise.is_some() && model.exercise_editor.is_none());
+    assert!(model.per_run.exercise.is_some() && model.per_run.exercise_editor.is_none());
     act(&mut model, [PageAction::Open(Open::Visit(Some(state), String::new()))]);
-    assert!(model.exercise.is_none());
+    assert!(model.per_run.exercise.is_none());
     assert_eq!((draft(&model), editor(&model).step), (&before, Step::Trial));
 }
 

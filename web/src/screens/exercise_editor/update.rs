@@ -6,7 +6,7 @@ use lockstep_core::scenario::exercise::{MAX_GOAL_LINES, Requirement};
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
-use super::{Action, Editor, Passed, Request, Step, Text, Work};
+use super::{Action, Editor, Field, Passed, Request, Step, Text, Work};
 use crate::screens::story_editor::notes::{Slot, write};
 use crate::shared::words::Language;
 use crate::shared::worker::exercise::{Job, Tried};
@@ -15,7 +15,19 @@ use crate::shared::worker::futures::unpack;
 /// Applies an action. Those that open and close the editor are for the page to handle.
 pub(crate) fn update(editor: &mut Editor, language: Language, action: Action) -> Option<Request> {
     let before = editor.draft.clone();
+    let is_edit = !matches!(action, Action::Undo | Action::Redo);
+    let field = match action {
+        Action::Write(text, _) => Some(Field::Text(text)),
+        Action::TypeNumber(number, _) => Some(Field::Number(number)),
+        _ => None,
+    };
     let request = apply(editor, language, action);
+    if editor.draft != before {
+        if is_edit && (field.is_none() || field != editor.typing) {
+            editor.history.record(before.clone());
+        }
+        editor.typing = field;
+    }
     // The title has no effect on the run.
     let run = |solved: &Scenario| Scenario { title: Wording::default(), ..solved.clone() };
     if run(&editor.draft.solved) != run(&before.solved) {
@@ -28,8 +40,13 @@ pub(crate) fn update(editor: &mut Editor, language: Language, action: Action) ->
     request
 }
 
-/// Adds a move that the lecturer has made in the picture.
-pub(crate) fn add_move(editor: &mut Editor, at: Moment, choice: Choice) {
+/// Adds a move that the lecturer has made in the picture. The choice that `is_first` in its
+/// gesture begins a step of undo.
+pub(crate) fn add_move(editor: &mut Editor, at: Moment, choice: Choice, is_first: bool) {
+    if is_first {
+        editor.history.record(editor.draft.clone());
+    }
+    editor.typing = None;
     editor.draft.add_move(at, choice);
     (editor.proposals, editor.trial) = (Work::Stale, Work::Stale);
 }
@@ -42,6 +59,8 @@ fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Requ
     };
     match action {
         Action::Begin | Action::MakeOwn | Action::Close => {}
+        Action::Undo => (*draft, editor.number) = (editor.history.undo(|_| draft.clone())?, None),
+        Action::Redo => (*draft, editor.number) = (editor.history.redo(|_| draft.clone())?, None),
         Action::Show(step) => {
             editor.step = step;
             return Some(Request::Focus(step.id()));

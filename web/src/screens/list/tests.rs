@@ -16,8 +16,8 @@ use crate::app::effect::{Effect, Slot};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{page, settle};
 use crate::app::update::update;
-use crate::screens::catalogue::Shown;
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
 
@@ -189,7 +189,7 @@ fn next_follows_the_list_through_own_stories_and_ends_on_its_page() {
     assert_eq!(tab.following().open, Some(2));
     assert!(tab.model.story.as_ref().unwrap().is_last_item);
     tab.read_story();
-    assert_eq!(tab.model.find.shown, Some(Shown::List(link)));
+    assert_eq!(tab.model.screen, Screen::List(link));
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn the_number_is_asked_once_and_the_link_holds_the_tasks_that_were_started() {
     tab.send(Action::Open(0));
     tab.solve([exercise::Action::Number("2301".into()), exercise::Action::Start]);
     tab.solve([exercise::Action::Reason("No idea.".into()), exercise::Action::Next]);
-    let solving = tab.model.exercise.as_ref().unwrap();
+    let solving = tab.model.per_run.exercise.as_ref().unwrap();
     assert_eq!((tab.following().open, solving.awaits_number()), (Some(1), false));
     tab.storage.insert("echo".into(), "// one\n// two".into());
     tab.reload(&link);
@@ -237,7 +237,7 @@ fn a_received_list_becomes_my_list_without_losing_the_one_before() {
     let mut tab = Tab::at(&link([story(3)]));
     tab.edit([Edit::Toggle(story(0))]);
     tab.send(Action::Adopt);
-    assert_eq!((tab.targets(), &tab.model.find.shown), (vec![story(3)], &Some(Shown::Overview)));
+    assert_eq!((tab.targets(), &tab.model.screen), (vec![story(3)], &Screen::Catalogue));
     tab.edit([Edit::Undo]);
     assert_eq!(tab.targets(), [story(0)]);
 }
@@ -246,5 +246,5 @@ fn a_received_list_becomes_my_list_without_losing_the_one_before() {
 fn a_cut_link_says_so_and_opens_the_catalogue() {
     let tab = Tab::at(&link([story(3), story(4)])[..30]);
     assert!(matches!(tab.model.notice, Some(Notice::BadLink(_))));
-    assert_eq!(tab.model.find.shown, Some(Shown::Overview));
+    assert_eq!(tab.model.screen, Screen::Catalogue);
 }

@@ -17,7 +17,7 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
-use crate::screens::catalogue::Shown;
+use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 use crate::shared::worker::{Errand, carry_out};
 
@@ -144,7 +144,7 @@ fn opening_marking_keeps_the_hand_ins_of_the_same_exercise_only() {
     finish(&mut model, list(1));
     for _ in 0..2 {
         finish(&mut model, Action::Open(scenario.encode()));
-        assert_eq!((&model.find.shown, state(&model).table.rows.len()), (&Some(Shown::Marking), 1));
+        assert_eq!((&model.screen, state(&model).table.rows.len()), (&Screen::Marking, 1));
     }
     scenario.until_us += 1;
     finish(&mut model, Action::Open(scenario.encode()));

@@ -10,12 +10,13 @@ use crate::app::effect::{Effect, Slot};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::catalogue::{self, PRACTISED, Shown};
+use crate::screens::catalogue::{self, PRACTISED};
 use crate::screens::practice::pool::Pool;
 use crate::screens::practice::question::{Question, steps};
 use crate::screens::practice::{
     Action, Practice, ROUND_LENGTH, Round, Selection, Stage, is_right, pool,
 };
+use crate::screens::screen::Screen;
 use crate::screens::story::{self, answers::options};
 use crate::shared::geometry::Form;
 use crate::shared::run::Origin;
@@ -36,7 +37,7 @@ fn all_worded() -> Vec<Question> {
 
 fn practising() -> Model {
     let mut model = page();
-    act(&mut model, [PageAction::Find(catalogue::Action::Show(Shown::Practice))]);
+    act(&mut model, [PageAction::Find(catalogue::Action::Show(Screen::Practice))]);
     model
 }
 
@@ -287,7 +288,7 @@ fn watching_plays_the_way_to_the_answer_and_keeps_the_round_and_the_mistake() {
     answer(&mut model, false);
     let answered_at = stage(&model).run.scene.moment;
     send(&mut model, Action::Watch(0));
-    assert_eq!((model.run.origin, &model.find.shown), (Origin::Gallery(link.story), &None));
+    assert_eq!((model.run.origin, &model.screen), (Origin::Gallery(link.story), &Screen::Story));
     assert_eq!(model.run.scene.moment, asked_at);
     settle(&mut model);
     assert_eq!(model.run.scene.moment, answered_at);
@@ -312,7 +313,7 @@ fn reloaded(effects: &[Effect]) -> Model {
         _ => None,
     });
     let mut model = page();
-    let effects = act(&mut model, [PageAction::Find(catalogue::Action::Show(Shown::Practice))]);
+    let effects = act(&mut model, [PageAction::Find(catalogue::Action::Show(Screen::Practice))]);
     assert!(effects.contains(&Effect::Recall(Slot::Round)));
     send(&mut model, Action::Recalled(stored.expect("the round was stored")));
     model

@@ -8,10 +8,11 @@ use super::picture::{UNKNOWN, ends, y};
 use super::{Action, Item, Shown, Trouble};
 use crate::app::action::{Action as Page, Open};
 use crate::app::effect::Effect;
+use crate::app::features::recording::are_logs;
 use crate::app::model::Model;
-use crate::app::recordings::{are_logs, is_shown};
 use crate::app::update::tests::{act, page};
 use crate::player::timeline::{Action as Gesture, Picture, Touch};
+use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 use crate::shared::worker::Errand;
 use crate::shared::worker::recording::Reader;
@@ -29,7 +30,7 @@ fn ask(model: &mut Model, log: &str, action: Page) {
 fn opened(log: &str) -> Model {
     let mut model = page();
     ask(&mut model, log, Page::Open(Open::Chosen(Vec::new(), b"0 :invoke".into())));
-    assert!(is_shown(&model));
+    assert!(model.screen == Screen::Logs);
     model
 }
 
@@ -107,7 +108,10 @@ fn a_press_picks_a_message_with_its_causes_and_a_drag_pans() {
     ];
     act(&mut model, drag.map(Page::Timeline));
     assert_eq!(picture(&model).frame.from_us, before.from_us + before.span_us() / 10);
-    assert_eq!((shown(&model).picked, model.timeline.window), (Some(Item::Message(index)), None));
+    assert_eq!(
+        (shown(&model).picked, model.per_run.timeline.window),
+        (Some(Item::Message(index)), None)
+    );
 }
 
 #[test]

@@ -35,11 +35,11 @@ fn take_first_offer(model: &mut Model) {
 }
 
 fn variant(model: &Model, index: usize) -> &Run {
-    &model.side_by_side.runs.as_ref().expect("they run").variants[index].run
+    &model.per_run.side_by_side.runs.as_ref().expect("they run").variants[index].run
 }
 
 fn titles(model: &Model) -> Vec<String> {
-    describe(&model.side_by_side, &model.run, Language::ENGLISH)
+    describe(&model.per_run.side_by_side, &model.run, Language::ENGLISH)
         .into_iter()
         .map(|it| it.title)
         .collect()
@@ -51,13 +51,13 @@ fn the_commit_protocols_meet_the_same_crash_and_travel_in_a_link() {
     open_file(&mut model, BLOCKED);
     seek(&mut model, 3_000_000);
     take_first_offer(&mut model);
-    let columns = describe(&model.side_by_side, &model.run, Language::ENGLISH);
+    let columns = describe(&model.per_run.side_by_side, &model.run, Language::ENGLISH);
     assert!(columns.iter().all(|it| it.title.starts_with("Protocol: ")), "{columns:?}");
     assert_ne!(columns[0].headline, columns[1].headline, "only two-phase commit blocks");
     assert_ne!(columns[0].metrics, columns[2].metrics);
     // A variant is the run that its configuration gives when it is opened alone.
     open_file(&mut model, &BLOCKED.replace(r#""disk""#, r#""protocol": "three_phase", "disk""#));
-    assert!(model.side_by_side.configs.is_empty() && !model.run.window.has_columns);
+    assert!(model.per_run.side_by_side.configs.is_empty() && !model.run.window.has_columns);
     model.run.session.go(Goal::Moment(Moment::after(3_000_000)));
     let alone = model.run.session.digest();
     open_file(&mut model, BLOCKED);

@@ -1,6 +1,6 @@
-//! What the class can be asked at a moment, and what the run will answer.
+//! The questions that the class can be asked at a moment, and the run's answers.
 //!
-//! All of it is found out on a copy of the run, so the cursor stays where it is.
+//! The answers are computed on a copy of the run, so the cursor does not move.
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::query::topic;
@@ -12,22 +12,20 @@ use crate::player::timeline::ruler::{horizon_us, tick_us};
 use crate::screens::story_editor::notes::{at, only_answers, place};
 use crate::shared::run::Run;
 
-/// At how many places it is looked since when an answer has been what it is.
+/// The number of moments that are sampled to find when an answer last changed.
 const SAMPLES: u64 = 64;
 
-/// What is being asked.
+/// The state of the panel in which a question is chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asking {
-    /// When the class is asked.
+    /// The moment of the question.
     pub at: Moment,
-    /// When the run answers.
+    /// The moment of the answer.
     pub later: Moment,
-    /// What it can be asked.
     pub offers: Vec<Offer>,
-    /// Since when the answer to what is asked has been what it is, in microseconds; `None`: it was
-    /// so already.
+    /// The time at which the answer last changed, in microseconds, or `None` if it has not changed.
     pub since_us: Option<u64>,
-    /// Whether the cursor is there, and not where the class is asked.
+    /// Whether the cursor is at that time, instead of at the question.
     pub looks: bool,
     /// The question that the author writes.
     pub own: Option<Own>,
@@ -36,22 +34,19 @@ pub struct Asking {
 /// A question to which the run knows the answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// The query.
     pub query: String,
-    /// What the run answers later.
+    /// The run's answer at the later moment.
     pub answer: String,
-    /// Whether it has few answers, so that the class can choose one. Else they are to be written.
+    /// Whether it has few enough answers to choose from. Otherwise the author writes them.
     pub is_closed: bool,
 }
 
-/// A question as its author is writing it: there may be no answers yet.
+/// The author's own question, which may have no answers yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Own {
-    /// The question.
     pub words: Wording,
-    /// Its answers.
     pub answers: Vec<Wording>,
-    /// The place of the right one.
+    /// The index of the right answer.
     pub right: usize,
 }
 
@@ -62,15 +57,14 @@ impl Default for Own {
 }
 
 impl Own {
-    /// A question that was written before.
+    /// Reads an existing question, if an author wrote its answers.
     fn of(question: &Question) -> Option<Self> {
         let Answer::Written { all, right } = &question.answer else { return None };
         let words = question.written().cloned().unwrap_or_default();
         Some(Self { words, answers: all.clone(), right: *right })
     }
 
-    /// The question, as soon as the class can be asked it. Answers that are not written yet are
-    /// left out.
+    /// Returns the question once it is complete enough to ask. Empty answers are left out.
     pub(crate) fn question(&self) -> Option<Question> {
         let written = |answer: &&Wording| !answer.is_empty();
         let right = self.answers[..self.right].iter().filter(written).count();
@@ -82,13 +76,13 @@ impl Own {
     }
 }
 
-/// What is asked where the run is.
+/// Returns the question at the cursor.
 fn asked(run: &Run) -> Option<&Question> {
     run.captions[at(run, run.scene.moment)?].ask.as_ref()
 }
 
 impl Asking {
-    /// What can be asked where the run is.
+    /// Lists the possible questions at the cursor.
     pub(crate) fn of(run: &Run) -> Self {
         let here = run.scene.moment;
         let mut asking = Self {
@@ -100,7 +94,7 @@ impl Asking {
             own: asked(run).and_then(Own::of),
         };
         let moments = asking.moments(run);
-        // A second later, unless something is said there already.
+        // The default is one second later, unless a caption comes first.
         let soon = moments.iter().find(|at| at.time_us >= here.time_us + SECOND_US);
         let said = next(run, here).map(|nth| run.captions[nth].at);
         asking.later = said.or(soon.copied()).or(moments.last().copied()).unwrap_or(here);
@@ -108,7 +102,7 @@ impl Asking {
         asking
     }
 
-    /// The moments at which the run can answer: up to the next sentence.
+    /// Lists the possible moments of the answer, up to the next sentence.
     pub(crate) fn moments(&self, run: &Run) -> Vec<Moment> {
         let (from_us, sentence) = (self.at.time_us, next_sentence(run, self.at));
         let to_us = sentence.map_or(horizon_us(run).max(from_us + SECOND_US), |at| at.time_us);
@@ -117,14 +111,14 @@ impl Asking {
         let ticks = ticks.take_while(|tick| *tick < to_us).map(Moment::before);
         let last = sentence.unwrap_or(Moment::before(to_us));
         let mut moments: Vec<Moment> = ticks.chain([last]).collect();
-        // It may have been chosen when another sentence followed.
+        // The moment may have been chosen before the next sentence was moved.
         if self.later > self.at && !moments.contains(&self.later) {
             moments.insert(moments.partition_point(|at| *at < self.later), self.later);
         }
         moments
     }
 
-    /// Finds out what the run answers.
+    /// Computes the run's answers.
     pub(crate) fn look(&mut self, run: &Run) {
         let mut session = run.session.clone();
         session.go(Goal::Moment(self.at));
@@ -136,7 +130,7 @@ impl Asking {
             is_closed: topic(lab, names, &query, true).is_ok(),
             query,
         };
-        // What the class can choose comes first.
+        // Multiple-choice questions come first.
         let offers = queries.into_iter().map(offer);
         let (closed, open): (Vec<_>, Vec<_>) = offers.partition(|offer| offer.is_closed);
         self.offers = closed.into_iter().chain(open).collect();
@@ -146,22 +140,22 @@ impl Asking {
     }
 }
 
-/// The note after a moment.
+/// Returns the index of the first caption after a moment.
 fn next(run: &Run, at: Moment) -> Option<usize> {
     let told = run.told_on(run.scene.branch);
     let next = told.into_iter().find(|note| note.at > at)?;
     place(run, next)
 }
 
-/// When the next sentence is, past the moment that only answers.
+/// Returns the moment of the next sentence, skipping a caption that only holds an answer.
 fn next_sentence(run: &Run, at: Moment) -> Option<Moment> {
     let nth = next(run, at)?;
     let note = &run.captions[nth];
     if only_answers(&run.captions, nth) { next_sentence(run, note.at) } else { Some(note.at) }
 }
 
-/// Since when the answer to a query has been what it is where the session stands. It was another
-/// one after so many steps, or it is `None`.
+/// Returns the time since which a query has had its current answer, or `None` if it has not changed
+/// since step `first`.
 fn since_us(session: &mut Session, query: &str, first: u64) -> Option<u64> {
     let (last, answer) = (session.steps(), session.answer(query));
     let mut differs = |steps: u64| {

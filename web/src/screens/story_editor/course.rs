@@ -1,5 +1,5 @@
-//! The timeline of a story that is written: all of the run, and each sentence at its time. A press
-//! goes to a moment; a sentence can be dragged to another.
+//! The story editor's timeline: the whole run, with each sentence at its time. A press moves the
+//! cursor, and a sentence can be dragged.
 
 use lockstep_core::scenario::Caption;
 use web_sys::Element;
@@ -19,18 +19,18 @@ use crate::shared::words::{Language, columns, tr};
 const HEIGHT: f64 = 30.0;
 /// The height of their row.
 const ROW: u32 = 36;
-/// The width of one that says only its time.
+/// The width of a sentence that shows only its time.
 const LEAST: f64 = 58.0;
-/// The room that the last one has at least.
+/// The least room for the last sentence.
 const LAST: f64 = 96.0;
-/// The width of one for whose time there is no room.
+/// The width of a sentence that has no room even for its time.
 const HANDLE: f64 = 22.0;
 /// The width of a letter.
 const LETTER: f64 = 7.4;
-/// A line that is narrower than this has room for fewer places, in pixels.
+/// The width in pixels below which the line offers fewer times.
 const NARROW_PX: u32 = 600;
 
-/// The line with the sentences below it. `say`: says an intervention.
+/// Draws the line with the sentences below it. `say` labels an intervention.
 pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayChoice<'_>) -> Html {
     let seen = if author.hides_answers() { run.scene.moment } else { run.scene.edge };
     let extent = Extent { end_us: horizon_us(run), seen_us: seen.time_us, pitch: None };
@@ -49,7 +49,7 @@ pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayCh
 #[derive(Clone, Copy, Debug)]
 struct Axis {
     end_us: u64,
-    /// From one round time to the next.
+    /// The interval to which times are rounded.
     step_us: u64,
 }
 
@@ -59,13 +59,13 @@ impl Axis {
         Self { end_us, step_us: (tick_us(end_us) / parts).max(1) }
     }
 
-    /// The nearest time that is worth going to.
+    /// Rounds a time to the nearest step.
     const fn rounded(self, time_us: u64) -> u64 {
         (time_us + self.step_us / 2) / self.step_us * self.step_us
     }
 }
 
-/// The time that a pointer is at.
+/// Returns the time under the pointer.
 fn time_us(event: &PointerEvent, axis: Axis) -> Option<u64> {
     let target = event.target_dyn_into::<Element>()?;
     let around = target.closest(".hung").ok()??.query_selector("svg").ok()??;
@@ -74,7 +74,7 @@ fn time_us(event: &PointerEvent, axis: Axis) -> Option<u64> {
     Some(microseconds(share.clamp(0.0, 1.0) * real(axis.end_us)))
 }
 
-/// A pointer on the line takes the cursor along.
+/// Returns the handler that moves the cursor with the pointer.
 fn seek(page: &Page<Action>, axis: Axis) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
@@ -86,7 +86,7 @@ fn seek(page: &Page<Action>, axis: Axis) -> Callback<PointerEvent> {
     })
 }
 
-/// Each sentence at its time, as much of it as there is room for before the next one.
+/// Draws each sentence at its time, cut to the room before the next one.
 fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Html {
     let width = f64::from(run.window.line_px);
     let x = |time_us: u64| fraction(0, axis.end_us, time_us) * width;
@@ -101,7 +101,7 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
     let chip = |(nth, note, time_us): &(usize, &Caption, u64)| {
         let at = x(*time_us);
         let later = hung.iter().map(|(_, _, other)| x(*other)).filter(|other| *other > at);
-        // The last one has room for its time, wherever it is.
+        // The last sentence always has room for its time.
         let room = later.fold(width.max(at + LAST), f64::min) - at - 6.0;
         let is_here = note.at == run.scene.moment;
         // A later caption may state the answer.
@@ -130,21 +130,21 @@ fn sentences(author: &Author, run: &Run, page: &Page<Action>, axis: Axis) -> Htm
 
 /// A sentence on the timeline.
 struct Chip {
-    /// Its place in the list.
+    /// Its index among the captions.
     nth: usize,
     said: String,
     time_us: u64,
-    /// Where it is, in pixels.
+    /// Its position, in pixels.
     at: f64,
     /// The width up to the next one.
     room: f64,
     /// The width of the line.
     width: f64,
-    /// Whether the run is there.
+    /// Whether the cursor is at it.
     is_here: bool,
 }
 
-/// As much of a text as has room, and its width.
+/// Cuts a text to fit into `room`.
 fn fitted(text: &str, room: f64) -> String {
     let letters = columns(text);
     let most = (0..letters).take_while(|nth| real(*nth as u64 + 1) * LETTER <= room).count();
@@ -167,7 +167,7 @@ fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
     let wide = before + real(columns(&text) as u64) * LETTER + 8.0;
     let (is_tight, least) = (room < before, LEAST.max(before).min(room.max(HANDLE)));
     let wide = if text.is_empty() { least } else { wide };
-    // At the end of the line it stands back, so that all of it can be seen.
+    // Near the end of the line it shifts left, so that all of it shows.
     let left = at.min(width - wide).max(0.0);
     html! {
         <g
@@ -197,7 +197,7 @@ fn chip(chip: Chip, page: &Page<Action>, axis: Axis) -> Html {
     }
 }
 
-/// What a note says, or asks.
+/// Returns a caption's sentence, or else its question.
 fn said(note: &Caption, language: Language) -> String {
     let said = language.caption(&note.english, &note.indonesian);
     let written = note.ask.as_ref().and_then(|question| question.written());
@@ -207,13 +207,13 @@ fn said(note: &Caption, language: Language) -> String {
     }
 }
 
-/// A press on a sentence goes there, and takes it in hand.
+/// Returns the handler that moves the cursor to a sentence and starts to drag it.
 fn hold(page: &Page<Action>, axis: Axis, nth: usize) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         let Some(time_us) = time_us(&event, axis) else { return };
         if let Some(chip) = event.target_dyn_into::<Element>() {
-            // It stays in hand where the pointer leaves it.
+            // The drag continues when the pointer leaves the sentence.
             let _ = chip.set_pointer_capture(event.pointer_id());
         }
         dispatch.emit(Action::Hold(nth, time_us));
@@ -231,7 +231,7 @@ fn drag(page: &Page<Action>, axis: Axis) -> Callback<PointerEvent> {
     })
 }
 
-/// Enter goes to a sentence, an arrow moves it, and Delete takes it away.
+/// Returns a sentence's key handler: Enter goes to it, an arrow moves it, and Delete removes it.
 fn by_key(page: &Page<Action>, axis: Axis, nth: usize) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     let step_us = i64::try_from(tick_us(axis.end_us) / 10).unwrap_or(1);

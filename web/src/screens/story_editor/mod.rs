@@ -1,18 +1,17 @@
-//! Writing: one makes a story where one tells it.
+//! The story editor, which replaces a story's sentence by a form.
 //!
-//! One goes to a moment and writes: the strip is the form, and each sentence hangs on the timeline
-//! at its time. What is written is in the run at once, so it is kept, shared and told like any
-//! other story. The run answers before its author asks: beside each question stands what it will
-//! say.
+//! The author goes to a moment and writes, and each sentence appears on the timeline. Changes go
+//! straight into the run, so it is saved, shared and told like any other story. Each possible
+//! question is listed with the answer that the run will give.
 //!
-//! - `update`: what an action does;
-//! - `notes`: changes to what is said, which keep it whole;
-//! - `asking`: what the run can be asked, and what it answers;
+//! - `update`: action handling;
+//! - `notes`: edits that keep the list of captions valid;
+//! - `asking`: the possible questions and their answers;
 //! - `faults`: faults that become part of the story's run;
-//! - `view`: the strip as a form, and what stands below the picture;
-//! - `course`: the timeline, on which the sentences hang;
-//! - `panel`: what the class can be asked;
-//! - `words`: what is said around that, in every language.
+//! - `view`: the form, and the tools below the picture;
+//! - `course`: the timeline with the sentences;
+//! - `panel`: the list of questions;
+//! - `words`: the texts.
 
 pub(crate) mod asking;
 pub(crate) mod course;
@@ -35,32 +34,28 @@ use crate::screens::story_editor::asking::Asking;
 use crate::screens::story_editor::notes::Slot;
 use crate::shared::run::Run;
 use crate::shared::words::Language;
+use crate::tools::moves::History;
 
 /// The id of the field for the sentence.
 pub(crate) const SENTENCE_FIELD: &str = "write-sentence";
 
-/// What somebody is writing.
+/// The story editor's state.
 #[derive(Clone, Debug, Default)]
 pub struct Author {
-    /// What the page shows of it.
     pub stage: Stage,
-    /// The language in which it was begun. A text that is not written in the other one yet is this
-    /// one's.
+    /// The language in which the story was begun. Its texts stand in for missing translations.
     pub first: Language,
-    /// What is being asked of the class.
+    /// The panel of questions, if it is open.
     pub asking: Option<Asking>,
-    /// The sentence that is in hand.
     pub dragged: Option<Dragged>,
-    /// What was there before each change, the last one at the end.
-    pub undo: Vec<Draft>,
-    /// What is being typed: that is one change.
+    pub history: History<Draft>,
+    /// The field that made the last change. All typing in one field is one step of undo.
     pub typing: Option<Typing>,
-    /// Whether somebody else has written the story that was begun with. Where a sentence of it is
-    /// changed, what it said in the other language is no longer meant.
+    /// Whether the story began as someone else's. Changing a sentence then drops its translation.
     pub is_borrowed: bool,
-    /// What the author has written in the other language.
+    /// The fields that the author has written in the other language.
     pub translated: Vec<(Field, Moment)>,
-    /// Where the author was before the preview.
+    /// The cursor before the preview.
     pub left_at: Option<Moment>,
     /// Whether the form shows the answers to the story's questions.
     pub answers: Answers,
@@ -78,13 +73,11 @@ pub enum Answers {
     Shown,
 }
 
-/// What the page shows of what is written.
+/// The mode of the editor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
-    /// Nothing is written.
     #[default]
     Closed,
-    /// The form.
     Form,
     /// The story, as the class will see it.
     Preview,
@@ -93,29 +86,25 @@ pub enum Stage {
 /// A sentence that is dragged along the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dragged {
-    /// Its place in the list.
+    /// Its index among the captions.
     pub nth: usize,
-    /// Where the pointer took it, in microseconds.
+    /// The time at which the drag began, in microseconds.
     pub held_us: u64,
-    /// Where it is now.
+    /// Its current time, in microseconds.
     pub at_us: u64,
 }
 
-/// A text that is typed.
+/// A field at one moment and in one language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Typing {
-    /// Which.
     pub field: Field,
-    /// At which moment of the run.
     pub at: Moment,
-    /// In which language.
     pub language: Language,
 }
 
 /// A text of the form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
-    /// The title of the story.
     Title,
     /// The sentence at this moment.
     Sentence,
@@ -125,7 +114,7 @@ pub enum Field {
     Answer(usize),
 }
 
-/// All that an author has written.
+/// A state of the story, for undo and redo.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
     title: Wording,
@@ -134,62 +123,59 @@ pub struct Draft {
     run: Option<Box<Scenario>>,
 }
 
-/// Something that an author does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The form opens, or closes.
+    /// Opens or closes the form.
     Write(bool),
-    /// The form opens on an empty run of the same lab.
+    /// Opens the form on an empty run of the same lab.
     New,
-    /// The exercise editor opens on this run.
+    /// Opens the exercise editor on this run.
     MakeExercise,
-    /// The form stops hiding the answers of a received story.
+    /// Reveals the answers of a received story.
     ShowAnswers,
-    /// The story is shown as the class will see it.
+    /// Shows the story as the class will see it.
     Preview,
-    /// A text, as it stands.
+    /// Sets a field's text.
     Type(Field, String),
-    /// The cursor goes to a time, in microseconds.
+    /// Moves the cursor to a time, in microseconds.
     Seek(u64),
-    /// The cursor goes to a sentence.
+    /// Moves the cursor to a sentence.
     GoTo(usize),
-    /// The cursor goes there too, and the sentence is taken in hand, by a pointer that is at a
-    /// time.
+    /// Moves the cursor to a sentence, and starts to drag it from the pointer's time.
     Hold(usize, u64),
-    /// The pointer is at another time.
+    /// Continues the drag.
     Drag {
-        /// In microseconds.
         time_us: u64,
-        /// What times are rounded to.
+        /// The interval to which times are rounded.
         step_us: u64,
     },
-    /// It is let go.
+    /// Ends the drag.
     Let,
-    /// A sentence goes so many microseconds on, or back.
+    /// Moves a sentence by this many microseconds.
     Shift(usize, i64),
-    /// A sentence is taken away.
+    /// Removes a sentence.
     Drop(usize),
-    /// The last change is taken back.
     Undo,
-    /// The questions for the class open, or close.
+    Redo,
+    /// Opens or closes the list of questions.
     Ask(bool),
-    /// The form for the author's own question opens.
+    /// Opens the form for the author's own question.
     AskOwn,
-    /// The class is asked this query; once more: no longer.
+    /// Asks the class this query, or withdraws it if it is already asked.
     Choose(String),
-    /// The question is answered at another time, in microseconds.
+    /// Sets the time of the answer, in microseconds.
     Answer(u64),
-    /// The cursor goes to where the answer becomes so, and back.
+    /// Moves the cursor to where the answer last changed, or back.
     Look,
-    /// The author writes a question, or chooses one again.
+    /// Switches between the author's own question and the list.
     Own(bool),
-    /// Another answer is the right one.
+    /// Marks another answer as the right one.
     Right(usize),
-    /// There is one more answer to write.
+    /// Adds an empty answer.
     More,
 }
 
-/// What only the page can do.
+/// Work that the editor needs from the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     /// Tell the run as a story, from where it is.
@@ -205,7 +191,7 @@ pub enum Request {
 }
 
 impl Author {
-    /// Whether the form is open.
+    /// Tells whether the form is open.
     #[must_use]
     pub fn writes(&self) -> bool {
         self.stage == Stage::Form

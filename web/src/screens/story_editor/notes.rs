@@ -1,5 +1,5 @@
-//! Changes to what is said at some moments. Each leaves the list whole: in order, and with a later
-//! moment for whatever the run is asked.
+//! Edits of the captions. Each keeps the list valid: in order, and with a later caption that
+//! answers each question to the run.
 
 use lockstep_core::scenario::{Caption, Question, Wording, Words};
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment, SECOND_US};
@@ -7,24 +7,24 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment, SECOND_US
 use crate::shared::run::Run;
 use crate::shared::words::{INDONESIAN, Language};
 
-/// The place of the note at a moment of the branch that is shown.
+/// Returns the index of the caption at a moment of the shown branch.
 pub(crate) fn at(run: &Run, moment: Moment) -> Option<usize> {
     let told = run.told_on(run.scene.branch);
     let note = told.into_iter().rfind(|note| note.at == moment)?;
     place(run, note)
 }
 
-/// The branch on which something is said at a moment: that of the note which is there already.
+/// Returns the branch for a caption at a moment. An existing caption keeps its own.
 pub(crate) fn branch(run: &Run, moment: Moment) -> usize {
     at(run, moment).map_or(run.scene.branch, |nth| run.captions[nth].branch)
 }
 
-/// The place of a note in the list.
+/// Returns a caption's index.
 pub(crate) fn place(run: &Run, note: &Caption) -> Option<usize> {
     run.captions.iter().position(|other| std::ptr::eq(other, note))
 }
 
-/// Whether the run is to answer something at this note, and nothing else is there.
+/// Tells whether a caption exists only to answer a question.
 pub(crate) fn only_answers(notes: &[Caption], nth: usize) -> bool {
     let asks_run = |before: usize| {
         let asked = notes[before].ask.as_ref().and_then(Question::query);
@@ -35,7 +35,7 @@ pub(crate) fn only_answers(notes: &[Caption], nth: usize) -> bool {
         && nth.checked_sub(1).is_some_and(asks_run)
 }
 
-/// The place of the note at a moment; it is made if there is none.
+/// Returns the index of the caption at a moment, and creates it if there is none.
 pub(crate) fn open(notes: &mut Vec<Caption>, branch: usize, at: Moment) -> usize {
     let found = notes.iter().rposition(|note| note.place() == (branch, at));
     found.unwrap_or_else(|| {
@@ -99,22 +99,22 @@ pub(crate) fn write(text: &mut Wording, written: String, slot: Slot, first: Slot
         }
     };
     if slot == first && (is_one || written.is_empty()) || other.is_empty() {
-        // An emptied text is gone in both.
+        // Emptying a text removes it in both languages.
         other.clone_from(&written);
     }
-    // What is not said in this language any more is said in the other.
+    // An emptied translation falls back to the other language.
     *own = if written.is_empty() { other.clone() } else { written };
 }
 
-/// Writes the sentence of a note. An emptied one is gone, unless there is more in it.
+/// Sets a caption's sentence. Emptying it removes the caption, unless that holds more.
 pub(crate) fn say(notes: &mut Vec<Caption>, nth: usize, text: Wording) {
     let note = &mut notes[nth];
     (note.english, note.indonesian) = (text.english, text.indonesian);
-    // That was taken for granted by another sentence.
+    // The expectations belonged to the old sentence.
     note.expect.clear();
     let asks = note.ask.as_ref().is_some_and(|question| question.words == Words::Sentence);
     if !note.says_something() && asks {
-        // The question stood in the sentence.
+        // The question was part of the sentence.
         ask(notes, nth, None);
     }
     let note = &notes[nth];
@@ -123,14 +123,14 @@ pub(crate) fn say(notes: &mut Vec<Caption>, nth: usize, text: Wording) {
     }
 }
 
-/// Takes a note away. What the run was asked there needs no answer any more.
+/// Removes a caption, and the caption that only answered its question.
 pub(crate) fn remove(notes: &mut Vec<Caption>, nth: usize) {
     ask(notes, nth, None);
     notes.remove(nth);
     repair(notes);
 }
 
-/// Asks something at a note, or nothing. The moment of the answer stays where it says something.
+/// Sets or removes a caption's question. The answering caption stays if it has a sentence.
 pub(crate) fn ask(notes: &mut Vec<Caption>, nth: usize, question: Option<Question>) {
     if nth + 1 < notes.len() && only_answers(notes, nth + 1) {
         notes.remove(nth + 1);
@@ -138,10 +138,11 @@ pub(crate) fn ask(notes: &mut Vec<Caption>, nth: usize, question: Option<Questio
     notes[nth].ask = question;
 }
 
-/// Puts a note at another time. No two are at one moment: one of them would not be seen.
+/// Moves a caption to another time. Two captions never share a moment, where one would hide the
+/// other.
 pub(crate) fn put(notes: &mut Vec<Caption>, nth: usize, time_us: u64) -> Moment {
     let only_answered = only_answers(notes, nth);
-    // What it asks is answered at another time, too.
+    // The moment of its answer moves too.
     let question = notes[nth].ask.clone();
     ask(notes, nth, question);
     let mut note = notes.remove(nth);
@@ -160,7 +161,7 @@ pub(crate) fn put(notes: &mut Vec<Caption>, nth: usize, time_us: u64) -> Moment 
     at
 }
 
-/// Sees to it that whatever the run is asked has a moment at which it answers.
+/// Gives each question to the run a moment for its answer.
 pub(crate) fn repair(notes: &mut Vec<Caption>) {
     let mut nth = 0;
     while nth < notes.len() {

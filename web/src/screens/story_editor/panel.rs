@@ -1,5 +1,5 @@
-//! What the class can be asked: each question with the answer that the run will give, so that its
-//! author chooses by what will surprise.
+//! The list of questions for the class. Each shows the run's answer, so that the author can pick a
+//! surprising one.
 
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::scenario::{ANSWERS, Question, Wording};
@@ -18,12 +18,12 @@ use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{text, tr};
 
-/// What is asked there: a query.
+/// Returns the query that is asked at the panel's moment.
 fn query<'a>(asking: &Asking, run: &'a Run) -> Option<&'a String> {
     run.captions[at(run, asking.at)?].ask.as_ref().and_then(Question::query)
 }
 
-/// The strip while a question is chosen: the sentence, and the question with its time to choose.
+/// Draws the strip while a question is chosen: the sentence, and the question with its time.
 pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     let note = at(run, asking.at).map(|nth| &run.captions[nth]);
     let said = note.map(|note| page.language.caption(&note.english, &note.indonesian));
@@ -59,7 +59,7 @@ pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// The moments at which the run can answer.
+/// Draws the menu of times for the answer.
 fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     let dispatch = page.dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -87,7 +87,7 @@ fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// The list of questions; or the form for one's own.
+/// Draws the list of questions, or the form for the author's own.
 pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
     if author.hides_answers() {
         return html! {
@@ -125,7 +125,7 @@ pub(crate) fn panel(author: &Author, asking: &Asking, run: &Run, page: &Page<Act
     }
 }
 
-/// A question, and what the run will answer.
+/// Draws a question with the run's answer.
 fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html {
     let Offer { query: asked, answer, .. } = offer;
     let is_chosen = query(asking, run) == Some(asked);
@@ -166,7 +166,7 @@ fn offer(asking: &Asking, offer: &Offer, run: &Run, page: &Page<Action>) -> Html
     }
 }
 
-/// A question with its answers, as the author is writing it.
+/// Draws the form for the author's own question and its answers.
 fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
     let right = tr!(page.language, "This one is right");
     let answer = |(nth, answer): (usize, &Wording)| {
@@ -197,7 +197,7 @@ fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// The right answer, where it is in the picture.
+/// Marks the right answer in the picture.
 pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Html> {
     let asking = author.asking.as_ref().filter(|_| !author.hides_answers())?;
     let asked = query(asking, run)?;
@@ -205,12 +205,12 @@ pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Ht
     let names = run.session.names();
     let (node, _) = names.nodes().find(|(_, name)| name.to_string() == *answer)?;
     let statement = page.language.statement(run.session.config().lab(), asked, answer);
-    // The node has its name written on it.
+    // The node already shows its name.
     let statement = statement.strip_prefix(&format!("{answer} ")).unwrap_or(&statement);
     let layout = &run.scene.layout;
     let (corner, middle) = (layout.corner(node.index()), layout.place(node.index()));
     let at = Point::new(2.0 * middle.x - corner.x + 4.0, corner.y);
-    // Where there is no room at the right, the words stand at the left.
+    // Near the right edge, the label goes to the left.
     let is_left = at.x > layout.width * 0.72;
     let (x, aside) = if is_left { (-17.0, Some("leftwards")) } else { (17.0, None) };
     let text = page.language.stated_at(statement, asking.later.time_us);
@@ -226,7 +226,7 @@ pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Ht
     })
 }
 
-/// The button that opens the form, in the bar of a story.
+/// Draws the top bar's button that opens the form.
 pub(crate) fn pencil(author: &Author, page: &Page<Action>) -> Html {
     let writes = author.writes();
     let is_preview = author.stage == Stage::Preview;

@@ -1,4 +1,4 @@
-//! A story that somebody writes, as they do it.
+//! The story editor, through the whole page.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
@@ -18,7 +18,7 @@ use crate::shared::words::Language;
 use crate::tools::saved::trail::Place;
 use crate::tools::saved::{self, Kept};
 
-/// The page with a run of which nobody has said anything, at a time.
+/// Returns a page whose run has no captions, at a time.
 fn silent(time_us: u64) -> Model {
     let mut model = page();
     (model.run.captions, model.run.origin) = ([].into(), Origin::Own);
@@ -36,7 +36,7 @@ fn says(model: &mut Model, text: &str) {
     does(model, Action::Type(Field::Sentence, text.to_owned()));
 }
 
-/// What is said, and when in milliseconds.
+/// Lists the sentences with their times in milliseconds.
 fn said(model: &Model) -> Vec<(u64, &str)> {
     let notes = model.run.captions.iter();
     notes.map(|note| (note.at.time_us / 1_000, note.english.as_str())).collect()
@@ -49,11 +49,11 @@ fn who_gets_the_link_is_asked_guesses_and_is_told_by_the_run() {
     does(&mut model, Action::Type(Field::Title, "The first leader".to_owned()));
     says(&mut model, "Nobody leads yet.");
     does(&mut model, Action::Ask(true));
-    let asking = model.author.asking.clone().expect("there is something to ask");
+    let asking = model.per_run.author.asking.clone().expect("there is something to ask");
     let leader = asking.offers.iter().find(|offer| offer.query == "leader").expect("a leader");
     assert_eq!((leader.answer.as_str(), asking.later.time_us), ("n5", 1_200_000));
     does(&mut model, Action::Choose("leader".to_owned()));
-    let since_us = model.author.asking.as_ref().and_then(|asking| asking.since_us);
+    let since_us = model.per_run.author.asking.as_ref().and_then(|asking| asking.since_us);
     assert!(since_us.is_some_and(|since_us| (100_000..400_000).contains(&since_us)));
     does(&mut model, Action::Ask(false));
     does(&mut model, Action::Seek(2_000_000));
@@ -114,7 +114,7 @@ fn a_text_is_said_in_both_languages_until_the_other_has_its_own() {
         let Caption { english, indonesian, .. } = model.run.captions[0].clone();
         let text = Wording { english, indonesian };
         let language = model.preferences.language;
-        let (own, other) = model.author.shown(&model.run, Field::Sentence, &text, language);
+        let (own, other) = model.per_run.author.shown(&model.run, Field::Sentence, &text, language);
         (own.to_owned(), other.to_owned())
     };
     assert_eq!(shown(&model), (String::new(), "mine".to_owned()), "in grey");
@@ -136,7 +136,10 @@ fn a_text_stays_the_author_s_own_when_its_language_is_loaded_again() {
     says(&mut model, "milikku");
     let (text, reloaded) =
         (Wording::one("milikku"), Language::ENGLISH.with(Language::indonesian().tables()));
-    assert_eq!(model.author.shown(&model.run, Field::Sentence, &text, reloaded), ("milikku", ""));
+    assert_eq!(
+        model.per_run.author.shown(&model.run, Field::Sentence, &text, reloaded),
+        ("milikku", "")
+    );
 }
 
 #[test]
@@ -178,10 +181,10 @@ fn a_question_of_ones_own_is_asked_as_soon_as_there_is_a_choice() {
         Answer::Written { all: ["By chance", "By law"].map(Wording::one).into(), right: 1 };
     let words = Words::Written(Wording::one("Why?"));
     assert_eq!(model.run.captions[0].ask, Some(Question { words, answer }));
-    // It is there when one comes back.
+    // The question is still there when the panel opens again.
     does(&mut model, Action::Ask(false));
     does(&mut model, Action::Ask(true));
-    let own = model.author.asking.as_ref().and_then(|asking| asking.own.clone());
+    let own = model.per_run.author.asking.as_ref().and_then(|asking| asking.own.clone());
     assert_eq!(own.map(|own| own.right), Some(1));
     types(&mut model, Field::Answer(0), "");
     assert!(said(&model).is_empty(), "there is nothing left to say");
@@ -193,7 +196,7 @@ fn an_open_question_comes_with_its_right_answer() {
     does(&mut model, Action::Write(true));
     does(&mut model, Action::Ask(true));
     does(&mut model, Action::Choose("committed".to_owned()));
-    let asking = model.author.asking.as_ref().expect("it is being asked");
+    let asking = model.per_run.author.asking.as_ref().expect("it is being asked");
     let own = asking.own.as_ref().expect("the wrong answers are to be written");
     assert!(own.words.english.ends_with(" s?") && !own.answers[0].is_empty(), "{own:?}");
     assert_eq!((own.answers.len(), own.right), (2, 0));
@@ -226,7 +229,7 @@ fn the_preview_is_the_story_and_leads_back() {
     // From the laboratory, too.
     assert!(model.story.is_none());
     let effects = act(&mut model, [PageAction::Branches(crate::tools::branches::Action::Write)]);
-    assert!(effects.contains(&Effect::Focus("write-sentence")) && model.author.writes());
+    assert!(effects.contains(&Effect::Focus("write-sentence")) && model.per_run.author.writes());
     says(&mut model, "one");
     does(&mut model, Action::Preview);
     let telling = model.story.as_ref().expect("it is told");
@@ -235,7 +238,7 @@ fn the_preview_is_the_story_and_leads_back() {
     does(&mut model, Action::Undo);
     assert!(said(&model).is_empty(), "what was done before can be taken back");
     does(&mut model, Action::Write(false));
-    assert_eq!(model.author.stage, Stage::Closed);
+    assert_eq!(model.per_run.author.stage, Stage::Closed);
     // Then its keys are those of a story again.
     act(&mut model, [PageAction::Play(Play::Toggle)]);
     assert!(model.story.as_ref().is_some_and(story::Telling::is_moving));
@@ -356,24 +359,24 @@ fn lecture() -> Model {
 #[test]
 fn a_received_story_hides_its_answers_until_they_are_asked_for() {
     let mut lecturer = lecture();
-    assert!(!lecturer.author.hides_answers());
+    assert!(!lecturer.per_run.author.hides_answers());
     let link = fragment(&act(&mut lecturer, [PageAction::Share]));
     let mut student = visited(&link);
     does(&mut student, Action::Write(true));
-    assert!(student.author.hides_answers());
+    assert!(student.per_run.author.hides_answers());
     assert_eq!(student.run.scene.edge.time_us, 100_000, "the run is not played ahead");
     // Changing a word makes the story the student's own, but not its answers.
     says(&mut student, "Mine.");
     does(&mut student, Action::Write(false));
     does(&mut student, Action::Write(true));
-    assert!(student.author.hides_answers());
+    assert!(student.per_run.author.hides_answers());
     does(&mut student, Action::ShowAnswers);
-    assert!(!student.author.hides_answers() && student.run.scene.edge.time_us >= 2_000_000);
+    assert!(!student.per_run.author.hides_answers() && student.run.scene.edge.time_us >= 2_000_000);
 
     let draft = Kept { name: "Draft".to_owned(), date: String::new(), fragment: link };
     act(&mut lecturer, [PageAction::Saved(saved::Action::Open(draft))]);
     does(&mut lecturer, Action::Write(true));
-    assert!(!lecturer.author.hides_answers(), "a saved draft is the author's own");
+    assert!(!lecturer.per_run.author.hides_answers(), "a saved draft is the author's own");
 }
 
 #[test]
@@ -397,7 +400,7 @@ fn a_fault_becomes_part_of_the_story_and_can_be_undone() {
     says(&mut model, "n5 crashes.");
     let (before, choices) = (model.run.captions.clone(), model.run.session.choices().to_vec());
     crashes(&mut model, 4);
-    assert!(model.author.writes() && model.run.scene.branches.len() == 1);
+    assert!(model.per_run.author.writes() && model.run.scene.branches.len() == 1);
     assert_eq!(model.run.captions[2].at, model.run.scene.moment, "its caption is still edited");
     // An earlier fault keeps the later one.
     does(&mut model, Action::Seek(1_300_000));
@@ -440,8 +443,8 @@ fn a_new_story_is_empty_and_open_for_writing() {
     let mut model = visited("find");
     act(&mut model, [PageAction::Find(crate::screens::catalogue::Action::Write)]);
     settle(&mut model);
-    assert!(model.author.writes() && model.find.shown.is_none());
+    assert!(model.per_run.author.writes() && model.screen.shows_run());
     assert!(said(&model).is_empty() && model.run.session.choices().is_empty());
     does(&mut model, Action::AskOwn);
-    assert!(model.author.asking.is_some_and(|asking| asking.own.is_some()));
+    assert!(model.per_run.author.asking.is_some_and(|asking| asking.own.is_some()));
 }

@@ -1,4 +1,4 @@
-//! What an action does to what is written.
+//! Applies the story editor's actions.
 
 use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::scenario::{
@@ -20,12 +20,9 @@ use crate::screens::story_editor::{faults, notes};
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 
-/// How many changes can be taken back.
-const MAX_UNDONE: usize = 100;
-/// How many steps are taken at most to see what lies ahead when the form opens.
+/// The most steps that are simulated ahead when the form opens.
 const MAX_AHEAD: u64 = 60_000;
 
-/// Carries an action out.
 pub(crate) fn update(
     author: &mut Author,
     run: &mut Run,
@@ -40,7 +37,8 @@ pub(crate) fn update(
             return vec![Request::Open(Box::new(Scenario { config, ..Scenario::default() }))];
         }
         Action::MakeExercise => {
-            let first = author.undo.iter().find_map(|draft| Some(draft.run.as_ref()?.open()));
+            let first =
+                author.history.done().iter().find_map(|draft| Some(draft.run.as_ref()?.open()));
             return vec![Request::MakeExercise(
                 first.as_ref().unwrap_or(&run.session).choices().into(),
             )];
@@ -87,7 +85,14 @@ pub(crate) fn update(
             change(author, run, None, |notes, _| remove(notes, nth));
         }
         Action::Drop(_) => {}
-        Action::Undo => return undo(author, run).into_iter().collect(),
+        Action::Undo => {
+            let draft = author.history.undo(|other| present(run, other));
+            return Vec::from_iter(restore(author, run, draft));
+        }
+        Action::Redo => {
+            let draft = author.history.redo(|other| present(run, other));
+            return Vec::from_iter(restore(author, run, draft));
+        }
         Action::Ask(on) => {
             let at = author.asking.as_ref().map_or(run.scene.moment, |asking| asking.at);
             leave(author, run, at);
@@ -149,33 +154,41 @@ pub(crate) fn look_ahead(run: &mut Run) {
     }
 }
 
-/// Returns the story with `choice` made at the cursor, and records the change for undoing.
+/// Returns the story with `choice` made at the cursor. The choice that `is_first` in its gesture
+/// begins a step of undo.
 ///
 /// # Errors
 /// The story has outgrown what a link can hold.
-pub(crate) fn inject(author: &mut Author, run: &Run, choice: Choice) -> Result<Scenario, Problem> {
+pub(crate) fn inject(
+    author: &mut Author,
+    run: &Run,
+    choice: Choice,
+    is_first: bool,
+) -> Result<Scenario, Problem> {
     let titled = |story| Scenario { title: title(run, author.first), ..story };
     let before = titled(faults::story(run, &run.session, run.captions.to_vec()));
     before.check()?;
     let changed = titled(faults::with_fault(run, choice));
     changed.check()?;
-    remember(author, run, Some(Box::new(before)));
+    if is_first {
+        author.history.record(capture(run, Some(before)));
+    }
     (author.typing, author.asking) = (None, None);
     Ok(changed)
 }
 
-/// Records the story before a change. `whole`: its run, if the change affects that too.
-fn remember(author: &mut Author, run: &Run, whole: Option<Box<Scenario>>) {
-    author.undo.push(Draft {
-        title: run.title.clone(),
-        captions: run.captions.clone(),
-        run: whole,
-    });
-    let surplus = author.undo.len().saturating_sub(MAX_UNDONE);
-    author.undo.drain(..surplus);
+/// Captures the story. `whole` is its run, for a change that affects that too.
+fn capture(run: &Run, whole: Option<Scenario>) -> Draft {
+    Draft { title: run.title.clone(), captions: run.captions.clone(), run: whole.map(Box::new) }
 }
 
-/// The cursor goes to a moment. What was asked where it was is no longer looked at.
+/// Captures as much of the story as restoring `other` replaces.
+fn present(run: &Run, other: &Draft) -> Draft {
+    let whole = || faults::story(run, &run.session, run.captions.to_vec());
+    capture(run, other.run.is_some().then(whole))
+}
+
+/// Moves the cursor, and closes the panel of questions.
 fn leave(author: &mut Author, run: &mut Run, at: Moment) {
     (author.typing, author.asking) = (None, None);
     if run.scene.moment != at {
@@ -183,8 +196,7 @@ fn leave(author: &mut Author, run: &mut Run, at: Moment) {
     }
 }
 
-/// Changes what is written, so that it can be taken back. What is typed into one field is one
-/// change.
+/// Edits the story as one step of undo. All typing in one field is one step.
 fn change(
     author: &mut Author,
     run: &mut Run,
@@ -192,10 +204,10 @@ fn change(
     change: impl FnOnce(&mut Vec<Caption>, &mut Wording),
 ) {
     if typing.is_none() || author.typing != typing {
-        remember(author, run, None);
+        author.history.record(capture(run, None));
     }
     author.typing = typing;
-    // From the first change on, a story of the gallery is one's own.
+    // The first change makes a built-in story the user's own.
     run.title = title(run, author.first);
     run.origin = Origin::Own;
     let mut notes = run.captions.to_vec();
@@ -204,9 +216,10 @@ fn change(
     run.judge();
 }
 
-fn undo(author: &mut Author, run: &mut Run) -> Option<Request> {
+/// Restores a draft from the history, if that had one.
+fn restore(author: &mut Author, run: &mut Run, draft: Option<Draft>) -> Option<Request> {
     author.typing = None;
-    if let Some(Draft { title, captions, run: whole }) = author.undo.pop() {
+    if let Some(Draft { title, captions, run: whole }) = draft {
         if let Some(scenario) = whole {
             author.asking = None;
             return Some(Request::Replace(scenario));
@@ -271,8 +284,8 @@ fn type_text(author: &mut Author, run: &mut Run, language: Language, field: Fiel
     }
 }
 
-/// What is in hand follows the pointer, from one round time to the next. Where that has hardly
-/// moved it stays: it was only pressed.
+/// Moves the dragged sentence to the rounded time under the pointer. A tiny movement is only a
+/// press.
 fn drag(author: &mut Author, run: &Run, time_us: u64, step_us: u64) {
     let Some(dragged) = &mut author.dragged else { return };
     let Some(note) = run.captions.get(dragged.nth) else { return };
@@ -282,7 +295,7 @@ fn drag(author: &mut Author, run: &Run, time_us: u64, step_us: u64) {
     dragged.at_us = if way_us < step_us { from_us } else { round_us };
 }
 
-/// A sentence goes to another time, and the cursor with it.
+/// Moves a sentence and the cursor to another time.
 fn shift(author: &mut Author, run: &mut Run, nth: usize, time_us: u64) {
     let Some(mut moved) = run.captions.get(nth).map(|note| note.at) else { return };
     if moved.time_us == time_us {
@@ -292,8 +305,8 @@ fn shift(author: &mut Author, run: &mut Run, nth: usize, time_us: u64) {
     leave(author, run, moved);
 }
 
-/// The class is asked what the run will answer. What has too many answers is a question for which
-/// its author writes some: the right one is there already.
+/// Asks the class a query. One with too many answers becomes the author's own question, with the
+/// right answer filled in.
 fn choose(author: &mut Author, run: &mut Run, language: Language, query: String) {
     let Some(asking) = author.asking.clone() else { return };
     if let Some(offer) = asking.offers.iter().find(|one| one.query == query && !one.is_closed) {
@@ -323,7 +336,7 @@ fn choose(author: &mut Author, run: &mut Run, language: Language, query: String)
     }
 }
 
-/// A question with the one answer that the run gives. Its author writes the wrong ones.
+/// Makes a question with the run's answer. The author adds the wrong ones.
 fn with_answer(run: &Run, language: Language, offer: &Offer, later: Moment) -> Own {
     let lab = run.session.config().lab();
     let asked = |language: Language| {
@@ -334,7 +347,7 @@ fn with_answer(run: &Run, language: Language, offer: &Offer, later: Moment) -> O
     Own { words, answers: vec![answer, Wording::default()], right: 0 }
 }
 
-/// The run answers at another time.
+/// Sets the time of the answer.
 fn answer(author: &mut Author, run: &mut Run, time_us: u64) {
     let Some(mut asking) = author.asking.clone() else { return };
     let later = asking.moments(run).into_iter().find(|at| at.time_us == time_us);
@@ -353,7 +366,7 @@ fn answer(author: &mut Author, run: &mut Run, time_us: u64) {
     author.asking = Some(asking);
 }
 
-/// The cursor goes to where the answer becomes so, and back.
+/// Moves the cursor to where the answer last changed, or back.
 fn look(author: &mut Author, run: &mut Run) {
     let Some(asking) = &mut author.asking else { return };
     asking.looks ^= true;
@@ -370,7 +383,7 @@ fn own(author: &mut Author, change: impl FnOnce(&mut Own)) {
     }
 }
 
-/// The class is asked what the author has written, as soon as there is something to choose from.
+/// Stores the author's own question, once it has answers to choose from.
 fn ask_own(author: &mut Author, run: &mut Run, typing: Option<Typing>) {
     let Some(asking) = &author.asking else { return };
     let Some(own) = &asking.own else { return };

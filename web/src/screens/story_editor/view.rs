@@ -1,4 +1,4 @@
-//! The strip as a form, and what stands below the picture.
+//! The story editor's form, and its tools below the picture.
 
 use lockstep_core::scenario::{
     Caption, LONGEST_ANSWER, LONGEST_CAPTION, LONGEST_QUESTION, LONGEST_TITLE, Wording,
@@ -13,7 +13,7 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Language, Text, text, tr};
 
-/// What the story is called. One of the gallery is called by what it asks.
+/// Returns the story's title. A built-in story's title is its question.
 pub(crate) fn title(run: &Run, language: Language) -> Wording {
     match run.origin {
         Origin::Gallery(story) if run.title.is_empty() => {
@@ -23,7 +23,7 @@ pub(crate) fn title(run: &Run, language: Language) -> Wording {
     }
 }
 
-/// The strip: title, and the sentence at this moment.
+/// Draws the fields for the title and for the sentence at the cursor.
 pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
     let here = run.scene.moment;
     let note = at(run, here).map(|nth| &run.captions[nth]);
@@ -62,7 +62,7 @@ pub(crate) fn strip(author: &Author, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// What a field is called.
+/// The label of a field.
 pub(crate) enum Label {
     Word(Text),
     Text(String),
@@ -80,7 +80,7 @@ impl From<String> for Label {
     }
 }
 
-/// A field for a text. What is written in the other language alone stands in it in grey.
+/// Draws a text field. A text that exists only in the other language is its placeholder.
 pub(crate) fn field(
     author: &Author,
     run: &Run,
@@ -99,7 +99,7 @@ pub(crate) fn field(
     if field == Field::Sentence {
         let oninput = Callback::from(move |event: InputEvent| {
             if let Some(input) = event.target_dyn_into::<HtmlTextAreaElement>() {
-                // A sentence has no lines of its own.
+                // A sentence has no line breaks.
                 dispatch.emit(Action::Type(field, input.value().replace('\n', " ")));
             }
         });
@@ -138,7 +138,7 @@ pub(crate) fn field(
     }
 }
 
-/// What the class is asked at this moment.
+/// Returns the question at the cursor, in words.
 fn asked(run: &Run, language: Language) -> Option<String> {
     let question = run.captions[at(run, run.scene.moment)?].ask.as_ref()?;
     let written = question.written().map(|words| language.text(words).to_owned());
@@ -174,7 +174,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                 { tools }
                 <button
                     class="button undo"
-                    aria-disabled={author.undo.is_empty().to_string()}
+                    aria-disabled={(!author.history.can_undo()).to_string()}
                     onclick={page.on::<MouseEvent>(Action::Undo)}
                 >
                     { icon(paths::UNDO) }

@@ -1,23 +1,23 @@
-//! What the page says around a story that is written.
+//! The story editor's texts.
 
 use crate::shared::words::{Language, say};
 
 impl Language {
-    /// Where the sentence of a moment is written.
+    /// Labels the field for a moment's sentence.
     #[must_use]
     pub fn say_at(self, time_us: u64) -> String {
         let time = self.brief(time_us);
         say!(self, "What to say at {time} s")
     }
 
-    /// Above the answers that the run will give.
+    /// Returns the heading above the run's answers.
     #[must_use]
     pub fn answer_at(self, time_us: u64) -> String {
         let time = self.brief(time_us);
         say!(self, "Answer at {time} s")
     }
 
-    /// Since when something has been so.
+    /// Says since when an answer has held.
     #[must_use]
     pub fn since(self, time_us: u64) -> String {
         let time = self.brief(time_us);
@@ -35,7 +35,7 @@ impl Language {
         [before, after].map(str::to_owned)
     }
 
-    /// What will be so at a time.
+    /// States what holds at a time.
     #[must_use]
     pub fn stated_at(self, statement: &str, time_us: u64) -> String {
         let time = self.brief(time_us);
@@ -43,7 +43,7 @@ impl Language {
         say!(self, "{statement} at {time} s")
     }
 
-    /// A place among answers.
+    /// Labels an answer by its position.
     #[must_use]
     pub fn answer_number(self, nth: usize) -> String {
         let number = nth + 1;

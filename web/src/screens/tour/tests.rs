@@ -73,7 +73,7 @@ fn part_4_leads_to_failures_and_recoveries_in_every_language() {
     act(&mut model, [Action::Tour(tour::Action::Events)]);
     settle(&mut model);
     assert!(model.story.is_none() && model.tab == Tab::Events);
-    let (listing, names) = (&model.search.listing, model.run.session.names());
+    let (listing, names) = (&model.per_run.search.listing, model.run.session.names());
     for words in ["n3 declares n1 failed", "n3 trusts n1 again"] {
         let says = |event| Language::ENGLISH.sentence(names, event).contains(words);
         assert!(listing.rows().iter().any(says), "{words}");
@@ -86,7 +86,9 @@ fn part_4_leads_to_failures_and_recoveries_in_every_language() {
 fn part_8_leads_to_its_metrics_and_stories_stay_preferred() {
     let mut model = at_end_of("tour=8");
     act(&mut model, [Action::Tour(tour::Action::Metrics)]);
-    assert!(model.story.is_none() && model.metrics.is_open && !model.preferences.laboratory);
+    assert!(
+        model.story.is_none() && model.per_run.metrics.is_open && !model.preferences.laboratory
+    );
 }
 
 #[test]
@@ -95,7 +97,7 @@ fn part_9_leads_to_a_bug_that_has_not_shown_yet() {
         let mut model = at_end_of("tour=9");
         act(&mut model, [action]);
         assert!(model.story.is_none() && model.tab == Tab::Checks);
-        assert!(model.quiz.is_some_and(|quiz| quiz.broken.is_none()));
+        assert!(model.per_run.quiz.is_some_and(|quiz| quiz.broken.is_none()));
     }
 }
 

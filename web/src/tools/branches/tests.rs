@@ -135,7 +135,7 @@ fn a_comparison_finds_the_difference_and_follows_the_cursor_to_the_other_branch(
     let mut model = branched();
     let effects = does(&mut model, branches::Action::Compare(Some(0)));
     assert!(effects.contains(&Effect::NextFrame), "it goes on by itself");
-    let found = model.branches.difference_us().expect("they differ");
+    let found = model.per_run.branches.difference_us().expect("they differ");
     assert!((600_000..900_000).contains(&found), "{found}");
     let effects = act(&mut model, [Action::Branch(0), Action::Branch(1)]);
     assert!(effects.contains(&Effect::ScrollTree(0)), "what is current is in sight");
@@ -144,18 +144,18 @@ fn a_comparison_finds_the_difference_and_follows_the_cursor_to_the_other_branch(
     assert_eq!(model.run.scene.moment.time_us, found);
     act(&mut model, [Action::Branch(0)]);
     settle(&mut model);
-    assert_eq!(model.branches.compared.as_ref().map(|compared| compared.other), Some(1));
-    assert_eq!(model.branches.difference_us(), Some(found));
+    assert_eq!(model.per_run.branches.compared.as_ref().map(|compared| compared.other), Some(1));
+    assert_eq!(model.per_run.branches.difference_us(), Some(found));
     does(&mut model, branches::Action::Remove);
     does(&mut model, branches::Action::ConfirmRemove);
-    assert!(model.branches.compared.is_none(), "there is nothing left to compare");
+    assert!(model.per_run.branches.compared.is_none(), "there is nothing left to compare");
 }
 
 #[test]
 fn a_comparison_travels_in_a_link() {
     let mut model = branched();
     does(&mut model, branches::Action::Compare(Some(0)));
-    let found = model.branches.difference_us();
+    let found = model.per_run.branches.difference_us();
     assert!(found.is_some(), "they differ");
     let link = fragment(&act(&mut model, [Action::Share]));
     for open in [Open::Link(link.clone()), Open::Visit(None, link)] {
@@ -163,9 +163,9 @@ fn a_comparison_travels_in_a_link() {
         act(&mut other, [Action::Open(open)]);
         settle(&mut other);
         assert!(other.story.is_none(), "two branches are seen in the laboratory");
-        let compared = other.branches.compared.as_ref().map(|compared| compared.other);
+        let compared = other.per_run.branches.compared.as_ref().map(|compared| compared.other);
         assert_eq!((other.run.scene.branch, compared), (1, Some(0)));
-        assert_eq!(other.branches.difference_us(), found);
+        assert_eq!(other.per_run.branches.difference_us(), found);
     }
 }
 
@@ -176,7 +176,7 @@ fn the_same_run_with_one_thing_set_otherwise_is_compared_from_the_beginning() {
     does(&mut model, compare);
     assert_eq!((model.run.scene.branches.len(), model.run.scene.branch), (3, 2));
     assert_eq!(model.run.scene.moment.time_us, 900_000, "the cursor stays at its time");
-    assert_eq!(model.branches.compared.as_ref().map(|compared| compared.other), Some(1));
+    assert_eq!(model.per_run.branches.compared.as_ref().map(|compared| compared.other), Some(1));
     assert!(model.run.session.features().blank_entry);
     assert!(!model.run.scene.view.servers[1].up, "what was done is done here, too");
     // Switching the setting back replaces the first change instead of adding a second.
@@ -194,9 +194,9 @@ fn what_is_alike_is_compared_further_when_the_run_goes_on() {
     open_file(&mut model, text);
     settle(&mut model);
     does(&mut model, branches::Action::Compare(Some(1)));
-    assert_eq!(model.branches.difference_us(), None, "up to 1 s they are one run");
+    assert_eq!(model.per_run.branches.difference_us(), None, "up to 1 s they are one run");
     seek(&mut model, 2_000_000);
-    assert!(model.branches.difference_us().is_some_and(|found| found > 1_500_000));
+    assert!(model.per_run.branches.difference_us().is_some_and(|found| found > 1_500_000));
 }
 
 #[test]

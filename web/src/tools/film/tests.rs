@@ -32,7 +32,11 @@ fn its_pictures_lie_evenly_between_its_ends_and_the_run_goes_back() {
     let mut model = page();
     seek(&mut model, 900_000);
     film(&mut model, Action::Show);
-    assert_eq!(model.film.ends, ["0.400", "0.900"], "what was to be seen in the last five seconds");
+    assert_eq!(
+        model.per_run.film.ends,
+        ["0.400", "0.900"],
+        "what was to be seen in the last five seconds"
+    );
     film(&mut model, Action::Type(0, "0.1".to_owned()));
     film(&mut model, Action::Type(1, "0,59".to_owned()));
     let mut effects = film(&mut model, Action::Begin(Kind::Gif));
@@ -53,7 +57,7 @@ fn its_pictures_lie_evenly_between_its_ends_and_the_run_goes_back() {
     assert!(name.starts_with("lockstep-"), "{name}");
     film(&mut model, Action::Done);
     settle(&mut model);
-    assert_eq!((model.run.scene.moment.time_us, &model.film.taking), (900_000, &None));
+    assert_eq!((model.run.scene.moment.time_us, &model.per_run.film.taking), (900_000, &None));
 }
 
 #[test]
@@ -67,10 +71,10 @@ fn who_closes_the_dialog_wants_no_film_any_more() {
     let effects = act(&mut model, [Any::Page(Page::CloseDialog)]);
     assert_eq!(shot(&mut model, effects), Some(Shot::Drop));
     settle(&mut model);
-    assert_eq!((model.run.scene.moment.time_us, &model.film.taking), (900_000, &None));
+    assert_eq!((model.run.scene.moment.time_us, &model.per_run.film.taking), (900_000, &None));
     // The frame that the camera was capturing arrives late.
     film(&mut model, Action::Taken);
-    assert_eq!(model.film.taking, None);
+    assert_eq!(model.per_run.film.taking, None);
 }
 
 #[test]
@@ -78,9 +82,9 @@ fn moments_that_make_no_sense_make_no_film() {
     let mut model = page();
     film(&mut model, Action::Show);
     for ends in [["1", "0.5"], ["", "1"], ["0", "soon"], ["0", "999999999"], ["1", "1"]] {
-        model.film.ends = ends.map(str::to_owned);
+        model.per_run.film.ends = ends.map(str::to_owned);
         film(&mut model, Action::Begin(Kind::Gif));
-        assert_eq!(model.film.taking, None, "{ends:?}");
+        assert_eq!(model.per_run.film.taking, None, "{ends:?}");
     }
 }
 

@@ -53,7 +53,7 @@ fn telling(model: &Model) -> &Telling {
 }
 
 fn asked(model: &Model) -> &Asked {
-    model.futures.asked.as_ref().expect("a question")
+    model.per_run.futures.asked.as_ref().expect("a question")
 }
 
 fn said(model: &Model) -> String {

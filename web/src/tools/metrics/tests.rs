@@ -18,7 +18,11 @@ use crate::tools::metrics::terms::changes;
 use crate::tools::metrics::totals::{differences, total};
 
 fn end_us(model: &Model) -> Option<u64> {
-    model.metrics.measured(&model.run.session, model.run.scene.branch).map(|(_, end_us)| end_us)
+    model
+        .per_run
+        .metrics
+        .measured(&model.run.session, model.run.scene.branch)
+        .map(|(_, end_us)| end_us)
 }
 
 fn toggle(model: &mut Model) {
@@ -45,11 +49,11 @@ fn a_press_goes_to_the_time_at_that_place_of_the_timelines_window() {
     seek(&mut model, 1_500_000);
     toggle(&mut model);
     act(&mut model, [Action::Timeline(timeline::Action::Zoom(0.5, None))]);
-    let window = model.timeline.window_us(&model.run);
+    let window = model.per_run.timeline.window_us(&model.run);
     assert!(window.from_us > 0, "a part is shown");
     act(&mut model, [Action::Metrics(MetricsAction::Point(Some(0.5)))]);
     let middle_us = u64::midpoint(window.from_us, window.to_us);
-    assert_eq!(model.metrics.pointed_us, Some(middle_us));
+    assert_eq!(model.per_run.metrics.pointed_us, Some(middle_us));
     act(&mut model, [Action::Metrics(MetricsAction::Go(0.5))]);
     settle(&mut model);
     assert_eq!(model.run.session.moment().time_us, middle_us);
@@ -82,7 +86,8 @@ fn both_branches_of_a_comparison_are_measured() {
     toggle(&mut model);
     settle(&mut model);
     let sent_by_n1 = |branch| {
-        let (record, end_us) = model.metrics.measured(&model.run.session, branch).expect("it is");
+        let (record, end_us) =
+            model.per_run.metrics.measured(&model.run.session, branch).expect("it is");
         assert_eq!(end_us, 1_500_000);
         let sent = record.series().iter().find(|series| series.metric().name == "messages_sent");
         record.growth(sent.expect("every lab counts them"), 0, 200_000, end_us)
@@ -102,7 +107,8 @@ fn a_comparison_lists_the_totals_that_differ_at_the_cursor() {
     act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
     settle(&mut model);
     let rows = |model: &Model| {
-        differences(&model.metrics, &model.run, 0, Language::ENGLISH).expect("both are measured")
+        differences(&model.per_run.metrics, &model.run, 0, Language::ENGLISH)
+            .expect("both are measured")
     };
     let crashes = ("Crashes".to_owned(), ["1", "0"].map(str::to_owned));
     assert!(rows(&model).contains(&crashes), "{:?}", rows(&model));
@@ -124,13 +130,14 @@ fn a_comparison_puts_outcomes_before_traffic_and_shows_each_new_term() {
     seek(&mut model, 2_000_000);
     act(&mut model, [Action::Branches(branches::Action::Compare(Some(0)))]);
     settle(&mut model);
-    let rows = differences(&model.metrics, &model.run, 0, Language::ENGLISH).expect("measured");
+    let rows =
+        differences(&model.per_run.metrics, &model.run, 0, Language::ENGLISH).expect("measured");
     let place = |label| rows.iter().position(|(it, _)| it == label).expect(label);
     assert!(place("Term") < place("Messages sent"), "{rows:?}");
     let terms = |branch| {
         let (record, end_us) =
-            model.metrics.measured(&model.run.session, branch).expect("measured");
-        let changes = changes(record, end_us, &model.timeline.frame(&model.run, true));
+            model.per_run.metrics.measured(&model.run.session, branch).expect("measured");
+        let changes = changes(record, end_us, &model.per_run.timeline.frame(&model.run, true));
         changes.expect("Raft has terms").into_iter().map(|(_, term)| term).collect::<Vec<_>>()
     };
     assert_eq!(terms(0), [1]);
@@ -145,9 +152,9 @@ fn read(lab: Lab, time_us: u64, name: &str) -> [String; 2] {
     toggle(&mut model);
     settle(&mut model);
     let session = &model.run.session;
-    let (record, _) = model.metrics.measured(session, 0).expect("it is measured");
+    let (record, _) = model.per_run.metrics.measured(session, 0).expect("it is measured");
     let series = record.series().iter().find(|it| it.metric().name == name).expect(name);
-    let values = at(record, series, model.timeline.window_us(&model.run), time_us);
+    let values = at(record, series, model.per_run.timeline.window_us(&model.run), time_us);
     let readings = readings(Language::ENGLISH, session, series, &values, None);
     let texts: Vec<_> = readings.iter().map(|it| format!("{} {}", it.name, it.text)).collect();
     [texts.join(", "), total(record, series, time_us, lab, Language::ENGLISH).remove(0).1]

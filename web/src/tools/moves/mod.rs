@@ -3,10 +3,12 @@
 //! The session knows the moves of each branch, so Undo also works in a run that came as a link.
 //! This feature keeps only what can be redone, and which branches came from changing a mark.
 //!
+//! - `history`: the stacks of undo and redo, which exercises and the editors use too;
 //! - `update`: action handling;
 //! - `view`: the buttons and the marks;
 //! - `words`: the label of a move.
 
+mod history;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -17,15 +19,15 @@ use lockstep_core::lab::Timed;
 use lockstep_core::lab::session::Move;
 
 use crate::shared::run::Run;
+pub use crate::tools::moves::history::History;
 
 /// The state of undo, redo and the marks.
 #[derive(Debug, Default)]
 pub struct Moves {
-    /// The steps that were undone, the latest last.
-    undone: Vec<Undone>,
+    history: History<Undone>,
     /// The changes of marks that can be undone, each with the choices of the branch that it made.
     changes: Vec<(Change, Vec<Timed>)>,
-    /// The session's revision and branch for which `undone` and `selected` hold.
+    /// The session's revision and branch for which `history` and `selected` hold.
     valid: (u64, usize),
     /// The index of the move whose mark is selected.
     selected: Option<usize>,
@@ -105,7 +107,7 @@ impl Moves {
 
     /// Tells whether something can be redone. Any other move or branch ends that.
     pub(crate) fn can_redo(&self, run: &Run) -> bool {
-        self.is_valid(run) && !self.undone.is_empty()
+        self.is_valid(run) && self.history.can_redo()
     }
 
     /// Tells whether there is a move, or the removal of one, to take back.

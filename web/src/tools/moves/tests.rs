@@ -55,7 +55,7 @@ fn redo_lasts_until_the_next_move() {
     let mut model = laboratory();
     crash(&mut model, 100_000, 0);
     send(&mut model, Action::Undo);
-    assert!(model.moves.can_redo(&model.run) && !model.moves.can_undo(&model.run));
+    assert!(model.per_run.moves.can_redo(&model.run) && !model.per_run.moves.can_undo(&model.run));
     crash(&mut model, 200_000, 1);
     send(&mut model, Action::Redo);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::NothingToRedo)));
@@ -84,7 +84,7 @@ fn a_press_without_a_pull_selects_the_mark() {
     seek(&mut model, 500_000);
     let pull = Action::Pull { time_us: 100_500, slack_us: 1_000 };
     send_all(&mut model, [Action::Grip(0, 100_000), pull, Action::Drop]);
-    assert!(model.moves.is_selected(&model.run, 0) && !model.run.scene.view.servers[0].up);
+    assert!(model.per_run.moves.is_selected(&model.run, 0) && !model.run.scene.view.servers[0].up);
     assert_eq!((model.run.scene.moment.time_us, model.run.scene.branches.len()), (100_000, 1));
 }
 

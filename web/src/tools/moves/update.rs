@@ -18,7 +18,8 @@ pub(crate) fn update(
     action: Action,
 ) -> Result<Option<Request>, Reason> {
     if !moves.is_valid(run) {
-        (moves.undone, moves.selected, moves.dragged) = (Vec::new(), None, None);
+        moves.history.forget_undone();
+        (moves.selected, moves.dragged) = (None, None);
     }
     let request = apply(moves, run, action);
     moves.valid = (run.session.revision(), run.session.current_branch());
@@ -30,7 +31,7 @@ fn apply(moves: &mut Moves, run: &mut Run, action: Action) -> Result<Option<Requ
     let time_us = |index: usize| made.get(index).map(|it| it.at.time_us);
     match action {
         Action::Undo => return undo(moves, run),
-        Action::Redo => match moves.undone.pop().ok_or(Reason::NothingToRedo)? {
+        Action::Redo => match moves.history.take_undone().ok_or(Reason::NothingToRedo)? {
             Undone::Change(undone) => return Ok(change(moves, run, undone)),
             Undone::Move(undone) => {
                 run.session.redo(&undone);
@@ -42,7 +43,7 @@ fn apply(moves: &mut Moves, run: &mut Run, action: Action) -> Result<Option<Requ
             playback::set_out(run, Goal::Moment(run.session.end_of_move(index)));
         }
         Action::Remove(index) if index < made.len() => {
-            moves.undone.clear();
+            moves.history.forget_undone();
             return Ok(change(moves, run, Change { index, to_us: None }));
         }
         Action::Grip(index, grip_us) => {
@@ -65,7 +66,7 @@ fn apply(moves: &mut Moves, run: &mut Run, action: Action) -> Result<Option<Requ
             let Some(to_us) = to_us.filter(|_| index < made.len()) else {
                 return apply(moves, run, Action::Select(index));
             };
-            moves.undone.clear();
+            moves.history.forget_undone();
             return Ok(change(
                 moves,
                 run,
@@ -93,7 +94,7 @@ fn undo(moves: &mut Moves, run: &mut Run) -> Result<Option<Request>, Reason> {
         }
         None => Undone::Move(run.session.undo().ok_or(Reason::NothingToUndo)?),
     };
-    moves.undone.push(undone);
+    moves.history.keep_undone(undone);
     changed(moves, run);
     Ok(removes_branch.then_some(Request::BranchRemoved))
 }

@@ -30,11 +30,11 @@ const CROSS_PX: f64 = 20.0;
 const SLACK_PX: u32 = 6;
 
 /// Draws Undo.
-pub(crate) fn undo(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
+pub(crate) fn undo(can_undo: bool, page: &Page<Action>) -> Html {
     html! {
         <button
             class="button undo"
-            aria-disabled={(!moves.can_undo(run)).to_string()}
+            aria-disabled={(!can_undo).to_string()}
             onclick={page.click(|| Action::Undo)}
         >
             { icon(paths::UNDO) }
@@ -44,16 +44,16 @@ pub(crate) fn undo(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
 }
 
 /// Draws Undo and Redo.
-pub(crate) fn buttons(moves: &Moves, run: &Run, page: &Page<Action>) -> Html {
+pub(crate) fn buttons((can_undo, can_redo): (bool, bool), page: &Page<Action>) -> Html {
     let redo = tr!(page.language, "Redo");
     html! {
         <div class="undoing">
-            { undo(moves, run, page) }
+            { undo(can_undo, page) }
             <button
                 class="icon-button"
                 aria-label={redo}
                 title={redo}
-                aria-disabled={(!moves.can_redo(run)).to_string()}
+                aria-disabled={(!can_redo).to_string()}
                 onclick={page.click(|| Action::Redo)}
             >
                 { icon(REDO) }

@@ -55,14 +55,14 @@ fn broken() -> Model {
 fn the_rule_is_named_once_the_cluster_is_broken() {
     let mut model = with(Bug::VoteTwice);
     does(&mut model, &[QuizAction::Pick(Some(Bug::VoteTwice.into())), QuizAction::Answer]);
-    let quiz = model.quiz.clone().expect("there is one");
+    let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!((quiz.tries, quiz.end, quiz.broken), (0, None, None), "nothing shows it yet");
 
     let mut model = broken();
     assert_eq!(model.notice, Some(Notice::Broken));
     does(&mut model, &[QuizAction::Pick(Some(Bug::CommitOldTerm.into())), QuizAction::Answer]);
     does(&mut model, &[QuizAction::Pick(Some(Bug::VoteTwice.into())), QuizAction::Answer]);
-    let quiz = model.quiz.clone().expect("there is one");
+    let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!((quiz.tries, quiz.end), (2, Some(End::Found)));
     assert_eq!((quiz.told(), &model.notice), (Some(Bug::VoteTwice.into()), &None));
 }
@@ -72,13 +72,13 @@ fn nothing_tells_the_bug_before_one_gives_up_and_a_hint_tells_its_part() {
     let mut model = with(Bug::CommitOldTerm);
     act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
     assert!(model.new_run.bugs.is_empty(), "the form of a new run keeps silent");
-    let quiz = model.quiz.clone().expect("there is one");
+    let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!((quiz.told(), quiz.hint()), (None, None));
     does(&mut model, &[QuizAction::Hint]);
-    let quiz = model.quiz.clone().expect("there is one");
+    let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!((quiz.told(), quiz.hint()), (None, Some(Bug::CommitOldTerm.into())));
     does(&mut model, &[QuizAction::GiveUp]);
-    let quiz = model.quiz.clone().expect("there is one");
+    let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!(quiz.told(), Some(Bug::CommitOldTerm.into()));
 }
 
@@ -89,7 +89,7 @@ fn a_link_asks_the_same_of_whoever_opens_it() {
     let mut other = page();
     act(&mut other, [Action::Open(Open::Link(link))]);
     settle(&mut other);
-    let quiz = other.quiz.as_ref().expect("it is asked there, too");
+    let quiz = other.per_run.quiz.as_ref().expect("it is asked there, too");
     assert!(quiz.broken.is_some() && quiz.told().is_none());
 }
 

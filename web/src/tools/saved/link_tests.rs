@@ -61,9 +61,9 @@ fn a_link_from_the_metrics_opens_them_and_another_closes_them() {
     let plain = fragment(&act(&mut sender, [Action::Share]));
     act(&mut sender, [Action::Metrics(metrics::Action::Toggle)]);
     let mut receiver = received(&mut sender);
-    assert!(receiver.metrics.is_open && receiver.story.is_none());
+    assert!(receiver.per_run.metrics.is_open && receiver.story.is_none());
     visit(&mut receiver, plain);
-    assert!(!receiver.metrics.is_open);
+    assert!(!receiver.per_run.metrics.is_open);
     act(&mut sender, [Action::Story(story::Action::Tell(true))]);
     assert!(received(&mut sender).story.is_some(), "a story shows no metrics");
 }
@@ -87,5 +87,5 @@ fn a_link_opens_the_comparison_that_was_shown() {
     crash(&mut sender, 4, 500_000);
     act(&mut sender, [Action::Branches(branches::Action::Compare(Some(0)))]);
     settle(&mut sender);
-    assert_eq!(received(&mut sender).branches.other(), Some(0));
+    assert_eq!(received(&mut sender).per_run.branches.other(), Some(0));
 }

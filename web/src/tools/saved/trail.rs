@@ -1,13 +1,12 @@
-//! The way that a person takes from run to run, so that none is lost: the browser is told of it.
+//! The user's way from run to run, as the browser's history records it.
 //!
-//! Each run that is opened is an entry of the browser's history, which holds the run as it was
-//! left; so Back, Forward and a reload bring it back. Whatever is more than a story of the gallery
-//! is also one of the *last runs* in the browser's memory, where it is found when the page is
-//! closed.
+//! Each opened run gets a history entry, which holds the run as it was left, so Back, Forward and a
+//! reload restore it. A run that differs from a built-in story is also stored as one of the *last
+//! runs*, which outlast the tab.
 //!
-//! Each [`View`] is an entry too, so Back goes back one view. Where the page itself leads back to
-//! the view before, as when a dialog is closed, the browser goes back as well: entries do not pile
-//! up. `follow` in `app/features/trail.rs` says when the browser is told of something.
+//! Each [`View`] gets an entry too, so Back goes back one view. When the page itself returns to the
+//! previous view, for example by closing a dialog, the browser goes back as well, so entries do not
+//! pile up. `follow` in `app/features/trail.rs` decides when to write.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Branch, Scenario};
@@ -16,7 +15,7 @@ use crate::shared::run::Origin;
 use crate::shared::run::stories;
 use crate::tools::saved::link::Inside;
 
-/// How many last runs the browser keeps.
+/// The number of last runs that the browser keeps.
 pub const MAX_LAST: usize = 12;
 
 /// In the development build, the first character of an entry's state if its run is an unchanged
@@ -26,16 +25,14 @@ const FOLLOWS_FILE: &str = "*";
 /// A run at a moment, as the browser holds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// Where it came from.
     pub origin: Origin,
-    /// Its link's fragment.
+    /// The fragment of its link.
     pub link: String,
-    /// Whether there is nothing in it that a story of the gallery does not have.
+    /// Whether it is an unchanged built-in story.
     pub is_mere_story: bool,
 }
 
 impl Place {
-    /// A scenario as a place.
     #[must_use]
     pub fn of(scenario: &Scenario, origin: Origin) -> Self {
         let is_mere_story = match origin {
@@ -45,13 +42,13 @@ impl Place {
         Self { origin, link: scenario.encode(), is_mere_story }
     }
 
-    /// It as a text: the name of its origin, a space, its link.
+    /// Encodes the place as its origin's name, a space and its link.
     #[must_use]
     pub fn text(&self) -> String {
         format!("{} {}", self.origin.name(), self.link)
     }
 
-    /// Reads such a text.
+    /// Decodes the result of [`Self::text`].
     #[must_use]
     pub fn of_text(text: &str) -> Option<Self> {
         let (origin, link) = text.split_once(' ')?;
@@ -60,8 +57,8 @@ impl Place {
     }
 }
 
-/// Whether nobody has done anything in a run that began as this story. Where the cursor is makes it
-/// no other run, nor how the choices of a branch are written down.
+/// Tells whether a run is still the story that it began as. The cursor and the encoding of a
+/// branch's choices do not count.
 pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
     // Links and stored runs may have the story's Indonesian too.
     let [run, story] = &[run, story].map(|it| it.clone().without_built_in_translation());
@@ -74,82 +71,65 @@ pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
         && (&run.breakpoints, &run.beside) == (&story.breakpoints, &story.beside)
 }
 
-/// What the page shows, as far as Back leads from one to another.
+/// The kind of an entry in the browser's history. Back leads from one to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
-    /// The first page.
+    /// The first page, whose entry has no state.
     Welcome,
-    /// The run as a story.
+    /// The run, told as a story.
     Story,
-    /// The run in the laboratory.
+    /// The run, not told as a story.
     Laboratory,
-    /// The same on a phone, with the side panel pulled up.
-    TimelineData,
-    /// The labs with their topics.
-    Questions,
-    /// What a search has found.
-    Search,
-    /// The weeks of a course.
-    Course,
-    /// The list of exercises.
-    Exercises,
-    /// Practice questions.
-    Practice,
-    /// The marking of hand-ins.
-    Marking,
-    /// The comparison of protocols.
-    Comparison,
-    /// The logs of a real system.
-    Logs,
-    /// A list that was handed out.
-    List,
-    /// A dialog, over any other.
+    /// The laboratory on a phone, with the side panel pulled up.
+    Sheet,
+    /// A screen that covers the run, by its name.
+    Cover(&'static str),
+    /// A dialog, over any other view.
     Dialog,
 }
 
 impl View {
-    /// The views by their names in an entry's state. The first page has no state.
-    const NAMES: [(Self, &'static str); 13] = [
-        (Self::Story, "story"),
-        (Self::Laboratory, "laboratory"),
-        (Self::TimelineData, "sheet"),
-        (Self::Questions, "questions"),
-        (Self::Search, "search"),
-        (Self::Course, "course"),
-        (Self::Exercises, "exercises"),
-        (Self::Practice, "practice"),
-        (Self::Marking, "marking"),
-        (Self::Comparison, "comparison"),
-        (Self::Logs, "logs"),
-        (Self::List, "list"),
-        (Self::Dialog, "dialog"),
-    ];
+    const fn name(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Welcome => return None,
+            Self::Story => "story",
+            Self::Laboratory => "laboratory",
+            Self::Sheet => "sheet",
+            Self::Cover(name) => name,
+            Self::Dialog => "dialog",
+        })
+    }
+
+    /// Reads a name. That of a covering screen is dropped, because the address names the screen.
+    fn named(name: &str) -> Self {
+        let mut views = [Self::Story, Self::Laboratory, Self::Sheet, Self::Dialog].into_iter();
+        views.find(|view| view.name() == Some(name)).unwrap_or(Self::Cover("cover"))
+    }
 }
 
-/// What an entry of the browser's history holds.
+/// The contents of a history entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Held {
-    /// The run.
     pub place: Place,
     /// The view. Entries of earlier versions have none.
     pub view: Option<View>,
 }
 
 impl Held {
-    /// The entry's state: the place, a space, the view.
+    /// Encodes the entry's state as the place, a space and the view.
     #[must_use]
     pub fn text(&self) -> Option<String> {
-        let (_, name) = View::NAMES.iter().find(|(view, _)| Some(*view) == self.view)?;
+        let name = self.view?.name()?;
         let prefix = if cfg!(development) && self.place.is_mere_story { FOLLOWS_FILE } else { "" };
         Some(format!("{prefix}{} {name}", self.place.text()))
     }
 
-    /// Reads such a state.
+    /// Decodes an entry's state.
     #[must_use]
     pub fn of_text(text: &str) -> Option<Self> {
         let text = text.strip_prefix(FOLLOWS_FILE).unwrap_or(text);
         let (place, last) = text.rsplit_once(' ')?;
-        let view = View::NAMES.iter().find(|(_, name)| *name == last).map(|(view, _)| *view);
+        let view = place.contains(' ').then(|| View::named(last));
         Some(Self { place: Place::of_text(if view.is_some() { place } else { text })?, view })
     }
 }
@@ -173,20 +153,18 @@ pub fn with_edited_story(state: &str) -> Option<String> {
 /// One of the last runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Last {
-    /// The run.
     pub place: Place,
-    /// When it was left, by the person's clock: `2026-11-25 14:30:12.345`.
+    /// The local time at which it was left: `2026-11-25 14:30:12.345`.
     pub date: String,
-    /// Its lab.
     pub lab: Lab,
-    /// Where its cursor is, in microseconds.
+    /// The cursor's time, in microseconds.
     pub time_us: u64,
-    /// How many interventions there are in it, besides those of its story.
+    /// The number of interventions, not counting those of its story.
     pub choices: usize,
 }
 
 impl Last {
-    /// What the browser's memory holds, if it can be read.
+    /// Decodes a stored run. Returns `None` if it is invalid.
     #[must_use]
     pub fn of(text: &str, date: String) -> Option<Self> {
         let place = Place::of_text(text)?;
@@ -205,86 +183,83 @@ impl Last {
     }
 }
 
-/// What the browser has been told.
+/// The page's record of the browser's history.
 #[derive(Debug, Default)]
 pub struct Trail {
     /// The run, as the browser holds it.
     pub here: Option<Place>,
-    /// The view of the entry; `None` where the browser has only just gone there.
+    /// The entry's view, or `None` if the browser has only just gone there.
     pub view: Option<View>,
-    /// The fragment of that view, if it is one in which a story is looked for.
+    /// The fragment of the screen that covers the run, if there is one.
     pub list: Option<String>,
-    /// The entries of this run from which other views have led here, the nearest last.
+    /// The earlier entries of this run, with the nearest last.
     pub beneath: Vec<Held>,
-    /// Whether the browser was asked to go back to the nearest, and is not there yet.
+    /// Whether the page has asked the browser to go back, and it has not arrived yet.
     pub is_returning: bool,
-    /// Whether the person has come here with Back or Forward, so that there may be a way forward.
+    /// Whether the user came here with Back or Forward, so that later entries may exist.
     pub has_come_back: bool,
     /// Whether the entry has to be written even if the run is the same.
     pub is_behind: bool,
-    /// Another run was opened, and the browser does not know it yet.
+    /// A new run that has no entry yet.
     pub opened: Option<Opened>,
-    /// Whether something was done since the browser was told where the run is.
+    /// Whether anything has happened since the last write.
     pub changed: bool,
-    /// Whether the browser was told so a moment ago, and is left alone.
+    /// Whether the last write was too recent for another.
     pub rests: bool,
-    /// The session's revision at that time.
+    /// The session's revision at the last write.
     pub revision: u64,
-    /// Whether the person knows that the browser keeps no runs.
+    /// Whether the user has been warned that the run is not being stored.
     pub told: bool,
 }
 
-/// Another run was opened.
+/// A change from one run to another.
 #[derive(Debug)]
 pub struct Opened {
-    /// How the run before was left, unless the browser has it as it was.
+    /// The previous run as it was left, unless its entry is up to date.
     pub left: Option<Place>,
-    /// The other run.
     pub place: Place,
-    /// Whether the browser went there by itself, through its history or to an address.
+    /// Whether the browser's own navigation has opened it.
     pub by_browser: bool,
 }
 
-/// Something that the browser says.
+/// A report from the browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// It may be told again where the run is.
+    /// The pause between two writes is over.
     Wake,
-    /// It does not keep the last runs: its memory is full, or there is none.
+    /// The storage is full or missing, so the last runs are not kept.
     Refused,
 }
 
-/// What the browser is told.
+/// One write to the browser's history and its last runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// What becomes of the browser's history.
     pub entry: Entry,
-    /// What the page shows.
     pub view: View,
-    /// The fragment that the entry's address gets, if it changes.
+    /// The entry's new fragment, if it changes.
     pub address: Option<String>,
     /// The run, as it is now.
     pub place: Place,
-    /// How the browser's memory held it before.
+    /// The stored run that this one replaces.
     pub before: Option<Place>,
 }
 
 impl Step {
-    /// What the entry holds afterwards.
+    /// Returns the entry's contents after the write.
     #[must_use]
     pub fn held(&self) -> Held {
         Held { place: self.place.clone(), view: Some(self.view) }
     }
 }
 
-/// What becomes of the browser's history.
+/// The effect of a step on the browser's history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
-    /// The entry holds the run as it is now.
+    /// The current entry is updated.
     Stays,
     /// The run or the view gets an entry of its own.
     IsNew,
-    /// Nothing: the browser has left the entry already.
+    /// The history stays as it is, because the browser has already left the entry.
     IsGone,
 }
 

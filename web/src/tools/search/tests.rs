@@ -156,16 +156,16 @@ fn an_event_that_is_selected_says_why() {
     };
     act(&mut model, [Action::Select(Some(Selection::Event(event.id)))]);
     settle(&mut model);
-    let reason = model.search.reason.clone().expect("a reason");
+    let reason = model.per_run.search.reason.clone().expect("a reason");
     assert_eq!(reason.members.len(), 3);
     does(&mut model, SearchAction::Clocks);
-    let stamp = model.search.clocks.as_ref().and_then(|clocks| clocks.stamp().copied());
+    let stamp = model.per_run.search.clocks.as_ref().and_then(|clocks| clocks.stamp().copied());
     assert!(stamp.expect("clocks").lamport > 10);
     does(&mut model, SearchAction::Cone(true));
-    let counts = model.search.cone.as_ref().expect("a cone").counts();
+    let counts = model.per_run.search.cone.as_ref().expect("a cone").counts();
     assert!(counts.past > 0 && counts.concurrent > 0);
     act(&mut model, [Action::Select(None)]);
-    assert!(model.search.reason.is_none() && model.search.cone.is_none());
+    assert!(model.per_run.search.reason.is_none() && model.per_run.search.cone.is_none());
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn a_server_says_why_it_leads() {
     let before = model.run.scene.moment;
     does(&mut model, SearchAction::WhyRole(node));
     assert_eq!(model.run.scene.moment, before, "the cursor stays");
-    let reason = model.search.reason.clone().expect("a reason");
+    let reason = model.per_run.search.reason.clone().expect("a reason");
     let last = &reason.chain.links.last().expect("a link").event;
     assert!(elects(&last.what) && last.node == node);
 }
@@ -194,7 +194,7 @@ fn why_a_server_campaigned_is_told_to_the_end() {
         };
         let campaign = events.iter().find(campaigns).expect("somebody campaigns");
         does(&mut model, SearchAction::Why(campaign.id));
-        let reason = model.search.reason.clone().expect("a reason");
+        let reason = model.per_run.search.reason.clone().expect("a reason");
         let silence = reason.chain.links[0].silence.clone().expect("its timer ran out");
         let (language, names) = (Language::ENGLISH, model.run.session.names());
         let mut told = vec![language.silence(names, campaign.node, &silence)];
@@ -217,13 +217,13 @@ fn the_list_follows_the_cursor_and_its_rows_lead_to_events() {
     seek(&mut model, 600_000);
     let filter = Filter { text: "becomes the leader".to_owned(), ..Filter::default() };
     does(&mut model, SearchAction::Filter(filter));
-    let rows: Vec<_> = model.search.listing.rows().iter().map(|event| event.id).collect();
+    let rows: Vec<_> = model.per_run.search.listing.rows().iter().map(|event| event.id).collect();
     assert_eq!(rows.len(), 1);
     does(&mut model, SearchAction::Visit(rows[0]));
     assert_eq!(model.run.scene.steps(), rows[0].step());
     assert_eq!((model.run.selection, model.tab), (Some(Selection::Event(rows[0])), Tab::Events));
     seek(&mut model, 1_000);
-    assert!(model.search.listing.rows().is_empty(), "nobody has been elected by then");
+    assert!(model.per_run.search.listing.rows().is_empty(), "nobody has been elected by then");
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn breakpoints_travel_in_a_link() {
     let link = model.scenario().encode();
     let mut other = page();
     act(&mut other, [Action::Open(Open::Link(link))]);
-    assert_eq!(other.search.breakpoints, [Landmark::Commit.into()]);
+    assert_eq!(other.per_run.search.breakpoints, [Landmark::Commit.into()]);
 }
 
 #[test]
@@ -253,10 +253,10 @@ fn another_run_forgets_what_was_found() {
     let mut model = story(Story::FirstElection);
     does(&mut model, SearchAction::Breakpoint(Landmark::Commit.into()));
     does(&mut model, ON);
-    model.search.listing.filter.node = Some(NodeId(8));
+    model.per_run.search.listing.filter.node = Some(NodeId(8));
     update(&mut model, Action::Open(Open::Story(Story::SplitVote)));
-    assert_eq!(model.search.listing.filter.node, None, "there is no such node");
-    assert!(model.search.breakpoints.is_empty() && model.search.reason.is_none());
+    assert_eq!(model.per_run.search.listing.filter.node, None, "there is no such node");
+    assert!(model.per_run.search.breakpoints.is_empty() && model.per_run.search.reason.is_none());
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn a_search_of_a_run_that_has_become_another_says_nothing() {
     act(&mut model, [Action::Branches(branches::Action::Rename)]);
     act(&mut model, [Action::Branches(branches::Action::Draft("calm".to_owned()))]);
     act(&mut model, [Action::Branches(branches::Action::Enter), Action::Frame(16.0)]);
-    assert!(model.search.quest.is_none() && model.notice.is_none(), "{:?}", model.notice);
+    assert!(model.per_run.search.quest.is_none() && model.notice.is_none(), "{:?}", model.notice);
 }
 
 #[test]
@@ -320,12 +320,14 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     let picked = Some((lost.client, lost.request));
     act(&mut model, [Action::Pick(picked)]);
     settle(&mut model);
-    let operation_outcome = model.search.operation_outcome.clone().expect("it was followed");
+    let operation_outcome =
+        model.per_run.search.operation_outcome.clone().expect("it was followed");
     let told = Language::ENGLISH.became(&operation_outcome, lost.outcome);
     assert_eq!(told, "Lost: only n4 and n5 had stored it, and 3 of 5 were needed.");
     act(&mut model, [Action::Pick(Some((lost.client, 1)))]);
     settle(&mut model);
-    let operation_outcome = model.search.operation_outcome.clone().expect("another is followed");
+    let operation_outcome =
+        model.per_run.search.operation_outcome.clone().expect("another is followed");
     assert_eq!(
         Language::ENGLISH.became(&operation_outcome, lost.outcome),
         "Committed: a majority has stored it."
@@ -333,7 +335,10 @@ fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     act(&mut model, [Action::Pick(None)]);
     seek(&mut model, 3_300_000);
     settle(&mut model);
-    assert!(model.search.trace.is_none(), "nothing is followed any more, however the run goes on");
+    assert!(
+        model.per_run.search.trace.is_none(),
+        "nothing is followed any more, however the run goes on"
+    );
 }
 
 #[test]
@@ -346,7 +351,7 @@ fn in_every_lab_the_effects_of_a_step_stand_under_their_cause() {
         let end_us = model.run.until_us;
         seek(&mut model, end_us);
         settle(&mut model);
-        let listing = &model.search.listing;
+        let listing = &model.per_run.search.listing;
         let ids: Vec<_> = listing.steps().flatten().map(|event| event.id).collect();
         assert_eq!(ids.len(), listing.rows().len(), "{lab:?}");
         with_effects.extend(listing.steps().any(|step| step.len() > 1).then_some(lab));

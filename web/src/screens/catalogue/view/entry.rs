@@ -2,13 +2,14 @@
 
 use yew::prelude::*;
 
+use crate::screens::catalogue::Action;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::view::progress::mark;
 use crate::screens::catalogue::view::{Context, follow};
-use crate::screens::catalogue::{Action, Shown};
 use crate::screens::code_editor;
 use crate::screens::exercise::list::tick;
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::Language;
@@ -19,7 +20,7 @@ pub(super) fn link(entry: Entry, class: &'static str, page: &Page<Action>, conte
     let href = format!("#{}", entry.fragment());
     let (id, action) = match entry {
         Entry::Story(story) => (Some(story.name()), Some(Action::Play(story))),
-        Entry::Comparison(_) => (None, Some(Action::Show(Shown::Comparison(entry.fragment())))),
+        Entry::Comparison(_) => (None, Some(Action::Show(Screen::Comparison(entry.fragment())))),
         // The browser follows these addresses.
         Entry::Exercise(_) | Entry::Challenge(_) => (None, None),
     };

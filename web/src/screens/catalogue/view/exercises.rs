@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
+use crate::screens::catalogue::Action;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::view::to_view;
-use crate::screens::catalogue::{Action, Shown};
 use crate::screens::code_editor;
 use crate::screens::exercise::list;
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -19,14 +20,14 @@ pub(super) fn head(page: &Page<Action>) -> Html {
     html! {
         <header class="finder-head exercises-head">
             <h2>{ list::heading(page.language) }</h2>
-            { to_view(page, "button strong", Shown::Practice, practice.into()) }
+            { to_view(page, "button strong", Screen::Practice, practice.into()) }
             <a class="button strong" href={format!("#{}", code_editor::list::ADDRESS)}>
                 { code_editor::list::door(page.language)[0] }
             </a>
             <p>
                 <span>{ lecturers }</span>
                 <button class="button" {onclick}>{ make }</button>
-                { to_view(page, "button", Shown::Marking, mark.into()) }
+                { to_view(page, "button", Screen::Marking, mark.into()) }
             </p>
         </header>
     }

@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::view::section::Section;
 use crate::screens::catalogue::view::{follow, item};
-use crate::screens::catalogue::{Action, BODY, Shown};
+use crate::screens::catalogue::{Action, BODY};
+use crate::screens::screen::Screen;
 use crate::screens::tour;
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
@@ -74,7 +75,7 @@ fn other_ways(page: &Page<Action>, tour: &tour::view::Entry) -> Html {
         let onclick = page.on::<MouseEvent>(action);
         html! { <li><button {onclick}>{ icon(picture) }{ text }</button></li> }
     };
-    let link = |picture, word, shown: Shown| {
+    let link = |picture, word, shown: Screen| {
         let (href, onclick) = (format!("#{}", shown.fragment()), follow(page, Action::Show(shown)));
         html! {
             <li><a {href} {onclick}>{ icon(picture) }{ page.language.translate(word) }</a></li>
@@ -83,8 +84,8 @@ fn other_ways(page: &Page<Action>, tour: &tour::view::Entry) -> Html {
     html! {
         <ul>
             { button(paths::TOUR, &tour.title, Action::Play(tour.story)) }
-            { link(paths::LIST, text!("For a course"), Shown::Course) }
-            { link(SHEET, text!("Open your own logs"), Shown::Logs) }
+            { link(paths::LIST, text!("For a course"), Screen::Course) }
+            { link(SHEET, text!("Open your own logs"), Screen::Logs) }
             { button(paths::PLUS, tr!(page.language, "New story"), Action::Write) }
         </ul>
     }

@@ -2,10 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::screens::catalogue::Action;
 use crate::screens::catalogue::links::finds_logs;
 use crate::screens::catalogue::query::Query;
 use crate::screens::catalogue::view::to_view;
-use crate::screens::catalogue::{Action, Shown};
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -14,7 +15,7 @@ pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
     let text = tr!(page.language, "Open your own logs");
     html! {
         if finds_logs(query) {
-            <p class="found-logs">{ to_view(page, "button strong", Shown::Logs, text.into()) }</p>
+            <p class="found-logs">{ to_view(page, "button strong", Screen::Logs, text.into()) }</p>
         }
     }
 }

@@ -1,9 +1,7 @@
-//! What is drawn in place of a story while one is looked for: the search field, and below it the
-//! `overview` with its `index`, or the `hits`. The `course` and the list of `exercises` have the
-//! same frame.
+//! The catalogue's frame: the search field, and below it the `overview` with its `index`, or the
+//! `hits`. The `course` and the list of `exercises` use the same frame.
 //!
-//! Whatever leads somewhere is a link with that place's address, so it can be opened in another
-//! tab, and works in a page that was saved as PDF.
+//! All navigation is by real links, which can be opened in another tab and work in a saved PDF.
 
 mod course;
 mod entry;
@@ -21,8 +19,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::catalogue::view::index::Index;
-use crate::screens::catalogue::{Action, BODY, FIELD, Find, LONGEST_SEARCH, Shown};
+use crate::screens::catalogue::{Action, BODY, FIELD, Find};
 use crate::screens::list::view::Picker;
+use crate::screens::screen::LONGEST_SEARCH;
+use crate::screens::screen::Screen;
 use crate::screens::tour;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
@@ -31,18 +31,17 @@ use crate::shared::words::{Text, tr};
 const MAGNIFIER: &str = "M8.5 2.5a6 6 0 1 0 3.5 10.9l4.2 4.2 1.4-1.4-4.2-4.2A6 6 0 0 0 8.5 2.5z\
                          m0 1.9a4.1 4.1 0 1 1 0 8.2 4.1 4.1 0 0 1 0-8.2z";
 
-/// What other features add.
+/// The parts that other features add.
 #[derive(Debug)]
 pub(crate) struct Additions<'a> {
     /// The way into the tour.
     pub(crate) tour: tour::view::Entry,
-    /// The picture of the chosen hit, once it is there.
+    /// The preview of the chosen result, once it has loaded.
     pub(crate) picture: Option<Html>,
     /// The controls of "My list".
     pub(crate) picker: Picker<'a>,
-    /// What the page has to say.
     pub(crate) notice: Html,
-    /// The page's own address, for paper.
+    /// The page's own address, for print.
     pub(crate) address: String,
 }
 
@@ -56,23 +55,21 @@ struct Context<'a> {
 /// Draws the view that is shown.
 pub(crate) fn finder(
     find: &Find,
-    shown: &Shown,
+    shown: &Screen,
     page: &Page<Action>,
     added: Additions<'_>,
 ) -> Html {
     let Additions { tour, picture, picker, notice, address } = added;
     let context = Context { find, page, picker };
     let (head, body) = match shown {
-        Shown::Overview => (head(find, "", page), overview::overview(&context)),
-        Shown::Search(text) => (head(find, text, page), hits::hits(&context, text, picture)),
-        Shown::Course => (course::head(&context), course::table(&context)),
-        Shown::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
-        // Other features draw these.
-        Shown::Practice | Shown::Marking | Shown::Comparison(_) | Shown::Logs | Shown::List(_) => {
-            (Html::default(), Html::default())
-        }
+        Screen::Catalogue => (head(find, "", page), overview::overview(&context)),
+        Screen::Search(text) => (head(find, text, page), hits::hits(&context, text, picture)),
+        Screen::Course => (course::head(&context), course::table(&context)),
+        Screen::Exercises => (exercises::head(page), exercises::all(&find.progress, page)),
+        // Other features draw the other screens.
+        _ => return Html::default(),
     };
-    let is_overview = *shown == Shown::Overview;
+    let is_overview = *shown == Screen::Catalogue;
     html! {
         <main class={classes!("finder", is_overview.then_some("catalogue"))}>
             <p class="printed own-address">{ page.language.opened_at(&address) }</p>
@@ -81,10 +78,10 @@ pub(crate) fn finder(
                 <Index page={page.clone()} {tour} />
             }
             <div class="finder-body">
-                // Its key makes each view begin at its top.
+                // The key resets the scroll position for each screen.
                 <div key={shown.fragment()} id={BODY} tabindex="-1">{ body }</div>
             </div>
-            if *shown != Shown::Exercises {
+            if *shown != Screen::Exercises {
                 { context.picker.panel() }
             }
             { notice }
@@ -92,7 +89,7 @@ pub(crate) fn finder(
     }
 }
 
-/// The search field. It is the same element in overview and search, so that it keeps the focus.
+/// Draws the search field. The overview and the search share the element, so it keeps the focus.
 fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
     let language = page.language;
     let oninput = page.dispatch.reform(|event: InputEvent| {
@@ -135,7 +132,7 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
     }
 }
 
-/// A plain click does something in this page; one with a modifier key is left to the browser.
+/// Returns a handler that takes a plain click, and leaves one with a modifier key to the browser.
 fn follow(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: MouseEvent| {
@@ -146,15 +143,15 @@ fn follow(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
     })
 }
 
-/// A link to another view.
-fn to_view(page: &Page<Action>, class: &'static str, shown: Shown, content: Html) -> Html {
+/// Draws a link to another screen.
+fn to_view(page: &Page<Action>, class: &'static str, shown: Screen, content: Html) -> Html {
     let href = format!("#{}", shown.fragment());
     html! { <a {class} {href} onclick={follow(page, Action::Show(shown))}>{ content }</a> }
 }
 
-/// A link to the search for a text.
+/// Draws a link to the search for a text.
 fn to_search(page: &Page<Action>, class: &'static str, text: &str) -> Html {
-    to_view(page, class, Shown::search(text), text.into())
+    to_view(page, class, Screen::search(text), text.into())
 }
 
 fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {
@@ -162,7 +159,6 @@ fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) 
     html! { <button {class} {onclick}>{ page.language.translate(word) }</button> }
 }
 
-/// An item of a list.
 fn item(key: &str, content: Html) -> Html {
     html! { <li {key}>{ content }</li> }
 }

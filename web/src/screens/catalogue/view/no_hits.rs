@@ -3,13 +3,14 @@
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
+use crate::screens::catalogue::Action;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::hints::hints;
 use crate::screens::catalogue::hits::nearest;
 use crate::screens::catalogue::shelves::Group;
 use crate::screens::catalogue::view::hits::hit;
 use crate::screens::catalogue::view::{Context, item, to_search, to_view};
-use crate::screens::catalogue::{Action, Shown};
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -28,7 +29,7 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
                 <h4>{ tr!(page.language, "Nearest in Lockstep") }</h4>
                 <ul class="nearest">{ for stories.into_iter().map(near) }</ul>
             }
-            { to_view(page, "button", Shown::Overview, browse.into()) }
+            { to_view(page, "button", Screen::Catalogue, browse.into()) }
         </div>
     }
 }

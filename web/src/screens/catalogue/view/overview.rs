@@ -3,7 +3,6 @@
 use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
-use crate::screens::catalogue::Shown;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::register::comparisons;
 use crate::screens::catalogue::shelves::Group;
@@ -13,6 +12,7 @@ use crate::screens::catalogue::view::section::Section;
 use crate::screens::catalogue::view::{Context, to_search, to_view};
 use crate::screens::code_editor;
 use crate::screens::exercise;
+use crate::screens::screen::Screen;
 use crate::shared::ui::licenses;
 use crate::shared::words::{Language, tr};
 
@@ -77,7 +77,7 @@ fn of_lab(context: &Context<'_>, lab: Lab) -> Html {
     let open = find.returned_from.is_some_and(|story| Group::Bugs(lab).stories().contains(&story));
     let compared = Entry::comparisons().find(|entry| entry.is_of(lab)).map(|first| {
         let name = language.translate(comparisons::NAME);
-        to_view(page, "shelf-compare", Shown::Comparison(first.fragment()), name.into())
+        to_view(page, "shelf-compare", Screen::Comparison(first.fragment()), name.into())
     });
     html! {
         <>

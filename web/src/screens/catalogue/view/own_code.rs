@@ -3,11 +3,12 @@
 
 use yew::prelude::*;
 
+use crate::screens::catalogue::Action;
 use crate::screens::catalogue::links::finds_own_code;
 use crate::screens::catalogue::query::Query;
 use crate::screens::catalogue::view::to_view;
-use crate::screens::catalogue::{Action, Shown};
 use crate::screens::code_editor::list;
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -26,7 +27,7 @@ pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
             <div class="found-code">
                 <a class="button strong" {href}>{ title }</a>
                 <p>{ here }</p>
-                { to_view(page, "button", Shown::Logs, logs.into()) }
+                { to_view(page, "button", Screen::Logs, logs.into()) }
                 <p>{ elsewhere }</p>
             </div>
         }

@@ -1,0 +1,163 @@
+//! Editing the run's script: moves, undo and redo, on every screen of the run.
+//!
+//! The laboratory and a story add a move to the session, where it may grow a branch. An exercise
+//! and the two editors own their script instead, and [reopen] the run whenever it changes.
+
+use lockstep_core::analysis::goal::MAX_JUDGED_STEPS;
+use lockstep_core::lab::Choice;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::app::action::Action as Any;
+use crate::app::effect::Effect;
+use crate::app::features;
+use crate::app::model::{Model, Notice};
+use crate::app::update::{self, open, say};
+use crate::labs;
+use crate::player::interventions;
+use crate::player::map;
+use crate::player::playback::update as playback;
+use crate::screens::exercise;
+use crate::screens::exercise_editor;
+use crate::screens::screen::Screen;
+use crate::screens::story;
+use crate::screens::story_editor;
+use crate::screens::story_editor::update::look_ahead;
+use crate::shared::run::{Origin, Reason, Replay, Selection};
+use crate::tools::moves::{self, Action, Request};
+
+/// Tells whether the open screen owns the run's script.
+pub(crate) const fn is_owned(model: &Model) -> bool {
+    matches!(model.screen, Screen::Exercise | Screen::ExerciseEditor | Screen::StoryEditor)
+}
+
+/// Makes the choices of one gesture at the cursor, as one move.
+pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
+    if model.run.session.is_travelling() {
+        return say(model, Notice::CannotDo(Reason::Travelling));
+    }
+    let add = match model.screen {
+        Screen::Exercise => return features::exercise::send(model, exercise::Action::Tap(choices)),
+        Screen::ExerciseEditor => features::exercise_editor::add_move,
+        Screen::StoryEditor => features::story_editor::inject,
+        _ => return make_in_session(model, &choices),
+    };
+    let choices = choices.into_iter().enumerate();
+    choices.flat_map(|(index, choice)| add(model, choice, index == 0)).collect()
+}
+
+/// Adds a move to the session. A story stays as it is: a branch grows, and is followed.
+fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
+    let Model { story, run, .. } = model;
+    if let Some(telling) = story {
+        story::update::keep(telling, run);
+    }
+    let branched = interventions::update::make(run, choices);
+    if let Some(telling) = story {
+        story::update::follow(telling, run);
+        return Vec::new();
+    }
+    // A run that is led by hand shows its moves, and the notice would cover its next tap.
+    if branched && !run.session.is_manual() { say(model, Notice::Branched) } else { Vec::new() }
+}
+
+/// Applies undo, redo, or a change of a move's mark.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let own = match (&model.screen, action) {
+        (Screen::Exercise, Action::Undo) => Any::Exercise(exercise::Action::Undo),
+        (Screen::Exercise, Action::Redo) => Any::Exercise(exercise::Action::Redo),
+        (Screen::ExerciseEditor, Action::Undo) => {
+            Any::ExerciseEditor(exercise_editor::Action::Undo)
+        }
+        (Screen::ExerciseEditor, Action::Redo) => {
+            Any::ExerciseEditor(exercise_editor::Action::Redo)
+        }
+        (Screen::StoryEditor, Action::Undo) => Any::Author(story_editor::Action::Undo),
+        (Screen::StoryEditor, Action::Redo) => Any::Author(story_editor::Action::Redo),
+        _ if is_owned(model) => return Vec::new(),
+        _ => return update_session(model, action),
+    };
+    update::update(model, own)
+}
+
+fn update_session(model: &mut Model, action: Action) -> Vec<Effect> {
+    if model.run.session.is_travelling() {
+        return say(model, Notice::CannotDo(Reason::Travelling));
+    }
+    if matches!(action, Action::Undo | Action::Redo) {
+        model.per_run.interventions.node_menu = None;
+        model.notice.take_if(|it| {
+            matches!(it, Notice::Branched | Notice::Ignored(_) | Notice::CannotDo(_))
+        });
+    }
+    let done = moves::update::update(&mut model.per_run.moves, &mut model.run, action);
+    if let Some(telling) = model.story.as_mut().filter(|_| done.is_ok()) {
+        telling.way = None;
+    }
+    match done {
+        Ok(Some(Request::SayLeftOut(count))) => return say(model, Notice::LeftOut(count)),
+        Ok(Some(Request::BranchRemoved)) => model.per_run.branches.compared = None,
+        Ok(None) => {}
+        Err(reason) => return say(model, Notice::CannotDo(reason)),
+    }
+    Vec::new()
+}
+
+/// Tells whether the bottom bar's Undo and Redo have anything to do.
+pub(crate) fn can_undo_and_redo(model: &Model) -> (bool, bool) {
+    match &model.per_run.exercise_editor {
+        Some(editor) => (editor.history.can_undo(), editor.history.can_redo()),
+        None => {
+            (model.per_run.moves.can_undo(&model.run), model.per_run.moves.can_redo(&model.run))
+        }
+    }
+}
+
+/// Opens the run again after its script has changed, at the scenario's cursor.
+///
+/// It is still the same work, so its editor, the tool in hand, the view and the entry in the
+/// browser's history all stay.
+pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
+    let is_attempt = model.per_run.exercise.is_some();
+    let origin = if is_attempt { model.run.origin } else { Origin::Own };
+    let (before, kept) = open::replace_run(model, script, origin);
+    let (run, work) = (&mut model.run, &mut model.per_run);
+    (work.author, work.exercise) = (kept.author, kept.exercise);
+    (work.exercise_editor, work.interventions) = (kept.exercise_editor, kept.interventions);
+    work.tray = kept.tray;
+    (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
+    // A lecturer may add moves while the run plays.
+    run.player.playing &= matches!(model.screen, Screen::ExerciseEditor);
+    run.replay = Replay::Unclaimed;
+    map::update::forget_write(run);
+    model.trail.is_behind = true;
+    if is_attempt {
+        // The timeline shows the whole attempt.
+        run.session.seek(Goal::Moment(Moment::after(run.until_us)));
+        run.session.work(MAX_JUDGED_STEPS);
+        run.draw(true);
+        playback::set_out(run, Goal::Moment(script.cursor.map_or(Moment::START, |it| it.at)));
+    } else {
+        // A selected event or message may not exist in the new run.
+        run.selection = before.selection.filter(|it| matches!(it, Selection::Node(_)));
+        if model.story.is_none() && before.scene.layout.lab != before.scene.lab {
+            labs::page(run.scene.lab).show_layer(run, before.scene.layout.lab);
+        }
+        model.notice = None;
+        features::story::begin(model, script.cursor.is_some());
+        arrive(model);
+    }
+    Vec::from_iter(kept.futures.asked.is_some().then_some(Effect::StopFutures))
+}
+
+/// Goes to the cursor at once, and fills the timeline to its end unless that gives answers away.
+pub(crate) fn arrive(model: &mut Model) {
+    playback::travel(&mut model.run);
+    while model.run.session.is_travelling() {
+        playback::travel(&mut model.run);
+    }
+    if !model.per_run.author.hides_answers() {
+        look_ahead(&mut model.run);
+    }
+}

@@ -1,0 +1,248 @@
+//! The screens that load on first use, each group in a [chunk](crate::app::parts) of its own.
+//!
+//! Earlier chunks hold these screens' state, but reach their updates and views only through
+//! [`LazyScreen`]. Only `main.rs` may name an implementation: any other use pulls its code out of
+//! its chunk.
+
+use lockstep_core::comparison::CONTENDERS;
+use lockstep_core::sim::process::NodeId;
+use yew::Html;
+
+use crate::app::action::Action;
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::parts::{self, Part, is_here};
+use crate::app::update::arrival;
+use crate::app::view::{Context, notice};
+use crate::app::{features, view};
+use crate::player::interventions::Verb;
+use crate::player::interventions::node_menu::Entry;
+use crate::screens::comparison;
+use crate::screens::exercise;
+use crate::screens::recording;
+use crate::screens::screen::Screen;
+
+/// The interface of a chunk of screens.
+pub trait LazyScreen: Sync {
+    /// Applies one of the chunk's own actions.
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
+
+    /// Follows the model after every action, on any screen. `frame_ms` is the browser's clock if
+    /// the action was a frame.
+    fn settle(&self, model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect>;
+
+    /// Draws a screen of the run as a whole page, and any other screen below the bar. Returns
+    /// `None` while its state is not ready.
+    fn view(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Lists the entries of a node's menu, for a screen that has a menu of its own.
+    fn node_menu(&self, _: &Model, _: &Context, _: NodeId, _: &[Verb]) -> Vec<Entry> {
+        Vec::new()
+    }
+
+    /// Tells whether a screen with its own timeline can be zoomed by this factor.
+    fn can_zoom(&self, _: &Model, _: f64) -> bool {
+        false
+    }
+}
+
+/// Returns the chunk that draws a screen, or `None` if an earlier chunk does.
+const fn part_of_screen(screen: &Screen) -> Option<Part> {
+    match screen {
+        Screen::Exercise | Screen::ExerciseEditor | Screen::Marking => Some(Part::Classroom),
+        Screen::Practice => Some(Part::Practice),
+        Screen::Comparison(_) => Some(Part::Comparison),
+        Screen::Logs => Some(Part::Recordings),
+        Screen::CodeEditor => Some(Part::Write),
+        _ => None,
+    }
+}
+
+/// Returns the chunk that applies an action, or `None` if an earlier chunk does.
+pub(crate) const fn part_of_action(action: &Action) -> Option<Part> {
+    match action {
+        Action::Exercise(_) | Action::ExerciseEditor(_) | Action::Marking(_) => {
+            Some(Part::Classroom)
+        }
+        Action::Practice(_) => Some(Part::Practice),
+        Action::Comparison(_) => Some(Part::Comparison),
+        Action::Recording(_) => Some(Part::Recordings),
+        Action::Write(_) => Some(Part::Write),
+        _ => None,
+    }
+}
+
+/// Returns the chunk of the open screen, if it has one and that has loaded.
+pub(crate) fn open(model: &Model) -> Option<&'static dyn LazyScreen> {
+    parts::screen(part_of_screen(&model.screen)?)
+}
+
+/// Applies an action in its chunk, if that has loaded.
+pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
+    let chunk = part_of_action(&action).and_then(parts::screen);
+    chunk.map(|chunk| chunk.act(model, action)).unwrap_or_default()
+}
+
+/// Lets the loaded chunks follow the model, and fetches those that the open screen needs.
+pub(crate) fn settle(model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
+    let loaded = Part::SCREENS.into_iter().filter_map(parts::screen);
+    let mut effects: Vec<_> = loaded.flat_map(|chunk| chunk.settle(model, frame_ms)).collect();
+    let labs: &[Part] = if matches!(model.screen, Screen::Comparison(_)) { &COMPARED } else { &[] };
+    // These screens lead to an exercise or to marking with the next click.
+    let is_near = model.screen == Screen::Exercises || features::list::shows_work(model);
+    let own = part_of_screen(&model.screen).or(is_near.then_some(Part::Classroom));
+    for part in labs.iter().copied().chain(own) {
+        if !is_here(part) && model.arrivals.missed.is_none() {
+            effects.extend(arrival::fetch(model, part));
+        }
+    }
+    effects
+}
+
+/// Draws the open screen, or says that it is loading.
+pub(crate) fn view(model: &Model, page: &Context) -> Html {
+    let drawn = open(model).and_then(|chunk| chunk.view(model, page));
+    drawn.unwrap_or_else(|| notice::loading(model, page))
+}
+
+/// The student's page, the exercise editor and marking.
+#[derive(Debug)]
+pub struct Classroom;
+
+impl LazyScreen for Classroom {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Exercise(action) => features::exercise::update(model, action),
+            Action::ExerciseEditor(action) => features::exercise_editor::update(model, action),
+            Action::Marking(action) => features::marking::update(model, action),
+            _ => Vec::new(),
+        }
+    }
+
+    fn settle(&self, model: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        let mut effects = Vec::from_iter(features::exercise::keep_work(model));
+        effects.extend(features::exercise_editor::keep_up(model));
+        effects.extend(features::marking::keep_up(model));
+        effects.extend(features::list::gather(model));
+        effects
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        let work = &model.per_run;
+        Some(match model.screen {
+            Screen::Exercise => view::exercise::page(model, work.exercise.as_ref()?, page),
+            Screen::ExerciseEditor => {
+                view::exercise_editor::page(model, work.exercise_editor.as_ref()?, page)
+            }
+            _ => features::marking::view(model, page),
+        })
+    }
+
+    fn node_menu(&self, model: &Model, page: &Context, node: NodeId, verbs: &[Verb]) -> Vec<Entry> {
+        let page = page.of(Action::Exercise);
+        let entries = |solving| exercise::menu::entries(solving, &model.run, &page, node, verbs);
+        model.per_run.exercise.as_deref().map(entries).unwrap_or_default()
+    }
+}
+
+/// Practice. It is apart from the classroom, because a student with homework needs none of it.
+#[derive(Debug)]
+pub struct Practice;
+
+impl LazyScreen for Practice {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        let Action::Practice(action) = action else { return Vec::new() };
+        features::practice::update(model, action)
+    }
+
+    fn settle(&self, model: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        features::practice::keep_up(model)
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::practice::view(model, page)
+    }
+}
+
+/// The labs that a comparison runs. The list is computed at compile time, because reading
+/// [`CONTENDERS`] at run time would pull their code into the lazy UI chunk.
+const COMPARED: [Part; CONTENDERS.len()] = {
+    let mut parts = [Part::Comparison; CONTENDERS.len()];
+    let mut index = 0;
+    while index < CONTENDERS.len() {
+        parts[index] = Part::Lab(CONTENDERS[index].lab);
+        index += 1;
+    }
+    parts
+};
+
+/// The comparison of protocols.
+#[derive(Debug)]
+pub struct Comparison;
+
+impl LazyScreen for Comparison {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        let Action::Comparison(action) = action else { return Vec::new() };
+        features::comparison::update(model, action)
+    }
+
+    fn settle(&self, model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
+        match &model.screen {
+            Screen::Comparison(address) if COMPARED.into_iter().all(is_here) => {
+                features::comparison::keep_up(model, &address.clone(), frame_ms)
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        let (board, own) = (model.comparison.as_ref()?, page.of(Action::Comparison));
+        Some(comparison::view::view(board, model.run.window, &own, notice::shown(model, page)))
+    }
+}
+
+/// The logs and histories of real systems.
+#[derive(Debug)]
+pub struct Recordings;
+
+impl LazyScreen for Recordings {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        let Action::Recording(action) = action else { return Vec::new() };
+        features::recording::update(model, action)
+    }
+
+    fn settle(&self, model: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        if model.screen == Screen::Logs {
+            features::recording::keep_up(model);
+        }
+        Vec::new()
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        let (viewer, own) = (model.recording.as_ref()?, page.of(Action::Recording));
+        Some(recording::view::view(viewer, &own, notice::shown(model, page)))
+    }
+
+    fn can_zoom(&self, model: &Model, by: f64) -> bool {
+        model.recording.as_ref().is_some_and(|viewer| viewer.can_zoom(by))
+    }
+}
+
+/// The editor beside a run of the user's code, and its test.
+#[derive(Debug)]
+pub struct CodeEditor;
+
+impl LazyScreen for CodeEditor {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        let Action::Write(action) = action else { return Vec::new() };
+        features::code_editor::update(model, action)
+    }
+
+    fn settle(&self, model: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        features::code_editor::keep_up(model)
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::code_editor::page(model, page)
+    }
+}

@@ -1,0 +1,111 @@
+//! The list of screens, with their addresses and their names in the browser's history.
+
+/// The greatest length of a search, in characters.
+pub(crate) const LONGEST_SEARCH: usize = 80;
+
+/// The screen that fills the window.
+///
+/// The variants up to [`Self::CodeEditor`] show the open run. The others cover it, and the run
+/// waits unchanged behind them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Screen {
+    /// A story, or the first page.
+    Story,
+    StoryEditor,
+    Laboratory,
+    /// A student's attempt.
+    Exercise,
+    ExerciseEditor,
+    CodeEditor,
+    /// Every lab with its stories and exercises.
+    Catalogue,
+    /// The results for this text.
+    Search(String),
+    Course,
+    /// The list of exercises.
+    Exercises,
+    Practice,
+    Marking,
+    /// The comparison of protocols whose address has this fragment.
+    Comparison(String),
+    /// The logs of a real system.
+    Logs,
+    /// The lecturer's list whose address has this fragment.
+    List(String),
+}
+
+impl Screen {
+    /// Returns the search for a text, or the catalogue if the text is blank.
+    #[must_use]
+    pub fn search(text: &str) -> Self {
+        if text.trim().is_empty() {
+            return Self::Catalogue;
+        }
+        Self::Search(text.chars().take(LONGEST_SEARCH).collect())
+    }
+
+    #[must_use]
+    pub const fn shows_run(&self) -> bool {
+        matches!(
+            self,
+            Self::Story
+                | Self::StoryEditor
+                | Self::Laboratory
+                | Self::Exercise
+                | Self::ExerciseEditor
+                | Self::CodeEditor
+        )
+    }
+
+    /// Returns the name in `history.state`. Browsers hold these names, so they never change.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Self::Story | Self::StoryEditor => "story",
+            Self::Laboratory | Self::Exercise | Self::ExerciseEditor | Self::CodeEditor => {
+                "laboratory"
+            }
+            Self::Catalogue => "questions",
+            Self::Search(_) => "search",
+            Self::Course => "course",
+            Self::Exercises => "exercises",
+            Self::Practice => "practice",
+            Self::Marking => "marking",
+            Self::Comparison(_) => "comparison",
+            Self::Logs => "logs",
+            Self::List(_) => "list",
+        }
+    }
+
+    /// Returns the address, without `#`. It is empty for a screen of the run.
+    #[must_use]
+    pub fn fragment(&self) -> String {
+        match self {
+            _ if self.shows_run() => String::new(),
+            Self::Catalogue => "find".to_owned(),
+            Self::Search(text) => ["find="]
+                .into_iter()
+                .chain(form_urlencoded::byte_serialize(text.as_bytes()))
+                .collect(),
+            Self::Comparison(fragment) | Self::List(fragment) => fragment.clone(),
+            _ => self.name().to_owned(),
+        }
+    }
+
+    /// Returns the screen at an address. Returns `None` for any other, such as a run's link.
+    #[must_use]
+    pub fn of_fragment(fragment: &str) -> Option<Self> {
+        let (key, text) = form_urlencoded::parse(fragment.as_bytes()).next()?;
+        match &*key {
+            "find" => Some(Self::search(&text)),
+            "course" => Some(Self::Course),
+            "exercises" => Some(Self::Exercises),
+            "practice" => Some(Self::Practice),
+            "marking" => Some(Self::Marking),
+            "logs" => Some(Self::Logs),
+            "list" => Some(Self::List(fragment.to_owned())),
+            "compare" => Some(Self::Comparison(fragment.to_owned())),
+            _ => None,
+        }
+    }
+}
