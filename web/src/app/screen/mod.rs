@@ -20,7 +20,7 @@ use crate::screens::exercise_editor;
 use crate::screens::recording;
 use crate::screens::screen::Screen;
 use crate::screens::story;
-use crate::shared::run::Selection;
+use crate::shared::run::{Play, Selection};
 use crate::tools::branches;
 use crate::tools::film;
 use crate::tools::futures;
@@ -84,6 +84,8 @@ const fn needed_for(action: &Action) -> Option<Ability> {
     Some(match action {
         Action::Story(story::Action::Tell(false))
         | Action::Timeline(timeline::Action::Measured(_)) => return None,
+        // `window.lockstep` sets the speed on any screen.
+        Action::Play(Play::Speed(_)) => return None,
         Action::Play(_)
         | Action::Story(_)
         | Action::Select(_)

@@ -11,6 +11,7 @@ use crate::app::features::script::make_move;
 use crate::app::keys::{Focus, Group, Shortcut, pressed, pressed_with_control};
 use crate::app::update::tests::{act, page, seek, settle};
 use crate::app::view::rendered::Rendered;
+use crate::browser::calls::{Argument, COMMANDS};
 use crate::screens::story_editor::{self, Field};
 use crate::tools::metrics;
 use crate::tools::saved::trail::{Held, View};
@@ -147,6 +148,15 @@ fn every_shortcut_on_every_screen() {
         }
     }
     assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn a_covering_screen_takes_the_commands_of_other_programs() {
+    for command in &COMMANDS {
+        let arguments = [Argument::Number(2.0), Argument::Text("#abc".to_owned())];
+        let action = arguments.iter().find_map(command.action).unwrap();
+        assert!(Screen::Catalogue.allows(&action), "{}", command.name);
+    }
 }
 
 #[test]
