@@ -11,12 +11,11 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
-use crate::labs::brokers::form::{PutForm, QueueForm, WorkOutcome};
+use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::{named, own};
 use crate::player::interventions::{Action as Act, Command, Deed, Tool};
 use crate::shared::run::{Reason, Selection};
-use crate::shared::table::Own;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::new_run::NewRun;
@@ -170,11 +169,15 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
     }
     let new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));
-    let Some(own) = new_run.own::<QueueForm>() else { panic!("it is a queue") };
-    for (place, wrong) in [(0, "0"), (0, "9"), (1, "6"), (2, ""), (5, "x"), (6, "5")] {
-        let mut new_run = new_run.clone();
-        new_run.own = Some(Own::new(own.with(place, wrong)));
-        assert_eq!(new_run.config(), None, "{place} {wrong}");
+    for (name, wrong) in [
+        ("brokers", "0"),
+        ("brokers", "9"),
+        ("members", "6"),
+        ("consumers", ""),
+        ("work-min", "x"),
+        ("work-max", "5"),
+    ] {
+        assert_eq!(new_run.with(name, wrong).config(), None, "{name} {wrong}");
     }
 }
 

@@ -1,45 +1,143 @@
-//! What a new run of the cache lab is set up with, as it is typed; and what a processor of a run
-//! that is under way is asked, as a person puts it together.
+//! The cache lab's forms, for a new run and for a processor's access, and its quiz.
 
-use lockstep_core::lab::Lab;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::cache::config::{CACHES, MAX_HOMES, MAX_ZIPF_HUNDREDTHS, THINK_US};
 use lockstep_core::labs::cache::protocol::address::{Address, Line, MAX_LINES, MAX_WORDS, Word};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
-use lockstep_core::labs::cache::protocol::workload::{Pattern, Workload};
+use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::labs::cache::{CacheConfig, planted};
 use lockstep_core::registry::OwnConfig;
+use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::process::NodeId;
-
 use yew::prelude::*;
 
-use crate::shared::table::Own;
-use crate::shared::ui::form::{Blank, Fault, Measure, Measured};
-use crate::shared::words::Language;
+use crate::shared::ui::form::Measure;
+use crate::shared::words::{Language, text, tr};
 use crate::tools::new_run::NewRun;
-use crate::tools::new_run::lab::{self, LabForm, Parts, Value};
+use crate::tools::new_run::lab::{LabForm, Parts};
+use crate::tools::new_run::table::{Row, Slot};
 use crate::tools::quiz::LabQuiz;
-use lockstep_core::lab::Session;
 
-/// The most digits of a value: those of the greatest word.
+/// The maximum length of a typed value: the digits of the largest word.
 pub const LONGEST_VALUE: usize = 10;
 
-/// The form of a new run of the cache.
 pub(crate) struct CachesForm;
 
-/// How a new run of this lab is set up.
 pub(crate) static FORM: CachesForm = CachesForm;
+
+const PATTERNS: Bounds = Bounds::new(0, Pattern::ALL.len() as u64 - 1);
+const PERCENT: Bounds = Bounds::new(0, 100);
+const ZIPF: Bounds = Bounds::new(0, MAX_ZIPF_HUNDREDTHS as u64);
+
+const ROWS: &[Row] = &[
+    Row::choice(
+        "interconnect",
+        Bounds::SWITCH,
+        |language, value| language.interconnect_kind(interconnect(value)).to_owned(),
+        |it| Some(&mut it.cache_mut()?.interconnect),
+    )
+    .label(text!("interconnect"))
+    .hint(text!(
+        "A directory tracks which caches hold a line and contacts only those. On a bus, every \
+         cache sees every request, one at a time."
+    )),
+    Row::choice(
+        "pattern",
+        PATTERNS,
+        |language, value| language.pattern(pattern(value)).to_owned(),
+        |it| Some(&mut it.cache_mut()?.workload.pattern),
+    )
+    .label(text!("pattern"))
+    .hint_of(|language, value| language.pattern_effect(pattern(value))),
+    Row::switch("reliable_links", |it| Some(&mut it.cache_mut()?.reliable))
+        .label(text!("reliable links"))
+        .hint(text!(
+            "Nodes number, acknowledge and resend their messages. The protocol needs in-order, \
+             lossless delivery between two nodes: turn this off over datagrams, and the checks \
+             show what goes wrong."
+        )),
+    Row::number("caches", Measure::Count, CACHES, |it| Some(&mut it.cache_mut()?.caches))
+        .label(text!("caches"))
+        .hint(text!("Nodes with a processor and a cache: n1, n2, …")),
+    Row::count("homes", 1, MAX_HOMES, |it| Some(&mut it.cache_mut()?.homes))
+        .label(text!("homes"))
+        .hint(text!("Each home holds the directory and memory for the lines that hash to it."))
+        .only_if(|new_run| interconnect(chosen(new_run, "interconnect")) != Interconnect::Bus),
+    Row::count("lines", 1, MAX_LINES, |it| Some(&mut it.cache_mut()?.lines))
+        .label(text!("lines", context = "cache lines"))
+        .hint(text!("Number of lines in memory: x, y, z, w, a, b, …")),
+    Row::count("words", 1, MAX_WORDS, |it| Some(&mut it.cache_mut()?.words))
+        .label(text!("words per line"))
+        .hint(text!(
+            "With more than one, nodes that share no data can slow each other down: false sharing."
+        )),
+    Row::number("writes_percent", Measure::Percent, PERCENT, |it| {
+        Some(&mut it.cache_mut()?.workload.writes_percent)
+    })
+    .label(text!("writes", context = "number of writes"))
+    .hint(text!("The share of accesses that are writes. The rest are reads."))
+    .only_if(|new_run| pattern(chosen(new_run, "pattern")).uses_writes()),
+    Row::number("think", Measure::Time, THINK_US, |it| {
+        Some(&mut it.cache_mut()?.workload.think_us)
+    })
+    .label(text!("an access every"))
+    .hint(text!("Mean time between a processor's accesses."))
+    .only_if(|new_run| pattern(chosen(new_run, "pattern")) != Pattern::None),
+    Row::number("zipf", Measure::Factor, ZIPF, |it| {
+        Some(&mut it.cache_mut()?.workload.zipf_hundredths)
+    })
+    .label(text!("skew"))
+    .hint(text!(
+        "The exponent s in Zipf's law: 0 is uniform; higher values favour the first lines."
+    ))
+    .only_if(|new_run| pattern(chosen(new_run, "pattern")).is_skewed()),
+];
+
+/// Returns the index of the option that is chosen in a menu.
+fn chosen(new_run: &NewRun, name: &str) -> u64 {
+    new_run.row_value(name).map_or(0, i64::unsigned_abs)
+}
+
+const fn interconnect(index: u64) -> Interconnect {
+    if index == 1 { Interconnect::Bus } else { Interconnect::Directory }
+}
+
+fn pattern(index: u64) -> Pattern {
+    (0..).zip(Pattern::ALL).find(|(other, _)| *other == index).map_or(Pattern::None, |(_, it)| it)
+}
+
+impl Slot for Interconnect {
+    fn get(&self) -> Option<u64> {
+        Some(u64::from(*self == Self::Bus))
+    }
+
+    fn set(&mut self, value: u64) -> Option<()> {
+        *self = interconnect(value);
+        Some(())
+    }
+}
+
+impl Slot for Pattern {
+    fn get(&self) -> Option<u64> {
+        Self::ALL.iter().position(|it| it == self).map(|index| index as u64)
+    }
+
+    fn set(&mut self, value: u64) -> Option<()> {
+        *self = pattern(value);
+        Some(())
+    }
+}
 
 impl LabQuiz for CachesForm {
     fn guessed(&self) -> Vec<AnyBug> {
         planted::GUESSED.into_iter().map(AnyBug::Cache).collect()
     }
 
-    /// Few caches and lines, and processors that do only what they are asked: under load most of
-    /// these bugs show at once.
+    /// Uses few caches and lines and no workload, because under load most of these bugs show at
+    /// once.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
         let AnyBug::Cache(bug) = bug else { return self.usual() };
         let cache = CacheConfig {
@@ -62,13 +160,16 @@ impl LabForm for CachesForm {
         config
     }
 
-    fn written(&self, config: &LabConfig) -> Option<Own> {
-        config.cache().map(|cache| Own::new(CacheForm::of(cache)))
+    fn table(&self) -> &'static [Row] {
+        ROWS
     }
 
-    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()> {
-        let cache = new_run.own::<CacheForm>()?;
-        config.own = OwnConfig::Cache(cache.config()?);
+    fn read(&self, _: &NewRun, config: &mut LabConfig) -> Option<()> {
+        let cache = config.cache_mut()?;
+        // A bus has one memory.
+        if cache.interconnect == Interconnect::Bus {
+            cache.homes = 1;
+        }
         Some(())
     }
 
@@ -76,23 +177,16 @@ impl LabForm for CachesForm {
         language.cache_effect(field)
     }
 
-    fn values(&self, language: Language, new_run: &NewRun) -> Vec<Value> {
-        let Some(form) = new_run.own::<CacheForm>() else { return Vec::new() };
-        let number = |it: CacheBlank| {
-            lab::number(language, language.cache_number(it)[0], form.text(it), it.blank())
-        };
-        let choices = [
-            (language.interconnect()[0], language.interconnect_kind(form.interconnect)),
-            (language.pattern_row(), language.pattern(form.pattern)),
-        ];
-        let mut all = choices.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec();
-        all.push(lab::switch(language, language.reliable_links()[0], form.reliable));
-        all.extend(CacheBlank::STRUCTURE.into_iter().chain(CacheBlank::WORKLOAD).map(number));
-        all
-    }
-
-    fn rows(&self, parts: &Parts<'_>, _: &Session) -> Html {
-        parts.cache()
+    fn sections(&self, parts: &Parts<'_>, _: &Session) -> Html {
+        let language = parts.page.language;
+        let nodes = parts.section().rows(&["caches", "homes", "lines", "words", "interconnect"]);
+        let nodes = nodes.transport().rows(&["reliable_links"]);
+        let workload = parts.section().rows(&["pattern", "writes_percent", "think", "zipf"]);
+        Html::from_iter([
+            nodes.titled("caches", tr!(language, "Caches and memory")),
+            parts.section().settings(Lab::Cache).titled("protocol", tr!(language, "Protocol")),
+            workload.titled("workload", tr!(language, "Workload")),
+        ])
     }
 
     fn bugs_title(&self, language: Language) -> &'static str {
@@ -100,220 +194,24 @@ impl LabForm for CachesForm {
     }
 }
 
-/// A number that only cache labs have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CacheBlank {
-    /// How many caches.
-    Caches,
-    /// How many homes.
-    Homes,
-    /// How many lines memory has.
-    Lines,
-    /// How many words a line has.
-    Words,
-    /// How many of a hundred accesses write.
-    Writes,
-    /// The mean pause between two accesses.
-    Think,
-    /// How uneven accesses are: Zipf's exponent.
-    Zipf,
-}
-
-impl CacheBlank {
-    /// What a lab is built of, in the order of the form.
-    pub const STRUCTURE: [Self; 4] = [Self::Caches, Self::Homes, Self::Lines, Self::Words];
-
-    /// How a workload is, in the order of the form.
-    pub const WORKLOAD: [Self; 3] = [Self::Writes, Self::Think, Self::Zipf];
-
-    /// Whether it means anything to a workload.
-    #[must_use]
-    pub const fn is_of(self, pattern: Pattern) -> bool {
-        match self {
-            Self::Writes => pattern.uses_writes(),
-            Self::Zipf => pattern.is_skewed(),
-            _ => !matches!(pattern, Pattern::None),
-        }
-    }
-
-    /// Its name in scenario files.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Caches => "caches",
-            Self::Homes => "homes",
-            Self::Lines => "lines",
-            Self::Words => "words",
-            Self::Writes => "writes_percent",
-            Self::Think => "think",
-            Self::Zipf => "zipf",
-        }
-    }
-
-    /// What it is read as.
-    pub(crate) const fn blank(self) -> Blank {
-        let measure = match self {
-            Self::Writes => Measure::Percent,
-            Self::Think => Measure::Time,
-            Self::Zipf => Measure::Factor,
-            _ => Measure::Count,
-        };
-        let (low, high) = self.bounds();
-        Blank::Own(Measured { measure, low, high })
-    }
-
-    /// The least and the greatest that it may be.
-    #[must_use]
-    pub const fn bounds(self) -> (i64, i64) {
-        match self {
-            Self::Caches => (CACHES.low.cast_signed(), CACHES.high.cast_signed()),
-            Self::Homes => (1, MAX_HOMES as i64),
-            Self::Lines => (1, MAX_LINES as i64),
-            Self::Words => (1, MAX_WORDS as i64),
-            Self::Writes => (0, 100),
-            Self::Think => (THINK_US.low.cast_signed(), THINK_US.high.cast_signed()),
-            Self::Zipf => (0, MAX_ZIPF_HUNDREDTHS as i64),
-        }
-    }
-}
-
-/// What a cache lab is set up with, as far as it is typed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CacheForm {
-    /// What is typed for each number of [`CacheBlank::STRUCTURE`].
-    pub structure: [String; 4],
-    /// Homes with directories, or a bus that all share.
-    pub interconnect: Interconnect,
-    /// Whether nodes number what they send and send it again: reliable links.
-    pub reliable: bool,
-    /// What processors do by themselves.
-    pub pattern: Pattern,
-    /// What is typed for each number of [`CacheBlank::WORKLOAD`].
-    pub workload: [String; 3],
-}
-
-impl CacheForm {
-    /// A lab of this configuration.
-    #[must_use]
-    pub fn of(config: &CacheConfig) -> Self {
-        let structure = [config.caches, config.homes, config.lines, config.words];
-        Self {
-            structure: structure.map(|count| count.to_string()),
-            interconnect: config.interconnect,
-            reliable: config.reliable,
-            pattern: config.workload.pattern,
-            workload: written(&config.workload),
-        }
-    }
-
-    /// What is typed for a number.
-    #[must_use]
-    pub fn text(&self, blank: CacheBlank) -> &str {
-        match blank {
-            CacheBlank::Caches => &self.structure[0],
-            CacheBlank::Homes => &self.structure[1],
-            CacheBlank::Lines => &self.structure[2],
-            CacheBlank::Words => &self.structure[3],
-            CacheBlank::Writes => &self.workload[0],
-            CacheBlank::Think => &self.workload[1],
-            CacheBlank::Zipf => &self.workload[2],
-        }
-    }
-
-    /// Something is typed for a number.
-    pub fn type_number(&mut self, blank: CacheBlank, text: String) {
-        let place = match blank {
-            CacheBlank::Caches => &mut self.structure[0],
-            CacheBlank::Homes => &mut self.structure[1],
-            CacheBlank::Lines => &mut self.structure[2],
-            CacheBlank::Words => &mut self.structure[3],
-            CacheBlank::Writes => &mut self.workload[0],
-            CacheBlank::Think => &mut self.workload[1],
-            CacheBlank::Zipf => &mut self.workload[2],
-        };
-        *place = text;
-    }
-
-    /// Whether there is a bus in place of homes.
-    #[must_use]
-    pub fn is_bus(&self) -> bool {
-        self.interconnect == Interconnect::Bus
-    }
-
-    /// A number.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    pub fn number(&self, blank: CacheBlank) -> Result<i64, Fault> {
-        blank.blank().read(self.text(blank))
-    }
-
-    /// The configuration; nothing while something is wrong with it.
-    #[must_use]
-    pub fn config(&self) -> Option<CacheConfig> {
-        let few = |blank| u8::try_from(self.number(blank).ok()?).ok();
-        Some(CacheConfig {
-            caches: few(CacheBlank::Caches)?,
-            // One memory is behind a bus.
-            homes: if self.is_bus() { 1 } else { few(CacheBlank::Homes)? },
-            interconnect: self.interconnect,
-            lines: few(CacheBlank::Lines)?,
-            words: few(CacheBlank::Words)?,
-            reliable: self.reliable,
-            workload: self.read_workload()?,
-            // Settings and bugs are typed and ticked as those of every lab are.
-            ..CacheConfig::default()
-        })
-    }
-
-    /// What processors do. A number that has no meaning to that is as it usually is.
-    fn read_workload(&self) -> Option<Workload> {
-        let usual = Workload::default();
-        let number = |blank: CacheBlank, usual: u64| {
-            let counts = blank.is_of(self.pattern);
-            if counts { self.number(blank).ok().map(i64::unsigned_abs) } else { Some(usual) }
-        };
-        let writes_percent = number(CacheBlank::Writes, usual.writes_percent.into())?;
-        let zipf_hundredths = number(CacheBlank::Zipf, usual.zipf_hundredths.into())?;
-        Some(Workload {
-            pattern: self.pattern,
-            writes_percent: writes_percent.try_into().ok()?,
-            think_us: number(CacheBlank::Think, usual.think_us)?,
-            zipf_hundredths: zipf_hundredths.try_into().ok()?,
-        })
-    }
-}
-
-/// The numbers of a workload as they would be typed.
-fn written(workload: &Workload) -> [String; 3] {
-    let Workload { writes_percent, think_us, zipf_hundredths, .. } = *workload;
-    let numbers = [writes_percent.into(), think_us, zipf_hundredths.into()];
-    let blanks = CacheBlank::WORKLOAD;
-    [0, 1, 2].map(|nth| blanks[nth].blank().write(numbers[nth].cast_signed()))
-}
-
-/// What a processor can be asked for.
+/// The kind of a processor's operation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum AccessKind {
-    /// Read a word.
     #[default]
     Read,
-    /// Write a word.
     Write,
-    /// Swap a word that is as expected.
     CompareAndSwap,
-    /// Get the only copy.
+    /// Get the only copy of a line.
     Own,
-    /// Give the copy up.
     Evict,
-    /// Write the line back.
+    /// Write the line back to memory.
     Flush,
-    /// See to it that nobody has a copy.
+    /// Remove the line from all caches.
     Invalidate,
 }
 
 impl AccessKind {
-    /// Everything, in the order of the form.
+    /// All kinds, in the order of the menu.
     pub const ALL: [Self; 7] = [
         Self::Read,
         Self::Write,
@@ -324,7 +222,7 @@ impl AccessKind {
         Self::Invalidate,
     ];
 
-    /// Its name in scenario files.
+    /// Returns the name in scenario files.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -338,45 +236,42 @@ impl AccessKind {
         }
     }
 
-    /// Whether it is about one word, not a line.
+    /// Tells whether the operation addresses a word, and not a whole line.
     #[must_use]
     pub const fn is_of_word(self) -> bool {
         matches!(self, Self::Read | Self::Write | Self::CompareAndSwap)
     }
 
-    /// Whether it takes a value to write.
+    /// Tells whether the operation takes a value to write.
     #[must_use]
     pub const fn has_value(self) -> bool {
         matches!(self, Self::Write | Self::CompareAndSwap)
     }
 }
 
-/// What a processor is asked, as a person puts it together.
+/// A processor's operation, as entered so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AccessForm {
-    /// The node whose processor is asked.
     pub cache: NodeId,
-    /// What for.
     pub kind: AccessKind,
-    /// The line.
     pub line: u8,
-    /// The word of it.
+    /// The index of the word within the line.
     pub word: u8,
     /// The value that a compare-and-swap expects.
     pub old: String,
-    /// The value that is written.
+    /// The value to write.
     pub value: String,
 }
 
 impl AccessForm {
-    /// A form for a node, about a line.
+    /// Creates the form for a read of a line's first word.
     #[must_use]
     pub fn of(cache: NodeId, line: u8) -> Self {
         let (kind, word) = (AccessKind::default(), 0);
         Self { cache, kind, line, word, old: "0".to_owned(), value: "1".to_owned() }
     }
 
-    /// What is asked; nothing while a value is no number.
+    /// Returns the operation, or `None` while one of its values is invalid.
     #[must_use]
     pub fn operation(&self) -> Option<Operation> {
         let value = |text: &str| text.trim().parse::<Word>().ok();
@@ -399,6 +294,21 @@ impl AccessForm {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shared::ui::form::Fault;
+    use lockstep_core::labs::cache::protocol::workload::Workload;
+
+    fn form_of(cache: &CacheConfig) -> NewRun {
+        let own = OwnConfig::Cache(cache.clone());
+        NewRun::of(&LabConfig { own, ..LabConfig::usual(Lab::Cache) })
+    }
+
+    fn with_pattern(form: &NewRun, pattern: Pattern) -> NewRun {
+        form.with("pattern", &pattern.get().expect("it is in the menu").to_string())
+    }
+
+    fn read(form: &NewRun) -> Option<CacheConfig> {
+        form.config()?.cache().cloned()
+    }
 
     #[test]
     fn a_configuration_comes_back_from_its_form() {
@@ -409,55 +319,55 @@ mod tests {
             config.workload = Workload { pattern, zipf_hundredths, ..usual };
             for reliable in [false, true] {
                 config.reliable = reliable;
-                assert_eq!(CacheForm::of(&config).config(), Some(config.clone()), "{pattern:?}");
+                assert_eq!(read(&form_of(&config)), Some(config.clone()), "{pattern:?}");
             }
         }
         let (interconnect, workload) = (Interconnect::Bus, Workload::default());
         let bus = CacheConfig { interconnect, workload, ..config };
-        assert_eq!(CacheForm::of(&bus).config(), Some(bus));
+        assert_eq!(read(&form_of(&bus)), Some(bus));
     }
 
     #[test]
     fn a_number_that_a_pattern_leaves_no_meaning_to_is_in_nobodys_way() {
-        let mut form = CacheForm::of(&CacheConfig::default());
-        form.pattern = Pattern::Migratory;
-        form.type_number(CacheBlank::Zipf, "3.1".to_owned());
-        form.type_number(CacheBlank::Writes, "x".to_owned());
+        let mut form = form_of(&CacheConfig::default());
+        form = with_pattern(&form, Pattern::Migratory);
+        form = form.with("zipf", "3.1");
+        form = form.with("writes_percent", "x");
         let pattern = Pattern::Migratory;
-        let workload = form.config().map(|config| config.workload);
+        let workload = read(&form).map(|config| config.workload);
         assert_eq!(workload, Some(Workload { pattern, ..Workload::default() }));
-        form.pattern = Pattern::Uniform;
-        assert_eq!(form.config(), None, "writes mean something to it");
+        form = with_pattern(&form, Pattern::Uniform);
+        assert_eq!(read(&form), None, "writes mean something to it");
     }
 
     #[test]
     fn what_is_wrong_is_told_where_it_is_and_nothing_begins() {
         for (blank, text, fault) in [
-            (CacheBlank::Caches, "9", Fault::OutOfBounds(2, 8)),
-            (CacheBlank::Homes, "0", Fault::OutOfBounds(1, 4)),
-            (CacheBlank::Lines, "65", Fault::OutOfBounds(1, 64)),
-            (CacheBlank::Words, "x", Fault::NotANumber),
-            (CacheBlank::Writes, "101", Fault::OutOfBounds(0, 100)),
-            (CacheBlank::Think, "0", Fault::OutOfBounds(100, 10_000_000)),
-            (CacheBlank::Zipf, "3.1", Fault::OutOfBounds(0, 300)),
+            ("caches", "9", Fault::OutOfBounds(2, 8)),
+            ("homes", "0", Fault::OutOfBounds(1, 4)),
+            ("lines", "65", Fault::OutOfBounds(1, 64)),
+            ("words", "x", Fault::NotANumber),
+            ("writes_percent", "101", Fault::OutOfBounds(0, 100)),
+            ("think", "0", Fault::OutOfBounds(100, 10_000_000)),
+            ("zipf", "3.1", Fault::OutOfBounds(0, 300)),
         ] {
-            let mut form = CacheForm::of(&CacheConfig::default());
-            form.pattern = Pattern::Zipf;
-            assert!(form.config().is_some());
-            form.type_number(blank, text.to_owned());
-            assert_eq!(form.number(blank), Err(fault), "{blank:?}");
-            assert_eq!(form.config(), None, "{blank:?}");
+            let mut form = form_of(&CacheConfig::default());
+            form = with_pattern(&form, Pattern::Zipf);
+            assert!(read(&form).is_some());
+            form = form.with(blank, text);
+            assert_eq!(form.row_fault(blank), Some(fault), "{blank:?}");
+            assert_eq!(read(&form), None, "{blank:?}");
         }
     }
 
     #[test]
     fn numbers_without_meaning_do_no_harm() {
-        let mut form = CacheForm::of(&CacheConfig::default());
-        form.type_number(CacheBlank::Zipf, "?".to_owned());
-        assert!(form.config().is_some(), "there is no workload");
-        form.interconnect = Interconnect::Bus;
-        form.type_number(CacheBlank::Homes, "?".to_owned());
-        assert_eq!(form.config().map(|config| config.homes), Some(1), "one memory on a bus");
+        let mut form = form_of(&CacheConfig::default());
+        form = form.with("zipf", "?");
+        assert!(read(&form).is_some(), "there is no workload");
+        form = form.with("interconnect", "1");
+        form = form.with("homes", "?");
+        assert_eq!(read(&form).map(|config| config.homes), Some(1), "one memory on a bus");
     }
 
     #[test]

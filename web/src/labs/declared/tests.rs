@@ -107,7 +107,7 @@ fn a_configuration_comes_back_from_its_form_and_a_wrong_number_starts_nothing() 
             config.network = lockstep_core::lab::LabConfig::usual(lab).network;
             let mut new_run = NewRun::of(&config);
             assert_eq!(new_run.config(), Some(config), "{lab:?}, seed {seed}");
-            new_run.change_own(|typed: &mut Vec<String>| typed[0] = "10".to_owned());
+            "10".clone_into(&mut new_run.own_texts_mut()[0]);
             assert_eq!(new_run.config(), None);
         }
     }

@@ -20,7 +20,6 @@ use crate::labs::detectors::view::cards::tile_text;
 use crate::labs::sweep::SweepAction;
 use crate::player::interventions::{Command, Deed};
 use crate::shared::run::Selection;
-use crate::shared::table::Own;
 use crate::shared::words::Language;
 use crate::shared::worker::Errand;
 use crate::tools::new_run::NewRun;
@@ -98,8 +97,7 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
     let new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));
     for wrong in ["", "1", "10", "x"] {
-        let own = Some(Own::new(wrong.to_owned()));
-        assert_eq!(NewRun { own, ..new_run.clone() }.config(), None, "{wrong}");
+        assert_eq!(new_run.with("nodes", wrong).config(), None, "{wrong}");
     }
 }
 

@@ -11,7 +11,6 @@ use crate::labs::generals::{lost, own};
 use crate::player::interventions::{Command, Deed};
 use crate::player::stage::message::half_width;
 use crate::shared::run::{Reason, Selection};
-use crate::shared::table::Own;
 use crate::shared::words::Language;
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::form;
@@ -74,11 +73,10 @@ fn a_configuration_comes_back_from_its_form_and_a_wrong_hour_begins_nothing() {
     if let Some(generals) = config.generals_mut() {
         (generals.hour_us, generals.confirmations) = (1_500_000, 5);
     }
-    let mut new_run = NewRun::of(&config);
+    let new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));
     for wrong in ["", "x", "0", "60001"] {
-        new_run.own = Some(Own::new(wrong.to_owned()));
-        assert_eq!(new_run.config(), None, "{wrong}");
+        assert_eq!(new_run.with("hour", wrong).config(), None, "{wrong}");
     }
 }
 

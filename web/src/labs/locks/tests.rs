@@ -167,11 +167,10 @@ fn playing_stops_where_a_deadlock_is_found() {
 fn a_new_run_of_two_groups_begins() {
     let mut model = page();
     act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
-    let mut new_run = NewRun::of_lab(Lab::Locks, model.run.session.config());
+    let mut new_run = NewRun::of_lab(Lab::Locks, model.run.session.config()).with("groups", "2");
     let place = Field::ALL.iter().position(|field| *field == Field::Servers).expect("a field");
     "6".clone_into(&mut new_run.texts[place]);
     new_run.change_own(|locks: &mut LockForm| {
-        locks.groups = 2;
         locks.scripts.iter_mut().for_each(String::clear);
         "lock orders x; write; lock stock x; write".clone_into(&mut locks.scripts[1]);
     });

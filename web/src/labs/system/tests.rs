@@ -13,7 +13,6 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::labs::locks::form::ScriptForm;
-use crate::labs::system::form::Typed;
 use crate::labs::system::layers::{self, ROWS};
 use crate::labs::system::update::{Sight, look};
 use crate::labs::system::words::cell::{Card, Line};
@@ -136,9 +135,9 @@ fn a_configuration_comes_back_from_its_form_and_scripts_stay_with_their_shop() {
     let mut new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));
     new_run.conceal_bugs();
-    new_run.change_own(|typed: &mut Typed| typed.texts[0] = "4".to_owned());
+    new_run = new_run.with("workers", "4");
     let config = new_run.config().unwrap();
     assert_eq!((config.locks().unwrap().scripts[0].0, config.all_bugs().count()), (4, 0));
-    new_run.change_own(|typed: &mut Typed| typed.texts[1] = "2".to_owned());
+    new_run = new_run.with("shops", "2");
     assert_eq!(new_run.config(), None, "nine caches");
 }

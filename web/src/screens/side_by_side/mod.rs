@@ -52,9 +52,9 @@ struct Runs {
 struct Variant {
     run: Run,
     metrics: Metrics,
-    /// The moment that it has set out for.
+    /// The moment that it is seeking, or has reached.
     goal: Option<Moment>,
-    /// The layout of the run that is shown, after which its own was made.
+    /// The layout of the run that is shown, from which its own was copied.
     model: Option<Rc<Layout>>,
 }
 

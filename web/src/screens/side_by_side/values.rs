@@ -68,7 +68,9 @@ fn values(language: Language, config: &LabConfig) -> Vec<Value> {
     put(tr!(language, "planted bugs"), config.all_bugs().count().to_string());
     let places = config.places.nodes.iter().map(|(_, place)| language.place(*place));
     put(tr!(language, "places"), language.enumerated(places));
-    let mut all = form(config.lab()).values(language, &new_run);
+    let form = form(config.lab());
+    let mut all = form.other_values(language, &new_run);
+    all.extend(form.inputs(language, &new_run).into_iter().map(|input| input.value(language)));
     all.append(&mut values);
     all
 }

@@ -21,7 +21,7 @@ const METRICS: usize = 3;
 #[derive(Debug)]
 pub(super) struct Column {
     pub(super) title: String,
-    /// The first failed check, or else what is going on.
+    /// The first failed check, or else the run's situation.
     pub(super) headline: String,
     has_failed: bool,
     /// The main metrics in which the runs differ so far.

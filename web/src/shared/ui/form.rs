@@ -1,8 +1,7 @@
-//! Numbers as a person types them: with units, bounds, and what is wrong with them.
+//! Typed numbers: their units, bounds and faults.
 //!
-//! A form keeps the texts, so that what is half typed stays as it is; the core's own values are
-//! read from them. Everything is whole numbers: `0.5` ms is 500 µs, and a percentage becomes the
-//! nearest of the 2³² chances that the core knows.
+//! A form keeps texts, so that a half-typed number stays as it is. Parsing uses only integers:
+//! `0.5` ms is 500 µs, and a percentage becomes the nearest of the core's 2³² probabilities.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::LabConfig;
@@ -15,67 +14,61 @@ use lockstep_core::sim::network::{LinkSettings, MessageId};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::LONGEST_RUN_US;
 
-/// A place to be filled in.
+/// A field for a number, which determines its unit and bounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Blank {
-    /// A number of the configuration.
     Field(Field),
     /// A setting that is a count or a time.
     Setting(AnySetting),
     /// A number that only one lab has.
     Own(Measured),
-    /// How many servers are members at first.
+    /// The number of initial members.
     Voters,
-    /// How much longer a message takes.
+    /// The extra delay of a message.
     DelayBy,
-    /// How fast a clock runs, in parts per million of true time.
+    /// A clock's rate, in parts per million of true time.
     ClockRate,
-    /// How far a clock jumps, back where negative.
+    /// A clock's jump; negative for backwards.
     ClockJump,
     /// The time that each sync of a slow disk takes.
     DiskSync,
 }
 
-/// A number as only one lab has it.
+/// The unit and the inclusive bounds of a lab's own number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Measured {
-    /// How it is typed.
     pub measure: Measure,
-    /// The least that it may be.
     pub low: i64,
-    /// The greatest that it may be.
     pub high: i64,
 }
 
-/// What is wrong with what was typed.
+/// The reason why a text is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// It is no number.
     NotANumber,
-    /// It is not between these.
+    /// The number is outside these inclusive bounds.
     OutOfBounds(i64, i64),
-    /// It is below the number before it, which is the lower end of the same range.
+    /// The upper end of a range is below its lower end.
     BelowItsLower,
-    /// It cannot be dealt out to so many groups.
+    /// The servers cannot be divided evenly among this many groups.
     NotDealtOut(u8),
 }
 
-/// How a number is typed.
+/// The unit in which a number is typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// As it is.
     Count,
-    /// In milliseconds, and parts of them.
+    /// Microseconds, typed as milliseconds with decimals.
     Time,
-    /// In whole milliseconds.
+    /// Whole milliseconds.
     Milliseconds,
-    /// A chance, in percent.
+    /// A probability in parts of 2³², typed in percent.
     Chance,
-    /// A share of true time, in percent.
+    /// Parts per million, typed in percent.
     Rate,
-    /// In whole percent.
+    /// Whole percent.
     Percent,
-    /// A number with at most two decimals, in hundredths.
+    /// Hundredths, typed with at most two decimals.
     Factor,
 }
 
@@ -84,7 +77,7 @@ const PERCENT_DECIMALS: u32 = 8;
 const WHOLE: u128 = 100 * 10_u128.pow(PERCENT_DECIMALS);
 
 impl Measure {
-    /// The unit that stands behind the number.
+    /// Returns the symbol that follows the number.
     #[must_use]
     pub const fn unit(self) -> &'static str {
         match self {
@@ -113,7 +106,7 @@ impl Measure {
         Some(i64::try_from(number).ok()? * sign)
     }
 
-    /// A number as it would be typed.
+    /// Writes a number as it would be typed.
     #[must_use]
     pub fn write(self, value: i64) -> String {
         let sign = if value < 0 { "-" } else { "" };
@@ -129,7 +122,7 @@ impl Measure {
     }
 }
 
-/// The shortest percentage that reads back as so many parts of 2³².
+/// Returns the shortest percentage that parses back to this many parts of 2³².
 fn percent(parts: u64) -> String {
     let spelling = |decimals: u32| {
         let hundred = 100 * 10_u128.pow(decimals);
@@ -142,7 +135,12 @@ fn percent(parts: u64) -> String {
 }
 
 impl Blank {
-    /// How it is typed.
+    /// Creates the field of a number that only one lab has.
+    #[must_use]
+    pub const fn within(measure: Measure, Bounds { low, high }: Bounds) -> Self {
+        Self::Own(Measured { measure, low: low.cast_signed(), high: high.cast_signed() })
+    }
+
     #[must_use]
     pub const fn measure(self) -> Measure {
         match self {
@@ -159,7 +157,7 @@ impl Blank {
         }
     }
 
-    /// The least and the greatest that it may be.
+    /// Returns the inclusive bounds.
     #[must_use]
     pub const fn bounds(self) -> (i64, i64) {
         let hour = LONGEST_RUN_US.cast_signed();
@@ -180,10 +178,10 @@ impl Blank {
         }
     }
 
-    /// What was typed, as a number.
+    /// Parses a text.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Fails if the text is no number, or is out of bounds.
     pub fn read(self, text: &str) -> Result<i64, Fault> {
         let value = self.measure().read(text).ok_or(Fault::NotANumber)?;
         let (low, high) = self.bounds();
@@ -191,14 +189,14 @@ impl Blank {
         if bounded { Ok(value) } else { Err(Fault::OutOfBounds(low, high)) }
     }
 
-    /// A number as it would be typed.
+    /// Writes a number as it would be typed.
     #[must_use]
     pub fn write(self, value: i64) -> String {
         self.measure().write(value)
     }
 }
 
-/// A number of a configuration exactly as it was set, with its unit; nothing where there is none.
+/// Writes a field's exact value with its unit, or nothing if it has no value.
 #[must_use]
 pub fn as_set(field: Field, config: &LabConfig) -> String {
     let blank = Blank::Field(field);
@@ -207,52 +205,46 @@ pub fn as_set(field: Field, config: &LabConfig) -> String {
     })
 }
 
-/// What a few numbers are asked for.
+/// The intervention that a [`NumberForm`] asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asked {
-    /// How much longer a message takes.
     Delay(MessageId),
-    /// How all links behave from now on.
+    /// New settings for all links.
     Network,
-    /// How one link behaves from now on.
+    /// New settings for one link.
     Link {
-        /// The sending end.
         from: NodeId,
-        /// The receiving end.
         to: NodeId,
-        /// Whether the opposite direction behaves so too.
         both_ways: bool,
     },
-    /// How a node's clock runs, and how far it jumps.
+    /// A new rate and a jump for a node's clock.
     Clock(NodeId),
-    /// How slow a node's disk is.
+    /// A sync time for a node's disk.
     Disk(NodeId),
 }
 
-/// A few numbers, as far as they are typed.
+/// The numbers of an intervention, as entered so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NumberForm {
-    /// What for.
     pub asked: Asked,
-    /// What is typed into each blank.
+    /// The texts, in the order of [`Asked::blanks`].
     pub texts: Vec<String>,
 }
 
-/// How much longer a message takes where nobody says more, in microseconds.
+/// The default extra delay of a message, in microseconds.
 const USUAL_DELAY: i64 = 50_000;
 /// The default duration of a slow disk's syncs, in microseconds.
 const DEFAULT_SLOW_SYNC_US: u64 = 200_000;
-/// A clock that keeps true time, in parts per million.
+/// The rate of an exact clock, in parts per million.
 const TRUE_RATE: i64 = 1_000_000;
 
 impl NumberForm {
-    /// A form that asks how much longer a message takes.
     #[must_use]
     pub fn delay(message: MessageId) -> Self {
         Self { asked: Asked::Delay(message), texts: vec![Blank::DelayBy.write(USUAL_DELAY)] }
     }
 
-    /// A form that asks how all links behave from now on.
+    /// Creates the form for all links, which have these settings now.
     #[must_use]
     pub fn network(now: LinkSettings) -> Self {
         let config = LabConfig { network: now, ..LabConfig::default() };
@@ -263,13 +255,13 @@ impl NumberForm {
         Self { asked: Asked::Network, texts: Asked::Network.blanks().iter().map(text).collect() }
     }
 
-    /// A form that asks how one link behaves from now on.
+    /// Creates the form for one link, which has these settings now.
     #[must_use]
     pub fn link(from: NodeId, to: NodeId, both_ways: bool, now: LinkSettings) -> Self {
         Self { asked: Asked::Link { from, to, both_ways }, ..Self::network(now) }
     }
 
-    /// A form that asks about a node's clock, which runs at a rate now.
+    /// Creates the form for a node's clock, which has this rate now.
     #[must_use]
     pub fn clock(node: NodeId, rate_ppm: u64) -> Self {
         let rate = Blank::ClockRate.write(rate_ppm.cast_signed());
@@ -284,7 +276,7 @@ impl NumberForm {
         Self { asked: Asked::Disk(node), texts: vec![Blank::DiskSync.write(sync_us.cast_signed())] }
     }
 
-    /// What each blank says, or what is wrong with it.
+    /// Parses each text.
     #[must_use]
     pub fn read(&self) -> Vec<Result<i64, Fault>> {
         let blanks = self.asked.blanks().iter().zip(&self.texts);
@@ -298,7 +290,7 @@ impl NumberForm {
         read
     }
 
-    /// What it comes to; nothing while something is wrong with it.
+    /// Returns the choices to make, or `None` while a text is invalid.
     #[must_use]
     pub fn choices(&self) -> Option<Vec<Choice>> {
         let values: Vec<i64> = self.read().into_iter().collect::<Result<_, _>>().ok()?;
@@ -338,7 +330,7 @@ impl NumberForm {
 }
 
 impl Asked {
-    /// What is to be filled in.
+    /// Lists the fields of the form.
     #[must_use]
     pub const fn blanks(self) -> &'static [Blank] {
         match self {

@@ -1,22 +1,25 @@
-//! How a new run of one lab is set up.
+//! The trait through which a lab adds to the form for a new run.
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Field;
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::{Lab, LabConfig, Session};
+use lockstep_core::labs::raft::advice::Warning;
 use yew::prelude::*;
 
 use crate::shared::table::{Own, Table};
 use crate::shared::ui::Page;
 use crate::shared::ui::form::{Blank, Fault};
-use crate::shared::words::{Language, tr};
+use crate::shared::words::Language;
+use crate::tools::new_run::input::Input;
+use crate::tools::new_run::table::Row;
 use crate::tools::new_run::{Action, NewRun};
-use lockstep_core::labs::raft::advice::Warning;
 
-/// What the parts of the form share.
+/// The context in which the parts of the form are drawn.
 #[derive(Debug)]
 pub struct Parts<'a> {
     pub(crate) page: &'a Page<Action>,
     pub(crate) new_run: &'a NewRun,
+    /// The fault of each field, in the order of [`Field::ALL`].
     pub(crate) faults: Vec<Option<Fault>>,
     pub(crate) warnings: Vec<Warning>,
 }
@@ -24,35 +27,53 @@ pub struct Parts<'a> {
 /// The name of a value of the form, and its text.
 pub type Value = (String, String);
 
-/// Returns a value that is typed as a number.
-pub(crate) fn number(language: Language, name: &str, text: &str, blank: Blank) -> Value {
-    let unit = if text.is_empty() { "" } else { blank.measure().unit() };
-    (name.to_owned(), format!("{} {unit}", language.decimal(text)))
-}
-
-/// Returns a value that is a switch.
-pub(crate) fn switch(language: Language, name: &str, is_on: bool) -> Value {
-    let text = if is_on { tr!(language, "yes") } else { tr!(language, "no") };
-    (name.to_owned(), text.to_owned())
-}
-
 /// Returns the two times that are offered for comparison with a time.
 pub(crate) const fn shorter_and_longer(time: u64) -> [u64; 2] {
     [time / 2, time * 3]
 }
 
-/// What a lab adds to the form of a new run. Whatever is given is of this lab.
+/// A lab's part of the form for a new run. All arguments belong to that lab.
+///
+/// A typed lab lists its own rows in a [`table`](Self::table). A declared lab derives them from its
+/// manifest, and overrides [`texts`](Self::texts), [`inputs`](Self::inputs) and
+/// [`read`](Self::read) instead.
 pub trait LabForm: Sync {
-    /// What a new run begins as.
+    /// Returns the configuration that a new run starts from.
     fn usual(&self) -> LabConfig;
 
-    /// What is of this lab alone, as it would be typed.
+    /// Returns that configuration with one of the lab's bugs planted.
+    fn usual_with(&self, bug: AnyBug) -> LabConfig {
+        let mut config = self.usual();
+        config.plant(bug).expect("it is a bug of this lab");
+        config
+    }
+
+    /// Lists the lab's own rows, in the order in which a comparison names them.
+    fn table(&self) -> &'static [Row] {
+        &[]
+    }
+
+    /// Writes the value of each of the lab's own rows as it would be typed.
+    fn texts(&self, config: &LabConfig) -> Vec<String> {
+        let mut config = config.clone();
+        self.table().iter().map(|row| row.text(&mut config)).collect()
+    }
+
+    /// Returns the lab's state that is not the text of a row.
     fn written(&self, _: &LabConfig) -> Option<Own> {
         None
     }
 
-    /// Puts what was typed into a configuration. `None`: something is wrong with it.
-    fn read(&self, new_run: &NewRun, config: &mut LabConfig) -> Option<()>;
+    /// Stores the text that the user has entered in one of the lab's own rows.
+    fn retype(&self, texts: &mut [String], index: usize, text: String) {
+        texts[index] = text;
+    }
+
+    /// Completes a configuration that already has the table's values. Returns `None` if an entry is
+    /// invalid.
+    fn read(&self, _: &NewRun, _: &mut LabConfig) -> Option<()> {
+        Some(())
+    }
 
     /// Tells whether the lab's nodes write to disk, although it has no Raft.
     fn has_disks(&self) -> bool {
@@ -64,29 +85,24 @@ pub trait LabForm: Sync {
         false
     }
 
-    /// Whether a number means something here.
+    /// Tells whether a shared field applies to this lab.
     fn has(&self, _: Field) -> bool {
         true
     }
 
-    /// What a number is read as.
+    /// Returns the unit and bounds of a shared field.
     fn blank(&self, field: Field) -> Blank {
         Blank::Field(field)
     }
 
-    /// What a number does, where that is not what it does in the Raft lab.
+    /// Returns the hint of a shared field, if it differs from the Raft lab's.
     fn effect(&self, _: Language, _: Field) -> Option<&'static str> {
         None
     }
 
-    /// Over how many clusters the servers are dealt out.
+    /// Returns the number of clusters that the servers are divided among.
     fn groups(&self, _: &NewRun) -> u8 {
         1
-    }
-
-    /// What is wrong with how many servers there are, though each number of them is allowed.
-    fn servers_fault(&self, _: &NewRun, _servers: i64) -> Option<Fault> {
-        None
     }
 
     /// Draws the buttons of the lab's own presets.
@@ -94,13 +110,18 @@ pub trait LabForm: Sync {
         Html::default()
     }
 
-    /// What only this lab asks. `shown`: the run that is shown.
-    fn rows(&self, _: &Parts<'_>, _shown: &Session) -> Html {
-        Html::default()
+    /// Describes the lab's own rows, in the order of their texts.
+    fn inputs(&self, language: Language, new_run: &NewRun) -> Vec<Input> {
+        new_run.rows().map(|(row, text)| row.input(language, new_run, text)).collect()
     }
 
-    /// Lists the values of [`rows`](Self::rows), except settings. The names depend only on the lab.
-    fn values(&self, _: Language, _: &NewRun) -> Vec<Value> {
+    /// Draws the lab's own rows and settings. `shown` is the run behind the dialog.
+    fn sections(&self, parts: &Parts<'_>, _shown: &Session) -> Html {
+        parts.section().all_rows().settings(parts.new_run.lab).plain()
+    }
+
+    /// Lists the values that are not rows or settings. The names depend only on the lab.
+    fn other_values(&self, _: Language, _: &NewRun) -> Vec<Value> {
         Vec::new()
     }
 
@@ -110,7 +131,7 @@ pub trait LabForm: Sync {
         Vec::new()
     }
 
-    /// The title of the bugs that only this lab has.
+    /// Returns the title of the lab's own bugs.
     fn bugs_title(&self, _: Language) -> &'static str {
         ""
     }

@@ -1,9 +1,9 @@
-//! What an action does to the form of a new run.
+//! Action handling for the form for a new run.
 
 use crate::shared::run::Run;
 use crate::tools::new_run::{Action, NewRun, Request};
 
-/// Carries an action out.
+/// Applies an action.
 pub(crate) fn update(new_run: &mut NewRun, run: &Run, action: Action) -> Option<Request> {
     match action {
         Action::Change(changed) => *new_run = *changed,

@@ -1,11 +1,9 @@
-//! The form of a new run: every number of the lab, with its unit, its bounds, what it does, and
-//! what is wrong or unwise about it.
+//! Draws the form for a new run.
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::{Field, Like};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Features;
@@ -14,14 +12,14 @@ use lockstep_core::sim::network::Transport;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::player::interventions::numbers;
 use crate::shared::ui::Page;
-use crate::shared::ui::form::{Blank, Fault};
+use crate::shared::ui::form::{Blank, Measure};
 use crate::shared::words::{sentences, tr, words};
+use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{Parts, form};
 use crate::tools::new_run::{Action, NewRun};
 
-/// The numbers that most people want to change; the others stand below them.
+/// The fields that are changed most often. The others are folded away.
 pub(crate) const BASIC: [Field; 9] = [
     Field::Servers,
     Field::Clients,
@@ -34,7 +32,7 @@ pub(crate) const BASIC: [Field; 9] = [
     Field::Load,
 ];
 
-/// What is in the dialog. `shown`: the run that is shown.
+/// Draws the form. `shown` is the run behind the dialog.
 pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> Html {
     let lab = new_run.lab;
     let parts = Parts { page, new_run, faults: new_run.faults(), warnings: new_run.warnings() };
@@ -47,7 +45,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
     let has = |field: &Field| new_run.has(*field);
     let basic = BASIC.into_iter().filter(has);
     let advanced = Field::ALL.into_iter().filter(|field| has(field) && !BASIC.contains(field));
-    // What is wrong must be found, though it is folded away.
+    // A folded section must show that it has a fault.
     let hidden = Field::ALL
         .into_iter()
         .zip(&parts.faults)
@@ -65,7 +63,9 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                 <div class="numbers-form">
                     { for basic.map(|field| parts.row(field)) }
                 </div>
-                { form(lab).rows(&parts, shown) }
+                if lab != Lab::Raft {
+                    { form(lab).sections(&parts, shown) }
+                }
                 { parts.places(!shown.config().places.is_empty()) }
                 if lab.has_raft() {
                     <details key="beyond" open={lab.has_store()}>
@@ -81,7 +81,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                 }
                 <details key="more">
                     <summary class={hidden.then_some("wrong")}>
-                        { page.language.more_numbers() }
+                        { tr!(page.language, "Advanced: network, disk, clients, bugs") }
                     </summary>
                     <div class="numbers-form">
                         { for advanced.map(|field| parts.row(field)) }
@@ -89,7 +89,7 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
                             { parts.transport() }
                         }
                     </div>
-                    <h3>{ page.language.bugs() }</h3>
+                    <h3>{ tr!(page.language, "Bugs to plant") }</h3>
                     { for [lab].iter().chain(lab.layers()).map(|lab| parts.own_bugs(*lab)) }
                     if lab.has_raft() {
                         { for Area::ALL.map(|area| parts.bugs(area)) }
@@ -102,8 +102,8 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
 }
 
 impl Parts<'_> {
-    /// Of which lab the run is.
-    pub(crate) fn which_lab(&self, shown: &Session) -> Html {
+    /// Draws the menu of labs.
+    fn which_lab(&self, shown: &Session) -> Html {
         let language = self.page.language;
         let dispatch = self.page.dispatch.clone();
         let (config, seed): (LabConfig, u64) = (shown.config().clone(), self.new_run.seed);
@@ -123,7 +123,7 @@ impl Parts<'_> {
         let own = Some(shown.config().lab()).filter(|lab| lab.has_program());
         html! {
             <div class="row">
-                <label for="lab">{ language.which_lab() }</label>
+                <label for="lab">{ tr!(language, "laboratory") }</label>
                 <select id="lab" name="lab" class="field" {onchange}>
                     { for Lab::with_protocol().chain(own).map(option) }
                 </select>
@@ -162,8 +162,8 @@ impl Parts<'_> {
         }
     }
 
-    /// The bugs that only this lab has.
-    pub(crate) fn own_bugs(&self, lab: Lab) -> Html {
+    /// Draws the checkboxes of a lab's own bugs.
+    fn own_bugs(&self, lab: Lab) -> Html {
         let own = AnyBug::all().filter(|bug| bug.lab() == lab && lab != Lab::Raft);
         let own: Vec<Html> = own.map(|bug| self.own_bug(bug)).collect();
         if own.is_empty() {
@@ -196,25 +196,25 @@ impl Parts<'_> {
         }
     }
 
-    /// Begins the run, or says why it cannot begin.
-    pub(crate) fn foot(&self) -> Html {
+    /// Draws the buttons, with the reason why the run cannot begin or the number of warnings.
+    fn foot(&self) -> Html {
         let page = self.page;
         let defaults = Action::Change(Box::new(self.new_run.defaults()));
         let cannot = self.new_run.config().is_none();
         let (class, said) = match (cannot, self.warnings.len()) {
-            (true, _) => ("wrong", page.language.fix_first().to_owned()),
+            (true, _) => ("wrong", tr!(page.language, "Fix the marked fields first.").to_owned()),
             (false, 0) => ("effect unwise", String::new()),
             (false, count) => ("effect unwise", page.language.unwise(count)),
         };
         html! {
             <div class="dialog-foot">
                 <button type="button" class="button" onclick={page.on::<MouseEvent>(defaults)}>
-                    { page.language.defaults() }
+                    { tr!(page.language, "Defaults") }
                 </button>
                 <span {class} role="status">{ said }</span>
                 <button class="primary" type="submit" aria-disabled={cannot.to_string()}>
                     if self.new_run.compares {
-                        { page.language.compare() }
+                        { tr!(page.language, "Compare") }
                     } else {
                         { tr!(page.language, "Begin") }
                     }
@@ -223,54 +223,22 @@ impl Parts<'_> {
         }
     }
 
-    /// One number.
-    pub(crate) fn row(&self, field: Field) -> Html {
-        let page = self.page;
-        let place = Field::ALL.iter().position(|other| *other == field).unwrap_or(0);
-        let blank = self.new_run.blank(field);
+    fn row(&self, field: Field) -> Html {
+        let (language, new_run) = (self.page.language, self.new_run);
+        let index = Field::ALL.iter().position(|other| *other == field).unwrap_or(0);
         let name = format!("{field:?}").to_ascii_lowercase();
-        let about = format!("about-{name}");
-        let change = self.set(move |new_run, text| new_run.texts[place] = text);
-        let fault = self.faults[place];
+        let hint = form(new_run.lab).effect(language, field);
+        let words = [language.field(field), hint.unwrap_or_else(|| language.effect(field))];
         let warning = self.warnings.iter().find(|warning| warning.field() == Some(field));
-        let measure = blank.measure();
-        let (class, words) = match (fault, warning) {
-            (Some(fault), _) => ("effect wrong", page.language.fault(fault, measure)),
-            (None, Some(warning)) => {
-                ("effect unwise", format!("⚠ {}", page.language.warning(*warning)))
-            }
-            (None, None) => {
-                let (low, high) = blank.bounds();
-                let bounds = page.language.bounds(measure, low, high);
-                ("effect", page.language.with_aside(&self.effect(field), &bounds))
-            }
+        let input = Input {
+            fault: self.faults[index],
+            warning: warning.map(|warning| language.warning(*warning)),
+            ..Input::number(&name, words, new_run.blank(field), &new_run.texts[index])
         };
-        html! {
-            <label key={name.clone()} class="number-row">
-                <span class="name">{ page.language.field(field) }</span>
-                {
-                    numbers::number(self.page.language,
-                        blank,
-                        &self.new_run.texts[place],
-                        fault,
-                        Some((name, about.clone())),
-                        change,
-                    )
-                }
-                <small id={about} {class}>{ words }</small>
-            </label>
-        }
+        self.input(input.with_bounds(language), move |new_run, text| new_run.texts[index] = text)
     }
 
-    /// What a number does in this lab.
-    pub(crate) fn effect(&self, field: Field) -> &'static str {
-        let language = self.page.language;
-        let own = form(self.new_run.lab).effect(language, field);
-        own.unwrap_or_else(|| language.effect(field))
-    }
-
-    /// The seed: everything random follows from it.
-    pub(crate) fn seed(&self) -> Html {
+    fn seed(&self) -> Html {
         let page = self.page;
         let change = self.change(|new_run, input| {
             if let Ok(seed) = input.value().parse() {
@@ -304,8 +272,8 @@ impl Parts<'_> {
         }
     }
 
-    /// Whether the seed and the interventions of the run that is shown are kept.
-    pub(crate) fn keep(&self, shown: &Session) -> Html {
+    /// Draws the checkbox that keeps the seed and the interventions of the run that is shown.
+    fn keep(&self, shown: &Session) -> Html {
         let (all, kept) = self.new_run.can_keep(shown);
         let change = self.change(|new_run, input| new_run.keeps = input.checked());
         html! {
@@ -316,8 +284,8 @@ impl Parts<'_> {
         }
     }
 
-    /// The bugs of a part of Raft.
-    pub(crate) fn bugs(&self, area: Area) -> Html {
+    /// Draws the checkboxes of the bugs in one area of Raft.
+    fn bugs(&self, area: Area) -> Html {
         let name = self.page.language.area(area);
         html! {
             <fieldset key={name} class="bugs">
@@ -327,7 +295,7 @@ impl Parts<'_> {
         }
     }
 
-    pub(crate) fn bug(&self, bug: Bug) -> Html {
+    fn bug(&self, bug: Bug) -> Html {
         let change = self.change(move |new_run, input| {
             new_run.bugs.retain(|other| *other != bug);
             if input.checked() {
@@ -348,13 +316,13 @@ impl Parts<'_> {
         }
     }
 
-    /// Whether something is wrong with what goes beyond the basics.
-    pub(crate) fn is_beyond_wrong(&self) -> bool {
+    /// Tells whether one of Raft's settings or the number of initial members is invalid.
+    fn is_beyond_wrong(&self) -> bool {
         self.new_run.features().is_none() || self.new_run.members().is_err()
     }
 
-    /// What is switched on, and who belongs to the cluster at first.
-    pub(crate) fn beyond(&self) -> Html {
+    /// Draws Raft's settings and the number of initial members.
+    fn beyond(&self) -> Html {
         let page = self.page;
         let preset = |on: bool| {
             let mut new_run = self.new_run.clone();
@@ -383,129 +351,72 @@ impl Parts<'_> {
         }
     }
 
-    /// Raft's settings that make a difference in this lab.
-    pub(crate) fn raft_settings(&self) -> impl Iterator<Item = AnySetting> {
+    /// Lists those of Raft's settings that apply to this lab.
+    fn raft_settings(&self) -> impl Iterator<Item = AnySetting> {
         let of_lab = AnySetting::of_lab(self.new_run.lab);
         of_lab.filter(|setting| matches!(setting, AnySetting::Raft(_)))
     }
 
-    /// Whether it can be said who is a member at first: not of one cluster among several.
-    pub(crate) fn has_voters(&self) -> bool {
+    /// Tells whether the initial members can be chosen, which requires a single cluster.
+    fn has_voters(&self) -> bool {
         form(self.new_run.lab).groups(self.new_run) == 1
     }
 
-    /// One setting: a switch, a number, or a choice of a few.
-    pub(crate) fn setting(&self, setting: AnySetting) -> Html {
-        let (page, name) = (self.page, setting.name());
-        let about = format!("about-{name}");
-        let text = self.new_run.setting_text(setting);
-        let fault = self.new_run.setting(setting).err();
-        let set = self.set(move |new_run, text| new_run.type_setting(setting, text));
+    /// Draws a setting as a checkbox, a menu or a number, depending on its bounds.
+    pub(super) fn setting(&self, setting: AnySetting) -> Html {
+        let (language, value) = (self.page.language, self.new_run.setting(setting));
         let control = match setting.bounds() {
-            Bounds::SWITCH if !words(setting.lab()).is_choice(setting) => switch(name, text, set),
+            Bounds::SWITCH if !words(setting.lab()).is_choice(setting) => Control::Switch,
             Bounds { low: 0, high: high @ 1..=4 } => {
-                let onchange = Callback::from(move |event: Event| {
-                    if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                        set.emit(select.value());
-                    }
-                });
-                let option = |value: u64| {
-                    let text_of = value.to_string();
-                    html! {
-                        <option key={value} selected={text == text_of} value={text_of.clone()}>
-                            { page.language.setting_value(setting, value) }
-                        </option>
-                    }
-                };
-                html! {
-                    <select class="field" {name} aria-describedby={about.clone()} {onchange}>
-                        { for (0..=high).map(option) }
-                    </select>
-                }
+                let option = |value| (value, language.setting_value(setting, value));
+                Control::Choice((0..=high).map(option).collect())
             }
-            _ => {
-                let named = Some((name.to_owned(), about.clone()));
-                numbers::number(
-                    self.page.language,
-                    Blank::Setting(setting),
-                    text,
-                    fault,
-                    named,
-                    set,
-                )
-            }
+            _ => Control::Number,
         };
-        let value = self.new_run.setting(setting).map_or(1, i64::unsigned_abs);
-        let effect = page.language.setting_effect(setting);
-        let effect = sentences([effect, page.language.voids(setting, value)]);
-        let is_about = |one: &&Warning| one.setting().map(AnySetting::Raft) == Some(setting);
-        let warning = self.warnings.iter().find(is_about);
-        let warning = warning.map(|one| format!("⚠ {}", page.language.warning(*one)));
-        let name = page.language.setting(setting);
-        let fault = self.fault(Blank::Setting(setting), fault);
-        self.described(about, name, control, (fault, warning), effect)
+        let voids = language.voids(setting, value.map_or(1, i64::unsigned_abs));
+        let hint = sentences([language.setting_effect(setting), voids]);
+        let mut warnings = self.warnings.iter();
+        let warning = warnings.find(|it| it.setting().map(AnySetting::Raft) == Some(setting));
+        let (words, text) =
+            ([language.setting(setting), &hint], self.new_run.setting_text(setting));
+        let input = Input {
+            control,
+            fault: value.err(),
+            warning: warning.map(|warning| language.warning(*warning)),
+            ..Input::number(setting.name(), words, Blank::Setting(setting), text)
+        };
+        self.input(input, move |new_run, text| new_run.type_setting(setting, text))
     }
 
-    /// What messages travel over.
-    pub(crate) fn transport(&self) -> Html {
+    pub(super) fn transport(&self) -> Html {
         let language = self.page.language;
-        let [name, effect] = language.transport();
-        let option = |one| (language.transport_kind(one), one == self.new_run.transport);
-        let set = self.set(|new_run, text| {
-            let chosen = text.parse().ok().and_then(|place: usize| Transport::ALL.get(place));
-            new_run.transport = chosen.copied().unwrap_or_default();
-        });
-        let control = choice("transport", &Transport::ALL.map(option), set);
-        self.described("about-transport".to_owned(), name, control, (None, None), effect.into())
-    }
-
-    /// How many servers are members at first.
-    pub(crate) fn voters(&self) -> Html {
-        let [name, effect] = self.page.language.voters();
-        let fault = self.new_run.members().err();
-        let set = self.set(|new_run, text| new_run.voters = text);
-        let about = "about-voters".to_owned();
-        let named = Some(("voters".to_owned(), about.clone()));
-        let control = numbers::number(
-            self.page.language,
-            Blank::Voters,
-            &self.new_run.voters,
-            fault,
-            named,
-            set,
-        );
-        let fault = self.fault(Blank::Voters, fault);
-        self.described(about, name, control, (fault, None), effect.to_owned())
-    }
-
-    pub(crate) fn fault(&self, blank: Blank, fault: Option<Fault>) -> Option<String> {
-        fault.map(|fault| self.page.language.fault(fault, blank.measure()))
-    }
-
-    /// A row: a name, what is set, and below it what that does, or what is wrong.
-    pub(crate) fn described(
-        &self,
-        about: String,
-        name: &str,
-        control: Html,
-        (fault, warning): (Option<String>, Option<String>),
-        effect: String,
-    ) -> Html {
-        let (class, words) = match (fault, warning) {
-            (Some(fault), _) => ("effect wrong", fault),
-            (None, Some(warning)) => ("effect unwise", warning),
-            (None, None) => ("effect", effect),
+        let labels = Transport::ALL.map(|it| language.transport_kind(it).to_owned());
+        let index = Transport::ALL.iter().position(|it| *it == self.new_run.transport).unwrap_or(0);
+        let blank = Blank::within(Measure::Count, Bounds::new(0, labels.len() as u64 - 1));
+        let input = Input {
+            control: Control::Choice((0..).zip(labels).collect()),
+            ..Input::number("transport", language.transport(), blank, &index.to_string())
         };
-        html! {
-            <label key={about.clone()} class="number-row">
-                <span class="name">{ name.to_owned() }</span>
-                { control }
-                <small id={about} {class}>{ words }</small>
-            </label>
-        }
+        self.input(input, |new_run, text| {
+            let chosen = text.parse().ok().and_then(|index: usize| Transport::ALL.get(index));
+            new_run.transport = chosen.copied().unwrap_or_default();
+        })
     }
 
-    /// Changes the new run by a text.
+    fn voters(&self) -> Html {
+        let input = Input {
+            fault: self.new_run.members().err(),
+            ..Input::number(
+                "voters",
+                self.page.language.voters(),
+                Blank::Voters,
+                &self.new_run.voters,
+            )
+        };
+        self.input(input, |new_run, text| new_run.voters = text)
+    }
+
+    /// Makes a callback that changes the form by a text.
     pub(crate) fn set(&self, set: impl Fn(&mut NewRun, String) + 'static) -> Callback<String> {
         let (dispatch, new_run) = (self.page.dispatch.clone(), self.new_run.clone());
         Callback::from(move |text: String| {
@@ -515,8 +426,8 @@ impl Parts<'_> {
         })
     }
 
-    /// What servers begin with.
-    pub(crate) fn presets(&self, shown: &Session) -> String {
+    /// Names the servers whose initial states are carried over from a file.
+    fn presets(&self, shown: &Session) -> String {
         let servers = self.new_run.presets.iter();
         let names: Vec<_> = servers.map(|(server, _)| shown.names().name(*server)).collect();
         match names.is_empty() {
@@ -525,8 +436,8 @@ impl Parts<'_> {
         }
     }
 
-    /// Changes the new run by what was typed.
-    pub(crate) fn change(
+    /// Makes a callback that changes the form by the state of an input element.
+    pub(super) fn change(
         &self,
         change: impl Fn(&mut NewRun, &HtmlInputElement) + 'static,
     ) -> Callback<InputEvent> {
@@ -537,39 +448,5 @@ impl Parts<'_> {
             change(&mut new_run, &input);
             dispatch.emit(Action::Change(Box::new(new_run)));
         })
-    }
-}
-
-/// Draws a checkbox whose text is `0` or `1`.
-pub(crate) fn switch(name: &'static str, text: &str, set: Callback<String>) -> Html {
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            set.emit(u8::from(input.checked()).to_string());
-        }
-    });
-    let about = format!("about-{name}");
-    let checked = text == "1";
-    html! { <input type="checkbox" {name} aria-describedby={about} {checked} {oninput} /> }
-}
-
-/// One of a few, by its place; each with whether it is the one.
-pub(crate) fn choice(
-    name: &'static str,
-    options: &[(&'static str, bool)],
-    set: Callback<String>,
-) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            set.emit(select.value());
-        }
-    });
-    let option = |(place, (text, selected)): (usize, &(&'static str, bool))| {
-        let value = place.to_string();
-        html! { <option key={*text} {value} selected={*selected}>{ *text }</option> }
-    };
-    html! {
-        <select class="field" {name} aria-describedby={format!("about-{name}")} {onchange}>
-            { for options.iter().enumerate().map(option) }
-        </select>
     }
 }

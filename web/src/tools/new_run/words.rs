@@ -1,4 +1,4 @@
-//! What is said in the form of a new run: what each number does, and what is unwise.
+//! The text of the form for a new run: labels, hints and warnings.
 
 use lockstep_core::lab::config::Field;
 use lockstep_core::labs::raft::advice::Warning;
@@ -19,13 +19,7 @@ impl Language {
         ]
     }
 
-    /// Which lab a new run is of: what is asked.
-    #[must_use]
-    pub fn which_lab(self) -> &'static str {
-        tr!(self, "laboratory")
-    }
-
-    /// What messages travel over: its name, and what it does.
+    /// Returns the label and the hint of the transport.
     #[must_use]
     pub fn transport(self) -> [&'static str; 2] {
         [
@@ -38,7 +32,6 @@ impl Language {
         ]
     }
 
-    /// One of the transports.
     #[must_use]
     pub fn transport_kind(self, transport: Transport) -> &'static str {
         match transport {
@@ -57,19 +50,13 @@ impl Language {
         )
     }
 
-    /// Returns the text of the button that starts such a run.
-    #[must_use]
-    pub fn compare(self) -> &'static str {
-        tr!(self, "Compare")
-    }
-
-    /// Where the form begins.
+    /// Explains the form when its result replaces the run that is shown.
     #[must_use]
     pub fn begins_from(self) -> &'static str {
         tr!(self, "Start a new run, based on the current run's configuration.")
     }
 
-    /// Keeps the interventions.
+    /// Returns the label of the checkbox that keeps `kept` of `all` interventions.
     #[must_use]
     pub fn keep_interventions(self, all: usize, kept: usize) -> String {
         if kept == all {
@@ -88,32 +75,14 @@ impl Language {
         )
     }
 
-    /// The numbers that few people change.
-    #[must_use]
-    pub fn more_numbers(self) -> &'static str {
-        tr!(self, "Advanced: network, disk, clients, bugs")
-    }
-
-    /// The bugs' title.
-    #[must_use]
-    pub fn bugs(self) -> &'static str {
-        tr!(self, "Bugs to plant")
-    }
-
-    /// All numbers as they are at first.
-    #[must_use]
-    pub fn defaults(self) -> &'static str {
-        tr!(self, "Defaults")
-    }
-
-    /// How much is unwise.
+    /// Says how many warnings there are.
     #[must_use]
     pub fn unwise(self, count: usize) -> String {
         // Translators: {count} is the number of warnings.
         say!(self, "⚠ {count}: the cluster may run poorly. You can still start it.")
     }
 
-    /// From where to where a number goes.
+    /// Writes the bounds of a number, with its unit.
     #[must_use]
     pub fn bounds(self, measure: Measure, low: i64, high: i64) -> String {
         let unit = measure.unit();
@@ -125,20 +94,14 @@ impl Language {
         }
     }
 
-    /// Something is wrong.
-    #[must_use]
-    pub fn fix_first(self) -> &'static str {
-        tr!(self, "Fix the marked fields first.")
-    }
-
-    /// What a file gave servers to begin with.
+    /// Says which servers have initial logs from a file.
     #[must_use]
     pub fn presets_come_along(self, servers: &str) -> String {
         // Translators: {servers} is a list of names.
         say!(self, "{servers} start with the logs from this run's file.")
     }
 
-    /// What a number does.
+    /// Returns the hint of a field in the Raft lab.
     #[must_use]
     pub fn effect(self, field: Field) -> &'static str {
         match field {
@@ -180,7 +143,6 @@ impl Language {
         }
     }
 
-    /// What is unwise.
     #[must_use]
     pub fn warning(self, warning: Warning) -> String {
         match warning {
@@ -231,7 +193,7 @@ impl Language {
         }
     }
 
-    /// What is unwise about what is switched on.
+    /// Returns the text of a warning about Raft's settings.
     fn settings_warning(self, warning: Warning) -> &'static str {
         match warning {
             Warning::RepeatedRequests => tr!(

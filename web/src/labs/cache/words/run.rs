@@ -5,81 +5,10 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 
-use crate::labs::cache::form::{AccessKind, CacheBlank};
+use crate::labs::cache::form::AccessKind;
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The title of what only cache labs have.
-    #[must_use]
-    pub fn cache_lab(self) -> &'static str {
-        tr!(self, "Caches and memory")
-    }
-
-    /// The title of how coherence is kept.
-    #[must_use]
-    pub fn cache_protocol(self) -> &'static str {
-        tr!(self, "Protocol")
-    }
-
-    /// The title of what processors do by themselves.
-    #[must_use]
-    pub fn cache_workload(self) -> &'static str {
-        tr!(self, "Workload")
-    }
-
-    /// A number that only cache labs have: its name, and what it does.
-    #[must_use]
-    pub fn cache_number(self, blank: CacheBlank) -> [&'static str; 2] {
-        match blank {
-            CacheBlank::Caches => {
-                [tr!(self, "caches"), tr!(self, "Nodes with a processor and a cache: n1, n2, …")]
-            }
-            CacheBlank::Homes => [
-                tr!(self, "homes"),
-                tr!(
-                    self,
-                    "Each home holds the directory and memory for the lines that hash to it.",
-                ),
-            ],
-            CacheBlank::Lines => [
-                tr!(self, "lines", context = "cache lines"),
-                tr!(self, "Number of lines in memory: x, y, z, w, a, b, …"),
-            ],
-            CacheBlank::Words => [
-                tr!(self, "words per line"),
-                tr!(
-                    self,
-                    "With more than one, nodes that share no data can slow each other down: false \
-                     sharing.",
-                ),
-            ],
-            CacheBlank::Writes | CacheBlank::Think | CacheBlank::Zipf => {
-                self.workload_number(blank)
-            }
-        }
-    }
-
-    fn workload_number(self, blank: CacheBlank) -> [&'static str; 2] {
-        match blank {
-            CacheBlank::Writes => [
-                tr!(self, "writes", context = "number of writes"),
-                tr!(self, "The share of accesses that are writes. The rest are reads."),
-            ],
-            CacheBlank::Think => [
-                tr!(self, "an access every"),
-                tr!(self, "Mean time between a processor's accesses."),
-            ],
-            _ => [
-                tr!(self, "skew"),
-                tr!(
-                    self,
-                    "The exponent s in Zipf's law: 0 is uniform; higher values favour the first \
-                     lines.",
-                ),
-            ],
-        }
-    }
-
     /// What a number of the network does here, where that differs from other labs.
     #[must_use]
     pub fn cache_effect(self, field: Field) -> Option<&'static str> {
@@ -91,19 +20,6 @@ impl Language {
         }
     }
 
-    /// The interconnect: what it is called, and a word of help.
-    #[must_use]
-    pub fn interconnect(self) -> [&'static str; 2] {
-        [
-            tr!(self, "interconnect"),
-            tr!(
-                self,
-                "A directory tracks which caches hold a line and contacts only those. On a bus, \
-                 every cache sees every request, one at a time.",
-            ),
-        ]
-    }
-
     /// One of the interconnects.
     #[must_use]
     pub fn interconnect_kind(self, interconnect: Interconnect) -> &'static str {
@@ -111,26 +27,6 @@ impl Language {
             Interconnect::Directory => tr!(self, "directory"),
             Interconnect::Bus => tr!(self, "snooping bus"),
         }
-    }
-
-    /// Links that nodes keep reliable by themselves: the name, and what it does.
-    #[must_use]
-    pub fn reliable_links(self) -> [&'static str; 2] {
-        [
-            tr!(self, "reliable links"),
-            tr!(
-                self,
-                "Nodes number, acknowledge and resend their messages. The protocol needs in-order, \
-                 lossless delivery between two nodes: turn this off over datagrams, and the checks \
-                 show what goes wrong.",
-            ),
-        ]
-    }
-
-    /// Who reads and writes what, as the name of where it is chosen.
-    #[must_use]
-    pub fn pattern_row(self) -> &'static str {
-        tr!(self, "pattern")
     }
 
     /// A pattern of a workload.

@@ -7,18 +7,6 @@ use crate::labs::locks::form::{NameFault, Snippet};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// The title of what only lock labs have.
-    #[must_use]
-    pub fn lock_lab(self) -> &'static str {
-        tr!(self, "Resources and scripts")
-    }
-
-    /// The title of how locks are managed.
-    #[must_use]
-    pub fn lock_manager(self) -> &'static str {
-        tr!(self, "The lock manager")
-    }
-
     /// What can be locked: its name, and what to write.
     #[must_use]
     pub fn resources(self) -> [String; 2] {
@@ -46,41 +34,6 @@ impl Language {
                 say!(self, "“{name}” appears twice.")
             }
         }
-    }
-
-    /// Over how many clusters the table is split: its name, and what it does.
-    #[must_use]
-    pub fn groups(self) -> [&'static str; 2] {
-        [
-            tr!(self, "groups"),
-            tr!(
-                self,
-                "With two, each cluster manages half of the resources. A collector merges their \
-                 wait-for graphs and may see a phantom deadlock.",
-            ),
-        ]
-    }
-
-    /// How often graphs are gathered: its name, and what it does.
-    #[must_use]
-    pub fn collect_every(self) -> [&'static str; 2] {
-        [
-            tr!(self, "collect graphs every"),
-            tr!(self, "A longer interval costs less, but cycles are detected on older data."),
-        ]
-    }
-
-    /// How long an aborted client rests: its name, and what it does.
-    #[must_use]
-    pub fn back_off(self) -> [&'static str; 2] {
-        [
-            tr!(self, "backoff after abort"),
-            tr!(
-                self,
-                "An aborted client waits a random time before it retries. The upper bound starts \
-                 here and doubles with each attempt.",
-            ),
-        ]
     }
 
     /// What a number does in a lock lab, where that is not what it does in Raft's.

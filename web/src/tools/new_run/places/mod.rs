@@ -14,17 +14,13 @@ use lockstep_core::sim::place::{CITIES, Place};
 use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::shared::table::Own;
-use crate::shared::ui::form::{Blank, Measure, Measured};
+use crate::shared::ui::form::{Blank, Measure};
 use crate::shared::words::{Language, words as words_of};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::form;
 
 /// The field of a round trip.
-const ROUND_TRIP: Blank = Blank::Own(Measured {
-    measure: Measure::Time,
-    low: ROUND_TRIP_US.low.cast_signed(),
-    high: ROUND_TRIP_US.high.cast_signed(),
-});
+const ROUND_TRIP: Blank = Blank::within(Measure::Time, ROUND_TRIP_US);
 
 /// The shortest and the longest delay within a data centre, in microseconds.
 const LOCAL_DELAYS_US: [i64; 2] = [200, 500];

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::player::interventions::numbers;
 use crate::shared::words::capitalised;
 use crate::tools::new_run::Action;
+use crate::tools::new_run::input::described;
 use crate::tools::new_run::lab::Parts;
 use crate::tools::new_run::places::{PlacesForm, ROUND_TRIP, pairs, short_timeout};
 
@@ -158,10 +159,10 @@ impl Parts<'_> {
             let control = numbers::number(language, ROUND_TRIP, text, fault, named, set);
             let fault = match text.trim() {
                 "" => fault.map(|_| language.round_trip_needed().to_owned()),
-                _ => self.fault(ROUND_TRIP, fault),
+                _ => fault.map(|fault| language.fault(fault, ROUND_TRIP.measure())),
             };
             let title = pair.map(|place| language.place(place)).join(" ↔ ");
-            self.described(about, &title, control, (fault, None), language.published(published_us))
+            described(about, title, control, (fault, None), language.published(published_us))
         };
         html! { <div class="numbers-form">{ for pairs(places).into_iter().map(row) }</div> }
     }
