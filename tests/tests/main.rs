@@ -100,6 +100,7 @@ mod repaired_links;
 mod rules;
 mod scaling;
 mod scenario_reference;
+mod sentences;
 mod settings;
 mod silence;
 mod situation;

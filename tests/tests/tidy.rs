@@ -15,7 +15,7 @@ const EXCEPTIONS: [(&str, &str, &str); 1] =
     [("core/protocols/src/cache/workload.rs", "`f64`", "Zipf's table is made with libm, once")];
 
 /// Every Rust file of the repository: its path from the root, with `/`, and its text.
-fn sources() -> Vec<(String, String)> {
+pub(crate) fn sources() -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests are in the root");
     let mut found = Vec::new();
     let mut folders: Vec<PathBuf> =

@@ -41,6 +41,7 @@ pub mod read;
 mod summary;
 pub mod time;
 mod trace;
+pub mod wording;
 mod write;
 
 pub use analysis::Recording;

@@ -1,12 +1,15 @@
-//! Problems in English, as the command line says them.
+//! Problems in English, as the command line says them. The page shows the marked texts too, and
+//! words the others in its own way.
 
 use std::fmt;
+
+use lockstep_words::text;
 
 use super::text::{duration, unscaled};
 use super::{Kind, Must, Position, Problem, Syntax, Unit, Wrong};
 
 impl Unit {
-    /// What it is called in English.
+    /// Returns its English wording.
     #[must_use]
     pub const fn english(self) -> &'static str {
         match self {
@@ -25,17 +28,17 @@ impl Unit {
 }
 
 impl Kind {
-    /// What it is called in English.
+    /// Returns its English wording.
     #[must_use]
     pub const fn english(self) -> &'static str {
         match self {
-            Self::Object => "an object { … }",
-            Self::List => "a list [ … ]",
-            Self::Text => "a string",
-            Self::Number => "a whole number",
-            Self::Boolean => "true or false",
+            Self::Object => text!("an object { … }"),
+            Self::List => text!("a list [ … ]"),
+            Self::Text => text!("a string"),
+            Self::Number => text!("a whole number"),
+            Self::Boolean => text!("true or false"),
             Self::Version => "1, the version of the format",
-            Self::Probability => "a probability from 0 to 1",
+            Self::Probability => text!("a probability from 0 to 1"),
             Self::Time => "a time with its unit, such as \"150ms\" or \"1.2s\"",
             Self::Milliseconds => "a whole number of milliseconds, such as 500 or \"500ms\"",
             Self::Moment => {
@@ -51,16 +54,16 @@ impl Kind {
                  - and _"
             }
             Self::Link => "two nodes such as [\"n1\", \"n3\"]",
-            Self::Choice => "exactly one action",
+            Self::Choice => text!("exactly one action"),
             Self::Operation => "one of put, get, append, cas, with its string arguments",
-            Self::Factor => "a factor such as 1.5",
+            Self::Factor => text!("a factor such as 1.5"),
             Self::Clock => "one of rate, such as 1.5, and jump, such as \"-20ms\"",
-            Self::Digest => "sixteen hexadecimal digits",
+            Self::Digest => text!("sixteen hexadecimal digits"),
             Self::Date => "a date such as \"2020-11-02\"",
             Self::WebPage => "the address of a page, such as \"https://example.org/report\"",
-            Self::Order => "one of run, stop",
-            Self::Access => "one of read, write, cas, own, evict, flush, invalidate",
-            Self::Task => "one of put, leave, join, add, remove",
+            Self::Order => text!("one of run, stop"),
+            Self::Access => text!("one of read, write, cas, own, evict, flush, invalidate"),
+            Self::Task => text!("one of put, leave, join, add, remove"),
             Self::Line => "a line such as \"x\"",
             Self::Address => "a word such as \"x\", or \"x.1\" for the second word of that line",
         }
@@ -68,24 +71,24 @@ impl Kind {
 }
 
 impl Syntax {
-    /// What it is called in English.
+    /// Returns its English wording.
     #[must_use]
     pub const fn english(self) -> &'static str {
         match self {
-            Self::Empty => "the file is empty; a scenario begins with {",
-            Self::OpenObject => "this { has no closing }",
-            Self::OpenList => "this [ has no closing ]",
-            Self::OpenText => "this string has no closing quote on its line",
-            Self::OpenComment => "this /* has no closing */",
-            Self::Comma => "a comma is missing here",
+            Self::Empty => text!("the file is empty; a scenario begins with {"),
+            Self::OpenObject => text!("this { has no closing }"),
+            Self::OpenList => text!("this [ has no closing ]"),
+            Self::OpenText => text!("this string has no closing quote on its line"),
+            Self::OpenComment => text!("this /* has no closing */"),
+            Self::Comma => text!("a comma is missing here"),
             Self::Colon => "expected a colon and a value after the field name",
-            Self::Value => "a value is missing here",
-            Self::Unquoted => "a string must be in quotes, such as \"raft\"",
+            Self::Value => text!("a value is missing here"),
+            Self::Unquoted => text!("a string must be in quotes, such as \"raft\""),
             Self::Capital => "expected true, false or null, in lower case",
-            Self::CurlyQuote => "quotes must be straight: \" or '",
-            Self::Escape => "invalid escape in a string; write \\\\ for a backslash",
-            Self::Number => "invalid number; write it like 5, 0.05 or 1e3",
-            Self::TooDeep => "brackets are nested too deeply",
+            Self::CurlyQuote => text!("quotes must be straight: \" or '"),
+            Self::Escape => text!("invalid escape in a string; write \\\\ for a backslash"),
+            Self::Number => text!("invalid number; write it like 5, 0.05 or 1e3"),
+            Self::TooDeep => text!("brackets are nested too deeply"),
             Self::More => "unexpected text after the end of the scenario",
             Self::Unexpected => "unexpected character",
         }
@@ -113,6 +116,19 @@ impl fmt::Display for Problem {
 
 impl std::error::Error for Problem {}
 
+// Constants, so that the page can show these without downloading the English of the others.
+impl Wrong {
+    /// The English wording of [`Self::AlreadySo`].
+    pub const ALREADY_SO_TEXT: &str = text!("has no effect: it is already so");
+    /// The English wording of [`Self::NoFallback`].
+    pub const NO_FALLBACK_TEXT: &str =
+        text!("has no effect: a fallback needs more servers than replicas");
+    /// The English wording of [`Self::Altered`].
+    pub const ALTERED_TEXT: &str = text!("the link is incomplete or was altered");
+    /// The English wording of [`Self::Newer`].
+    pub const NEWER_TEXT: &str = text!("made by a newer version of Lockstep");
+}
+
 impl fmt::Display for Wrong {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -128,10 +144,8 @@ impl fmt::Display for Wrong {
             Self::NoSuchName(name) => write!(formatter, "unknown name {name:?}"),
             Self::NeverAnswered(answer) => write!(formatter, "the answer is never {answer:?}"),
             Self::NeverHappens(event) => write!(formatter, "{event:?} never happens in this lab"),
-            Self::AlreadySo => formatter.write_str("has no effect: it is already so"),
-            Self::NoFallback => {
-                formatter.write_str("has no effect: a fallback needs more servers than replicas")
-            }
+            Self::AlreadySo => formatter.write_str(Self::ALREADY_SO_TEXT),
+            Self::NoFallback => formatter.write_str(Self::NO_FALLBACK_TEXT),
             Self::NotComparable(query) => {
                 write!(formatter, "the answer to {query:?} is not a number")
             }
@@ -145,8 +159,8 @@ impl fmt::Display for Wrong {
             Self::BadScript(error) => write!(formatter, "{error}"),
             Self::Cut => formatter.write_str("the link is truncated"),
             Self::Repeated => formatter.write_str("is listed more than once"),
-            Self::Altered => formatter.write_str("the link is incomplete or was altered"),
-            Self::Newer => formatter.write_str("made by a newer version of Lockstep"),
+            Self::Altered => formatter.write_str(Self::ALTERED_TEXT),
+            Self::Newer => formatter.write_str(Self::NEWER_TEXT),
             Self::TooManySteps(most) => {
                 write!(formatter, "takes more than the {most} steps allowed")
             }

@@ -38,6 +38,7 @@ mod order;
 pub mod read;
 mod student;
 mod table;
+pub mod wording;
 
 pub use class::Class;
 pub use code::{CodeJudgement, CodeTest, FailedRun, challenge_named, code_hand_in, linked_program};

@@ -42,6 +42,7 @@ impl Message {
 pub(super) fn messages() -> Result<Vec<Message>> {
     let shell = SHELL.map(str::to_owned).into_iter();
     let files = shell.chain(paths("web/src", ".rs")?).chain(paths("core/src", ".json")?);
+    let files = files.chain(core_files_with_texts()?);
     let (mut messages, mut places) = (Vec::<Message>::new(), BTreeMap::new());
     for path in files.filter(|path| !path.ends_with("tests.rs")) {
         let source = fs::read_to_string(root().join(&path)).context(path.clone())?;
@@ -68,6 +69,14 @@ pub(super) fn messages() -> Result<Vec<Message>> {
         }
     }
     Ok(messages)
+}
+
+/// Lists the core's files that import the macros of `lockstep-words`, which have the same names.
+fn core_files_with_texts() -> Result<Vec<String>> {
+    let mut files = [paths("core/src", ".rs")?, paths("core/logs/src", ".rs")?].concat();
+    let source = |path: &String| fs::read_to_string(root().join(path)).unwrap_or_default();
+    files.retain(|path| source(path).contains("use lockstep_words::"));
+    Ok(files)
 }
 
 fn add_new(known: &mut Vec<String>, more: impl IntoIterator<Item = String>) {

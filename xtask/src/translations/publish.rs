@@ -133,6 +133,7 @@ fn part_of<'a>(
             {
                 REST
             }
+            ["core", "logs", ..] | ["core", "src", "marking", ..] => REST,
             [_, "src", "labs", folder, ..] => labs.get(folder).map_or(VIEWER, String::as_str),
             _ => VIEWER,
         }
@@ -162,5 +163,7 @@ mod tests {
         assert_eq!(part("Put", &[queue, locks]), VIEWER);
         assert_eq!(part("Put", &["web/src/shared/words/notes.rs"]), VIEWER);
         assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);
+        assert_eq!(part("Put", &["core/logs/src/english.rs", "core/src/marking/wording.rs"]), REST);
+        assert_eq!(part("Put", &["core/src/labs/code/checks/wording.rs"]), VIEWER);
     }
 }

@@ -2,11 +2,10 @@
 
 use std::fmt;
 
+use lockstep_words::{English, text};
 use serde::{Deserialize, Serialize};
 
-use super::{
-    MAX_CELLS, MAX_COLUMNS, MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES,
-};
+use crate::marking::wording;
 use crate::scenario::{Problem, Scenario};
 
 /// One row of a table, one line of a list, or one student's files in an archive.
@@ -142,21 +141,23 @@ pub enum Unreadable {
 /// The reason why a whole file is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReadError {
-    /// The file has more than [`MAX_FILE_BYTES`].
+    /// The file has more than [`MAX_FILE_BYTES`](super::MAX_FILE_BYTES).
     TooLarge,
-    /// The archive unpacks to more than [`MAX_UNPACKED_BYTES`].
+    /// The archive unpacks to more than [`MAX_UNPACKED_BYTES`](super::MAX_UNPACKED_BYTES).
     UnpacksTooLarge,
-    /// The archive has more than [`MAX_ENTRIES`].
+    /// The archive has more than [`MAX_ENTRIES`](super::MAX_ENTRIES).
     TooManyEntries,
-    /// The file has more than [`MAX_SUBMISSIONS`].
+    /// The file has more than [`MAX_SUBMISSIONS`](super::MAX_SUBMISSIONS).
     TooManySubmissions,
     /// The file holds no submission.
     Empty,
     /// The file is neither text nor an intact ZIP archive.
     Unreadable(Unreadable),
-    /// The tables have more than [`MAX_CELLS`], or one has more than [`MAX_COLUMNS`].
+    /// The tables have more than [`MAX_CELLS`](super::MAX_CELLS), or one has more than
+    /// [`MAX_COLUMNS`](super::MAX_COLUMNS).
     TooManyCells,
-    /// The folder has more than [`MAX_ENTRIES`] or [`MAX_FILE_BYTES`].
+    /// The folder has more than [`MAX_ENTRIES`](super::MAX_ENTRIES) or
+    /// [`MAX_FILE_BYTES`](super::MAX_FILE_BYTES).
     FolderTooLarge,
 }
 
@@ -199,52 +200,38 @@ impl fmt::Display for Encoding {
     }
 }
 
+impl Unreadable {
+    pub(in crate::marking) const fn english(self) -> &'static str {
+        match self {
+            Self::Pdf => text!("this is a PDF, which is not read; copy the link from it as text"),
+            Self::Picture => text!("this is a picture; the link is needed as text"),
+            Self::Workbook => {
+                text!("this workbook has a binary format or a password; save it as CSV")
+            }
+            Self::NotText => {
+                text!("this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive")
+            }
+            Self::Encrypted => text!("this file needs a password; unpack it first"),
+            Self::Damaged => {
+                text!("the file is damaged, or uses an unsupported compression method")
+            }
+            Self::NestedArchive => {
+                text!("this archive inside another was not opened; unpack it first")
+            }
+            Self::TooLarge => text!("this file is too large to be read along with the others"),
+        }
+    }
+}
+
 impl fmt::Display for Unreadable {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(match self {
-            Self::Pdf => "this is a PDF, which is not read; copy the link from it as text",
-            Self::Picture => "this is a picture; the link is needed as text",
-            Self::Workbook => "this workbook has a binary format or a password; save it as CSV",
-            Self::NotText => {
-                "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive"
-            }
-            Self::Encrypted => "this file needs a password; unpack it first",
-            Self::Damaged => "the file is damaged, or uses an unsupported compression method",
-            Self::NestedArchive => "this archive inside another was not opened; unpack it first",
-            Self::TooLarge => "this file is too large to be read along with the others",
-        })
+        formatter.write_str(self.english())
     }
 }
 
 impl fmt::Display for ReadError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::TooLarge => {
-                write!(formatter, "the file is larger than {} MiB", MAX_FILE_BYTES >> 20)
-            }
-            Self::UnpacksTooLarge => {
-                let max_mib = MAX_UNPACKED_BYTES >> 20;
-                write!(formatter, "the archive unpacks to more than {max_mib} MiB")
-            }
-            Self::TooManyEntries => {
-                write!(formatter, "the archive has more than {MAX_ENTRIES} entries")
-            }
-            Self::TooManySubmissions => {
-                write!(formatter, "the file has more than {MAX_SUBMISSIONS} hand-ins")
-            }
-            Self::TooManyCells => {
-                write!(
-                    formatter,
-                    "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns"
-                )
-            }
-            Self::FolderTooLarge => {
-                let max_mib = MAX_FILE_BYTES >> 20;
-                write!(formatter, "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB")
-            }
-            Self::Empty => formatter.write_str("the file holds no hand-ins"),
-            Self::Unreadable(cause) => cause.fmt(formatter),
-        }
+        formatter.write_str(&wording::read_error(English, *self))
     }
 }
 

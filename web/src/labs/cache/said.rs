@@ -42,8 +42,8 @@ impl LabWords for CacheWords {
         [language.cache_bug_rule(bug), language.cache_bug_lesson(bug)]
     }
 
-    fn metric(&self, language: Language, name: &str) -> &'static str {
-        match name {
+    fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
+        Some(match name {
             "cache_accesses" => tr!(language, "Hit rate"),
             "cache_access_latency" => tr!(language, "Access latency"),
             "cache_misses" => tr!(language, "Misses"),
@@ -55,8 +55,8 @@ impl LabWords for CacheWords {
             "dropped" => tr!(language, "dropped", context = "cause of a cache miss"),
             "coherence" => tr!(language, "coherence", context = "cause of a cache miss"),
             "false_sharing" => tr!(language, "false sharing"),
-            _ => "",
-        }
+            _ => return None,
+        })
     }
 
     fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
@@ -69,11 +69,11 @@ impl LabWords for CacheWords {
         language.cache_setting_value(setting, value)
     }
 
-    fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
+    fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
         if let AnySetting::Cache(setting) = setting {
             language.cache_voids(setting, value)
         } else {
-            ""
+            None
         }
     }
 

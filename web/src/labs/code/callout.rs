@@ -23,7 +23,7 @@ pub(super) fn lines(
 ) -> Vec<(&'static str, String)> {
     let most = usize::from(CALLOUT_LINES) - 1;
     if let Some(halt) = &server.halt {
-        let lines = wrapped(&language.halt(halt), room, most);
+        let lines = wrapped(&halt.wording(language), room, most);
         return lines.into_iter().map(|line| ("halt", line)).collect();
     }
     let bare = |json: &str| json.trim_matches('"').to_owned();

@@ -47,7 +47,7 @@ pub(super) fn details(language: Language, names: Names, server: &ServerPicture) 
         <div class="code-details">
             if let Some(halt) = &server.halt {
                 <p class="failure">
-                    { stopped(language, names.name(server.node), &language.halt(halt)) }
+                    { stopped(language, names.name(server.node), &halt.wording(language)) }
                 </p>
             }
             { section(log.to_owned(), server.log.iter().map(entry).collect()) }

@@ -3,12 +3,11 @@
 use lockstep_core::check::Check;
 use lockstep_core::lab::declared::{TraceEvent, Value};
 use lockstep_core::lab::{LabView, Names, NodeName};
-use lockstep_core::labs::code::{Picture, Trigger};
+use lockstep_core::labs::code::{Halt, Picture, Trigger};
 
 use crate::labs::declared::Sentences;
 use crate::shared::words::{Language, say, tr};
 
-/// The sentences of the lab.
 #[derive(Debug)]
 pub struct CodeSentences;
 
@@ -64,7 +63,7 @@ impl Sentences for CodeSentences {
                 say!(language, "{node} delivers {value}.")
             }
             "stopped" => {
-                let stop = language.stop(&field("reason"), field("line").parse().ok());
+                let stop = Halt::wording_of(language, &field("reason"), field("line").parse().ok());
                 stopped(language, node, &stop)
             }
             "client_asks" => {
@@ -93,6 +92,6 @@ impl Sentences for CodeSentences {
         check: Check,
     ) -> Option<String> {
         let mut findings = view.picture::<Picture>()?.findings.iter();
-        Some(language.finding(findings.find(|it| it.check().name() == check.name())?, names))
+        Some(findings.find(|it| it.check().name() == check.name())?.wording(language, names))
     }
 }

@@ -10,7 +10,7 @@ const MESSAGES: Text = text!("Lost or repeated messages");
 const VOTES: Text = text!("Votes and locks");
 
 pub(super) const CHECKS: &[Entry] = &[
-    // Bugs
+    // Bugs.
     entry(
         "prepared_aborts_alone",
         text!("A prepared participant aborts alone"),
@@ -95,7 +95,7 @@ pub(super) const CHECKS: &[Entry] = &[
          Simple)."
     ))
     .area(TIMEOUTS),
-    // Checks
+    // Checks.
     entry("same_outcome", text!("One outcome for all")).about(text!(
         "No transaction both commits and aborts, and no participant changes its outcome."
     )),

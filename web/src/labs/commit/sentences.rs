@@ -4,7 +4,7 @@ use crate::labs::declared::dictionary::{Entry, brief, event, question, statement
 use crate::shared::words::text;
 
 pub(super) const SENTENCES: &[Entry] = &[
-    // Queries
+    // Queries.
     question("disk", text!("What state is on {1}'s disk?")),
     statement("disk", text!("{1}'s disk says {answer}")),
     question("balance", text!("What is {1}'s balance?")),
@@ -42,7 +42,7 @@ pub(super) const SENTENCES: &[Entry] = &[
     question("adds_up", text!("Does the money add up?")),
     statement("adds_up yes", text!("the money adds up")),
     statement("adds_up no", text!("the money does not add up")),
-    // Requests and trace events
+    // Requests and trace events.
     brief("spread", text!("{from} pays out {amount}")),
     brief("pay", text!("{from} pays {amount} to {to}")),
     brief("read", text!("{node} reads {account}")),

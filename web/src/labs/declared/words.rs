@@ -200,10 +200,10 @@ impl LabWords for DeclaredUi {
         !setting.options().is_empty()
     }
 
-    /// Labels a gauge like the field that it samples.
-    fn metric(&self, language: Language, name: &str) -> &'static str {
+    /// A gauge takes the label of the field that it samples.
+    fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
         let gauge = manifest(self.lab).gauges.iter().find(|(metric, _)| metric.name == name);
-        gauge.map_or("", |(_, field)| self.term(language, field))
+        gauge.map(|(_, field)| self.term(language, field))
     }
 
     fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {

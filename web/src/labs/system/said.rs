@@ -60,29 +60,22 @@ impl LabWords for SystemWords {
         said.to_owned()
     }
 
-    fn voids(&self, language: Language, setting: AnySetting, value: u64) -> &'static str {
-        if (setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0) {
-            tr!(language, "“Sold once” no longer applies.")
-        } else {
-            ""
-        }
+    fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
+        ((setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0))
+            .then(|| tr!(language, "“Sold once” no longer applies."))
     }
 
     fn offered(&self, setting: AnySetting) -> &'static [u64] {
         if setting == AnySetting::Shop(Setting::RingBy) { &[0, 1, 2, 3] } else { &[0, 1] }
     }
 
-    fn metric(&self, language: Language, name: &str) -> &'static str {
-        match name {
+    fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
+        Some(match name {
             "shop_order_latency" => tr!(language, "Order latency"),
             "shop_sales" => tr!(language, "Items sold"),
             "shop_parcels" => tr!(language, "Parcels shipped"),
-            _ => {
-                let mut said =
-                    Lab::System.layers().iter().map(|lab| words(*lab).metric(language, name));
-                said.find(|said| !said.is_empty()).unwrap_or("")
-            }
-        }
+            _ => Lab::System.layers().iter().find_map(|lab| words(*lab).metric(language, name))?,
+        })
     }
 
     fn note(&self, language: Language, _: Names, node: NodeName, note: &Own) -> String {

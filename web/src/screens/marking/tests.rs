@@ -6,7 +6,7 @@ use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::marking::read::{Encoding, Pick, ReadError, Role, Unreadable};
 use lockstep_core::marking::{
-    Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in,
+    Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in, wording,
 };
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
@@ -18,7 +18,7 @@ use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
 use crate::screens::screen::Screen;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, assert_translated};
 use crate::shared::worker::{Errand, carry_out};
 
 fn exercise() -> BuiltIn {
@@ -251,6 +251,7 @@ fn the_english_of_a_row_is_that_of_the_csv() {
     finish(&mut model, choose());
     finish(&mut model, list(1));
     let (language, assignment) = (Language::ENGLISH, exercise().assignment());
+    let indonesian = Language::indonesian();
     let mut row = state(&model).table.rows[0].clone();
     let crash = Move { time_us: 1_250_000, kind: "crash".to_owned(), text: "crash n1".to_owned() };
     row.judgement.as_mut().unwrap().moves = Some(vec![crash; 2]);
@@ -269,16 +270,19 @@ fn the_english_of_a_row_is_that_of_the_csv() {
         row.outcome = outcome;
         assert_eq!(words::row::result(language, &row.outcome), row.outcome.name());
         assert_eq!(words::row::cause(language, &row, &assignment), row.cause(&assignment));
+        if let Some(english) = row.cause(&assignment) {
+            assert_translated(&words::row::cause(indonesian, &row, &assignment).unwrap(), &english);
+        }
     }
     (row.hand_in_count, row.entry.link_count) = (2, 3);
     row.entry.guessed_encoding = Some(Encoding::CodePage437);
-    assert_eq!(words::row::notes(language, &row), row.notes());
+    assert_eq!(wording::notes(language, &row), row.notes());
     for (likeness, unnamed_count) in [(Likeness::Link, 0), (Likeness::Moves, 2)] {
         let flag = Flag { likeness, named: vec!["Budi S.".to_owned()], unnamed_count };
-        assert_eq!(words::row::flag(language, &flag), flag.to_string());
+        assert_eq!(wording::flag(language, &flag), flag.to_string());
     }
     for doubt in [Doubt::Order, Doubt::GuessedDate] {
-        assert_eq!(words::row::doubt(language, doubt), doubt.to_string());
+        assert_eq!(wording::doubt(language, doubt), doubt.to_string());
     }
     for error in [ReadError::UnpacksTooLarge, ReadError::FolderTooLarge, ReadError::Empty] {
         assert_eq!(words::status(language, &Status::Refused(error)), format!("{error}."));

@@ -2,7 +2,7 @@
 
 use lockstep_core::recording::read::Input;
 use lockstep_core::recording::time::Lack;
-use lockstep_core::recording::{Cause, Change, Problem, Reason, Remark, Report, english};
+use lockstep_core::recording::{Cause, Change, Problem, Reason, Remark, Report, english, wording};
 
 use super::picture::{UNKNOWN, ends, y};
 use super::{Action, Item, Shown, Trouble};
@@ -13,7 +13,7 @@ use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
 use crate::player::timeline::{Action as Gesture, Picture, Touch};
 use crate::screens::screen::Screen;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, assert_translated};
 use crate::shared::worker::Errand;
 use crate::shared::worker::recording::Reader;
 
@@ -131,7 +131,7 @@ fn files_that_are_refused_leave_the_recording_in_place() {
         panic!("accepted")
     };
     assert!(
-        Language::indonesian().recording_problem(problem).starts_with("log: ini bukan log etcd")
+        wording::problem(Language::indonesian(), problem).starts_with("log: ini bukan log etcd")
     );
     assert!(has_path(&model, "bar cause"));
 }
@@ -183,22 +183,32 @@ fn the_headline_of_one_hour_denies_no_leader_of_another() {
 }
 
 #[test]
-fn the_english_is_that_of_the_command_line() {
-    let (model, language) = (opened(""), Language::ENGLISH);
+fn the_sentences_of_the_command_line_are_translated() {
+    let (model, language) = (opened(""), Language::indonesian());
     let summary = &shown(&model).excerpt.summary;
     for Report { check, verdict } in &summary.checks {
         let expected = english::verdict(summary, *check, verdict);
-        assert_eq!(language.recorded_verdict(summary, *check, verdict), expected);
+        assert_translated(&wording::verdict(language, summary, *check, verdict), &expected);
     }
     for it in &summary.leaders {
-        assert_eq!(language.recorded_begin(it), english::begin(it));
-        assert_eq!(language.recorded_ending(summary.scale, it), english::ending(summary.scale, it));
+        if let Some(begin) = english::begin(it) {
+            assert_translated(language.translate_marked(begin), begin);
+        }
+        assert_translated(
+            &wording::ending(language, summary.scale, it),
+            &english::ending(summary.scale, it),
+        );
     }
     for reason in [Reason::HandedOver(0), Reason::Deposed(0), Reason::SlowDisk, Reason::Unknown] {
         let it = Change { reason, ..summary.changes[0].clone() };
-        assert_eq!(language.change_reason(summary, &it), english::reason(summary, &it));
-        assert_eq!(language.change_settings(summary, &it), english::settings(summary, &it));
-        assert_eq!(language.change_cure(reason), english::cure(reason));
+        assert_translated(&wording::reason(language, summary, &it), &english::reason(summary, &it));
+        assert_translated(
+            &wording::settings(language, summary, &it),
+            &english::settings(summary, &it),
+        );
+        if let Some(cure) = english::cure(reason) {
+            assert_translated(language.translate_marked(cure), cure);
+        }
     }
     for it in [
         Remark::Shifted(0),
@@ -208,10 +218,10 @@ fn the_english_is_that_of_the_command_line() {
         Remark::SummerEnd(1),
         Remark::Lacks(Lack::Year),
     ] {
-        assert_eq!(language.recorded_remark(summary, it), english::remark(summary, it));
+        assert_translated(&wording::remark(language, summary, it), &english::remark(summary, it));
     }
     for cause in [Cause::TooLarge, Cause::TooManyEvents, Cause::NoEvents, Cause::UnknownFormat] {
         let problem = Problem { file: Some("a.log".to_owned()), line: Some(3), cause };
-        assert_eq!(language.recording_problem(&problem), problem.to_string());
+        assert_translated(&wording::problem(language, &problem), &problem.to_string());
     }
 }

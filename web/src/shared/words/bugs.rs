@@ -1,4 +1,4 @@
-//! The rules that can be broken on purpose, in words.
+//! The names of Raft's planted bugs.
 
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
@@ -6,7 +6,7 @@ use lockstep_core::raft::bug::Bug;
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// A part of Raft.
+    /// Names a part of Raft.
     #[must_use]
     pub fn area(self, area: Area) -> &'static str {
         match area {
@@ -19,7 +19,7 @@ impl Language {
         }
     }
 
-    /// The rule that a bug breaks.
+    /// Names the rule that a bug breaks.
     #[must_use]
     pub fn bug_rule(self, bug: Bug) -> &'static str {
         match bug {

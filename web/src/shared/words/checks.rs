@@ -1,4 +1,4 @@
-//! What the checks check, and what they say.
+//! The names and meanings of checks, and the reasons why one does not apply.
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Check};
@@ -6,19 +6,17 @@ use lockstep_core::check::{Assumption, Check};
 use crate::shared::words::{Language, tr, words};
 
 impl Language {
-    /// A check's name.
     #[must_use]
     pub fn check(self, check: Check) -> &'static str {
         words(check.lab()).check(self, check)[0]
     }
 
-    /// What a check says about the run.
     #[must_use]
     pub fn check_meaning(self, check: Check) -> &'static str {
         words(check.lab()).check(self, check)[1]
     }
 
-    /// The name of a check of Raft, and what it says about the run.
+    /// Returns the name and the meaning of a check of Raft.
     pub(crate) fn raft_check(self, check: RaftCheck) -> [&'static str; 2] {
         match check {
             RaftCheck::ElectionSafety => {
@@ -210,7 +208,7 @@ impl Language {
         }
     }
 
-    /// What was taken away that a check rests on.
+    /// Says which assumption of a check the run has violated.
     #[must_use]
     pub fn assumption(self, assumption: Assumption) -> &'static str {
         match assumption {
@@ -282,13 +280,6 @@ impl Language {
             Assumption::NoMajority => {
                 tr!(self, "A deadlock persists: no majority is available to break it.")
             }
-            _ => self.further_assumption(assumption),
-        }
-    }
-
-    /// The same, of what checks rest on where nodes keep copies.
-    fn further_assumption(self, assumption: Assumption) -> &'static str {
-        match assumption {
             Assumption::LinksDisorderly => {
                 tr!(self, "This check needs links that neither lose nor reorder messages.")
             }
@@ -403,7 +394,6 @@ impl Language {
                 tr!(self, "This check needs three heartbeats per timeout, but fewer were sent.")
             }
             Assumption::Unpromised => tr!(self, "Nothing in this run guarantees this property."),
-            _ => "",
         }
     }
 }

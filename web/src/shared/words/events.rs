@@ -1,4 +1,4 @@
-//! What happened, in words: one sentence for each kind of event, note and choice.
+//! The sentences for events and choices.
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
@@ -7,7 +7,6 @@ use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::choice::Refusal;
 use lockstep_core::sim::event::LossReason;
-use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
@@ -15,7 +14,7 @@ use crate::shared::words::liars::named;
 use crate::shared::words::{Language, say, tr, words};
 
 impl Language {
-    /// An event in a sentence. Events that only say what the next ones say better have none.
+    /// Describes an event in a sentence. An event has none if the following ones say more.
     #[must_use]
     pub fn event(self, names: Names, event: &Event) -> Option<String> {
         let node = names.name(event.node);
@@ -54,7 +53,7 @@ impl Language {
         })
     }
 
-    /// What becomes of a connection in a sentence.
+    /// Describes a change of a connection in a sentence.
     fn connection(self, names: Names, event: &Event) -> Option<String> {
         let node = names.name(event.node);
         Some(match &event.what {
@@ -78,7 +77,7 @@ impl Language {
         })
     }
 
-    /// An intervention in a sentence.
+    /// Describes an intervention in a sentence.
     #[must_use]
     pub fn choice(self, names: Names, choice: &Choice) -> String {
         let name = |node: &NodeId| names.name(*node);
@@ -152,7 +151,49 @@ impl Language {
             }
             Choice::AtPlace { place, action } => self.at_place(*place, *action),
             Choice::Locate { node, place } => self.located(name(node), *place),
-            _ => self.network_choice(names, choice),
+            Choice::Cut { from, to, both_ways } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} is cut.")
+            }
+            Choice::Heal { from, to, both_ways } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} is healed.")
+            }
+            Choice::HealAll => tr!(self, "All links are healed.").to_owned(),
+            Choice::Partition(groups) => {
+                let group =
+                    |group: &Vec<NodeId>| self.list(&group.iter().map(name).collect::<Vec<_>>());
+                let sides = groups.iter().map(group).collect::<Vec<_>>().join(" | ");
+                say!(self, "The network is partitioned: {sides}.")
+            }
+            Choice::Network(_) => tr!(self, "The network settings change.").to_owned(),
+            Choice::Link { from, to, both_ways, .. } => {
+                let (from, to) = (name(from), name(to));
+                let arrow = if *both_ways { "↔" } else { "→" };
+                say!(self, "Link {from} {arrow} {to} gets its own settings.")
+            }
+            Choice::Lose(id) => {
+                let id = names.message(*id);
+                say!(self, "Message {id} is lost.")
+            }
+            Choice::Duplicate(id) => {
+                let id = names.message(*id);
+                say!(self, "Message {id} is duplicated.")
+            }
+            Choice::Delay { message, by_us } => {
+                let (id, longer) = (names.message(*message), self.duration(*by_us));
+                say!(self, "Message {id} is delayed by {longer}.")
+            }
+            Choice::Hold(id) => {
+                let id = names.message(*id);
+                say!(self, "Message {id} is held back.")
+            }
+            Choice::Deliver(id) => {
+                let id = names.message(*id);
+                say!(self, "Message {id} is delivered.")
+            }
         }
     }
 
@@ -173,7 +214,7 @@ impl Language {
         }
     }
 
-    /// What an administrator tells a server.
+    /// Describes an administrator's instruction to a server.
     fn instruction(self, names: Names, told: NodeId, instruction: Option<Instruction>) -> String {
         let told = names.name(told);
         let list = |nodes: NodeSet| {
@@ -200,65 +241,8 @@ impl Language {
         }
     }
 
-    fn network_choice(self, names: Names, choice: &Choice) -> String {
-        let name = |node: &NodeId| names.name(*node);
-        match choice {
-            Choice::Cut { from, to, both_ways } => {
-                let (from, to) = (name(from), name(to));
-                let arrow = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {arrow} {to} is cut.")
-            }
-            Choice::Heal { from, to, both_ways } => {
-                let (from, to) = (name(from), name(to));
-                let arrow = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {arrow} {to} is healed.")
-            }
-            Choice::HealAll => tr!(self, "All links are healed.").to_owned(),
-            Choice::Partition(groups) => {
-                let group =
-                    |group: &Vec<NodeId>| self.list(&group.iter().map(name).collect::<Vec<_>>());
-                let sides = groups.iter().map(group).collect::<Vec<_>>().join(" | ");
-                say!(self, "The network is partitioned: {sides}.")
-            }
-            Choice::Network(_) => tr!(self, "The network settings change.").to_owned(),
-            Choice::Link { from, to, both_ways, .. } => {
-                let (from, to) = (name(from), name(to));
-                let arrow = if *both_ways { "↔" } else { "→" };
-                say!(self, "Link {from} {arrow} {to} gets its own settings.")
-            }
-            _ => self.message_choice(names, choice),
-        }
-    }
-
-    fn message_choice(self, names: Names, choice: &Choice) -> String {
-        let name = |id: &MessageId| names.message(*id);
-        match choice {
-            Choice::Lose(id) => {
-                let id = name(id);
-                say!(self, "Message {id} is lost.")
-            }
-            Choice::Duplicate(id) => {
-                let id = name(id);
-                say!(self, "Message {id} is duplicated.")
-            }
-            Choice::Delay { message, by_us } => {
-                let (id, longer) = (name(message), self.duration(*by_us));
-                say!(self, "Message {id} is delayed by {longer}.")
-            }
-            Choice::Hold(id) => {
-                let id = name(id);
-                say!(self, "Message {id} is held back.")
-            }
-            Choice::Deliver(id) => {
-                let id = name(id);
-                say!(self, "Message {id} is delivered.")
-            }
-            _ => String::new(),
-        }
-    }
-
-    /// What a choice is called on the timeline's ruler: what is asked of whom; of a script, the
-    /// first step.
+    /// Labels a choice on the timeline's ruler. A request shows its node, and a script its first
+    /// step.
     #[must_use]
     pub fn choice_label(self, names: Names, choice: &Choice) -> String {
         match choice {
@@ -348,7 +332,6 @@ impl Language {
         }
     }
 
-    /// What a timer is called.
     #[must_use]
     pub fn timer(self, timer: Timer) -> &'static str {
         match timer {

@@ -1,4 +1,4 @@
-//! That a check has failed: in one sentence, with what shows it.
+//! The sentence for a failed check, with its evidence.
 
 use lockstep_core::check::{Check, Failure, Verdict};
 use lockstep_core::lab::Names;
@@ -7,7 +7,7 @@ use lockstep_core::lab::session::CheckReport;
 use crate::shared::words::{Language, say, words};
 
 impl Language {
-    /// The check that failed first, if one has: what the situation begins with.
+    /// Describes the check that failed first, if any. The situation begins with this.
     #[must_use]
     pub fn first_failure(self, reports: &[CheckReport], names: Names) -> Option<String> {
         let failed = reports.iter().filter_map(|report| match &report.verdict {
@@ -18,7 +18,7 @@ impl Language {
         Some(self.failed(check, failure, names))
     }
 
-    /// That a check does not hold, and what shows it.
+    /// Says that a check has failed, with the evidence.
     #[must_use]
     pub fn failed(self, check: Check, failure: &Failure, names: Names) -> String {
         let shown = self.shown(check, failure, names);
@@ -31,13 +31,13 @@ impl Language {
         say!(self, "“{check}” fails: {shown}")
     }
 
-    /// What shows a failure, where its check tells.
+    /// Describes the evidence for a failure, if its check gives any.
     #[must_use]
     pub fn shown(self, check: Check, failure: &Failure, names: Names) -> Option<String> {
         words(check.lab()).evidence(self, names, failure)
     }
 
-    /// The nodes that a failure is about, and its term and line or entry, as far as there are any.
+    /// Lists a failure's nodes, and its term and cache line or entry if it has them.
     #[must_use]
     pub fn concerned(self, check: Check, failure: &Failure, names: Names) -> String {
         let nodes: Vec<_> = failure.nodes.iter().map(|node| names.name(*node)).collect();
@@ -64,7 +64,7 @@ mod tests {
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
 
-    /// A story at its end.
+    /// Runs a story to its end.
     fn at_end(story: Story) -> Session {
         let scenario = story.scenario();
         let mut session = scenario.open();

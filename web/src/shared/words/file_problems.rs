@@ -7,7 +7,7 @@ use lockstep_core::scenario::{Kind, Position, Problem, Syntax, Wrong};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What is wrong with a file, and where in it.
+    /// Says what is wrong with a file, and where.
     #[must_use]
     pub fn file_problem(self, problem: &Problem) -> String {
         let Problem { place, wrong, position, instead } = problem;
@@ -45,42 +45,29 @@ impl Language {
 
     fn syntax(self, syntax: Syntax) -> &'static str {
         match syntax {
-            Syntax::Empty => tr!(self, "the file is empty; a scenario begins with {"),
-            Syntax::OpenObject => {
-                tr!(self, "this { has no closing }")
-            }
-            Syntax::OpenList => {
-                tr!(self, "this [ has no closing ]")
-            }
-            Syntax::OpenText => tr!(self, "this string has no closing quote on its line"),
-            Syntax::OpenComment => {
-                tr!(self, "this /* has no closing */")
-            }
-            Syntax::Comma => tr!(self, "a comma is missing here"),
             Syntax::Colon => tr!(self, "a field name must be followed by a colon and a value"),
-            Syntax::Value => tr!(self, "a value is missing here"),
-            Syntax::Unquoted => tr!(self, "a string must be in quotes, such as \"raft\""),
             Syntax::Capital => tr!(self, "true, false and null must be lowercase"),
-            Syntax::CurlyQuote => tr!(self, "quotes must be straight: \" or '"),
-            Syntax::Escape => tr!(self, "invalid escape in a string; write \\\\ for a backslash"),
-            Syntax::Number => tr!(self, "invalid number; write it like 5, 0.05 or 1e3"),
-            Syntax::TooDeep => {
-                tr!(self, "brackets are nested too deeply")
-            }
             Syntax::More => tr!(self, "unexpected text after the scenario; a file holds only one"),
             Syntax::Unexpected => {
                 tr!(self, "unexpected text here")
             }
+            Syntax::Empty
+            | Syntax::OpenObject
+            | Syntax::OpenList
+            | Syntax::OpenText
+            | Syntax::OpenComment
+            | Syntax::Comma
+            | Syntax::Value
+            | Syntax::Unquoted
+            | Syntax::CurlyQuote
+            | Syntax::Escape
+            | Syntax::Number
+            | Syntax::TooDeep => self.translate_marked(syntax.english()),
         }
     }
 
     fn kind(self, kind: Kind) -> &'static str {
         match kind {
-            Kind::Object => tr!(self, "an object { … }"),
-            Kind::List => tr!(self, "a list [ … ]"),
-            Kind::Text => tr!(self, "a string"),
-            Kind::Number => tr!(self, "a whole number"),
-            Kind::Boolean => tr!(self, "true or false"),
             Kind::Version => {
                 tr!(self, "1, the format version")
             }
@@ -88,9 +75,6 @@ impl Language {
                 tr!(self, "a whole number of milliseconds, such as 500 or “500ms”")
             }
             Kind::Clock => tr!(self, "either rate, such as 1.5, or jump, such as “-20ms”"),
-            Kind::Probability => {
-                tr!(self, "a probability from 0 to 1")
-            }
             Kind::Time => tr!(self, "a time with its unit, such as “150ms” or “1.2s”"),
             Kind::Moment => tr!(
                 self,
@@ -111,23 +95,27 @@ impl Language {
                  and _",
             ),
             Kind::Sides => tr!(self, "two lists of nodes such as [[“n2”], [“n3”, “c1”]]"),
-            Kind::Choice => tr!(self, "exactly one action"),
             Kind::Operation => tr!(self, "one of put, get, append, cas, with its arguments"),
-            Kind::Factor => tr!(self, "a factor such as 1.5"),
-            Kind::Digest => {
-                tr!(self, "sixteen hexadecimal digits")
-            }
             Kind::Date => {
                 tr!(self, "a date such as “2020-11-02”")
             }
             Kind::WebPage => tr!(self, "a web address, such as “https://example.org/report”"),
-            Kind::Order => tr!(self, "one of run, stop"),
-            Kind::Task => tr!(self, "one of put, leave, join, add, remove"),
-            Kind::Access => tr!(self, "one of read, write, cas, own, evict, flush, invalidate"),
             Kind::Line => tr!(self, "a cache line such as “x”"),
             Kind::Address => {
                 tr!(self, "a word such as “x”, or “x.1” for the second word of line x")
             }
+            Kind::Object
+            | Kind::List
+            | Kind::Text
+            | Kind::Number
+            | Kind::Boolean
+            | Kind::Probability
+            | Kind::Choice
+            | Kind::Factor
+            | Kind::Digest
+            | Kind::Order
+            | Kind::Task
+            | Kind::Access => self.translate_marked(kind.english()),
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::shared::table::Table;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{Language, tr};
 
-/// The words of a lab, in every language. Whatever is given is of this lab.
+/// A lab's texts. Each method expects values of that lab.
 pub trait LabWords: Sync {
     /// Returns the label for a name in a declared lab's table.
     fn term(&self, _: Language, name: &'static str) -> &'static str {
@@ -51,15 +51,15 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// A check: its name, and what it says of a run.
+    /// Returns a check's name and its meaning.
     fn check(&self, language: Language, check: Check) -> [&'static str; 2];
 
     /// Returns a story's title, its question, and what to look at. A planted bug's story has the
     /// bug's name as its title, and its question is not used.
     fn story(&self, language: Language, story: Story) -> [&'static str; 3];
 
-    /// A question about a run, and what the run answers to it, as a statement without a full stop:
-    /// "Who leads?", "n3 leads".
+    /// Returns a query's question, and its answer as a statement without a full stop: "Who leads?",
+    /// "n3 leads".
     fn query(&self, asked: &Asked<'_>) -> [String; 2];
 
     /// Returns common failures to search for, as
@@ -69,52 +69,51 @@ pub trait LabWords: Sync {
         &[]
     }
 
-    /// A bug: what nodes do that have it, and why the rule is needed that it breaks.
+    /// Returns a bug's description, and why the rule that it breaks is needed.
     fn bug(&self, _: Language, _: AnyBug) -> [&'static str; 2] {
         [""; 2]
     }
 
-    /// Whether a bug that is planted in a run that is under way is named.
+    /// Tells whether the page names a bug that is planted during a run.
     fn names_bugs(&self) -> bool {
         true
     }
 
-    /// A setting: its name, and what it buys and costs.
+    /// Returns a setting's name and its trade-off.
     fn setting(&self, _: Language, _: AnySetting) -> [&'static str; 2] {
         [""; 2]
     }
 
-    /// What a setting is set to.
     fn setting_value(&self, _: Language, _: AnySetting, value: u64) -> String {
         value.to_string()
     }
 
-    /// Which check's assumption is void while a setting is so, if one is.
-    fn voids(&self, _: Language, _: AnySetting, _value: u64) -> &'static str {
-        ""
+    /// Says which check does not apply while a setting has this value.
+    fn voids(&self, _: Language, _: AnySetting, _value: u64) -> Option<&'static str> {
+        None
     }
 
-    /// The values of a setting that are offered in a run that is under way.
+    /// Lists the values of a setting that the page offers during a run.
     fn offered(&self, _: AnySetting) -> &'static [u64] {
         &[0, 1]
     }
 
-    /// Whether a setting with two values is one thing or another, and not on or off.
+    /// Tells whether a setting with two values chooses between alternatives, instead of on and off.
     fn is_choice(&self, _: AnySetting) -> bool {
         false
     }
 
-    /// What a metric of this lab is called, or one of the values that it is told apart by.
-    fn metric(&self, _: Language, _name: &str) -> &'static str {
-        ""
+    /// Returns the label of a metric or of one of its series, if the lab knows the name.
+    fn metric(&self, _: Language, _name: &str) -> Option<&'static str> {
+        None
     }
 
-    /// Something that is worth going to.
+    /// Names a landmark.
     fn mark(&self, _: Language, _: OwnLandmark) -> String {
         String::new()
     }
 
-    /// What a node says of itself, in a sentence.
+    /// Describes a node's trace event in a sentence.
     fn note(&self, _: Language, _: Names, _: NodeName, _: &Own) -> String {
         String::new()
     }
@@ -124,7 +123,7 @@ pub trait LabWords: Sync {
         [rule.name, rule.file]
     }
 
-    /// That somebody is asked for something, in a sentence, where there is more to say than what.
+    /// Describes a request to a node, if the lab has a sentence of its own for it.
     fn asked(&self, _: Language, _: NodeName, _: &Ask) -> Option<String> {
         None
     }
@@ -134,7 +133,7 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// What shows a failure, where its check tells.
+    /// Describes the evidence for a failure, if its check gives any.
     fn evidence(&self, _: Language, _: Names, _: &Failure) -> Option<String> {
         None
     }
@@ -144,27 +143,27 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// What a failure is about besides nodes, where that is no term and no entry of a log.
+    /// Names a failure's subject, if that is not a node, a term or a log entry.
     fn place(&self, _: Language, _: &Failure) -> Option<String> {
         None
     }
 
-    /// What to try first, where nothing is selected.
+    /// Suggests what to try while nothing is selected.
     fn hint(&self, language: Language) -> &'static str {
         tr!(language, "Select a server, a client or a message to look inside.")
     }
 
-    /// Whether the side panel lists what clients saw.
+    /// Tells whether the side panel lists the clients' history.
     fn lists_history(&self) -> bool {
         true
     }
 
-    /// What is to be done where a planted bug of this lab is to be found.
+    /// Returns the instructions for this lab's bug hunt.
     fn quiz(&self, _: Language) -> &'static str {
         ""
     }
 
-    /// What the rules can be about that are to be found, and the bugs that break them.
+    /// Groups the planted bugs by area, for the bug hunt.
     fn areas(&self, _: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
         Vec::new()
     }

@@ -3,10 +3,11 @@
 use std::fmt::{self, Display};
 
 use lockstep_core::scenario::Wording;
+use lockstep_core::words::{Arguments, English, Translator};
 use lockstep_translations::table::{Table, hash};
 use lockstep_translations::{END_OF_CONTEXT, LANGUAGE_NAME, STORY, placeholders};
 
-use crate::shared::words::text;
+use crate::shared::words::{sentences, text};
 
 /// The tag of the second language that links and files can hold.
 pub(crate) const INDONESIAN: &str = "id";
@@ -115,6 +116,11 @@ impl Language {
         self.translation(&[text.0], None).unwrap_or_else(|| text.english())
     }
 
+    /// Translates an English text that the core has marked with its `text!`.
+    pub(crate) fn translate_marked(self, english: &'static str) -> &'static str {
+        self.translate(Text(english))
+    }
+
     /// Translates a text and fills it in, for `say!`. `values` has one value for each placeholder
     /// of the English text, in order.
     #[inline(never)]
@@ -161,6 +167,50 @@ impl Language {
     pub fn text(self, wording: &Wording) -> &str {
         self.caption(&wording.english, &wording.indonesian)
     }
+}
+
+/// Lets the core write its sentences in this language. Calls on `self` reach the inherent methods.
+impl Translator for Language {
+    fn translate(self, key: &str) -> &str {
+        self.translation(&[key], None).unwrap_or_else(|| English.translate(key))
+    }
+
+    fn fill(self, key: &str, arguments: &Arguments<'_>) -> String {
+        fill_by_name(Translator::translate(self, key), arguments)
+    }
+
+    fn fill_plural(self, [one, many]: [&str; 2], count: u64, arguments: &Arguments<'_>) -> String {
+        let english = if count == 1 { one } else { many };
+        fill_by_name(self.translation(&[one], Some(count)).unwrap_or(english), arguments)
+    }
+
+    fn decimal(self, number: &str) -> String {
+        self.decimal(number)
+    }
+
+    fn enumerated(self, nouns: &[String]) -> String {
+        self.enumerated(nouns)
+    }
+
+    fn listed(self, nouns: &[String]) -> String {
+        self.listed(nouns)
+    }
+
+    fn clauses(self, clauses: &[String]) -> String {
+        self.clauses(clauses)
+    }
+
+    fn listed_clauses(self, clauses: &[String]) -> String {
+        self.listed_clauses(clauses)
+    }
+
+    fn sentences(self, all: &[String]) -> String {
+        sentences(all)
+    }
+}
+
+fn fill_by_name(translation: &str, arguments: &Arguments<'_>) -> String {
+    placeholders::fill(translation, &|name| Some(arguments.iter().find(|it| it.0 == name)?.1))
 }
 
 /// Fills in a translation, from the values of the placeholders of its English forms.

@@ -1,4 +1,4 @@
-//! Why each rule is needed: what a bug that breaks it teaches.
+//! The lessons of planted bugs: why the rule that each one breaks is needed.
 
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::raft::bug::Bug;
@@ -6,22 +6,22 @@ use lockstep_core::raft::bug::Bug;
 use crate::shared::words::{Language, tr, words};
 
 impl Language {
-    /// The rule that a bug of any protocol breaks.
+    /// Names the rule that a bug of any lab breaks.
     #[must_use]
     pub fn any_bug_rule(self, bug: AnyBug) -> &'static str {
         words(bug.lab()).bug(self, bug)[0]
     }
 
-    /// Why the rule is needed that a bug breaks; of those that are to be found.
+    /// Explains why the rule that a bug of any lab breaks is needed.
     #[must_use]
     pub fn any_bug_lesson(self, bug: AnyBug) -> &'static str {
         words(bug.lab()).bug(self, bug)[1]
     }
 
-    /// Why the rule is needed that a bug of Raft breaks; of those that are to be found.
+    /// Explains why a rule of Raft is needed. Only the bugs of the bug hunt have a lesson.
     #[must_use]
-    pub fn bug_lesson(self, bug: Bug) -> &'static str {
-        match bug {
+    pub fn bug_lesson(self, bug: Bug) -> Option<&'static str> {
+        Some(match bug {
             Bug::VoteTwice => tr!(
                 self,
                 "Each server votes once per term. Any two majorities overlap, so a term can have \
@@ -62,12 +62,6 @@ impl Language {
                 "A follower acknowledges entries only once they are on disk. Otherwise a crash can \
                  erase copies that the leader has counted.",
             ),
-            _ => self.further_lesson(bug),
-        }
-    }
-
-    fn further_lesson(self, bug: Bug) -> &'static str {
-        match bug {
             Bug::NoStepDown => tr!(
                 self,
                 "A leader that sees a higher term must step down: it was elected for an earlier \
@@ -88,7 +82,7 @@ impl Language {
                 "Joint consensus needs a majority of both the old and the new members. Otherwise \
                  each group could decide alone.",
             ),
-            _ => "",
-        }
+            _ => return None,
+        })
     }
 }

@@ -1,4 +1,4 @@
-//! Names of messages, of what clients do and of what became of it.
+//! The names of messages, roles, and clients' operations and outcomes.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
@@ -32,7 +32,6 @@ impl Language {
         self.message_in(lab, message_kind(message), message_kind_name(message))
     }
 
-    /// What kind a message is.
     #[must_use]
     pub fn message_kind(self, kind: MessageKind) -> &'static str {
         match kind {
@@ -88,7 +87,7 @@ impl Language {
         }
     }
 
-    /// What a message says, in a word, where that is worth saying in a story.
+    /// Summarises a message in a word, if a story needs that.
     #[must_use]
     pub fn message_word(self, kind: MessageKind) -> Option<&'static str> {
         Some(match kind {
@@ -112,8 +111,7 @@ impl Language {
         })
     }
 
-    /// What kind a message of the cache is. Its very name, as the primer has it, is that of the
-    /// message; this is what several names have in common.
+    /// Names a kind of cache message. A kind groups several of the primer's message names.
     fn coherence_kind(self, kind: MessageKind) -> &'static str {
         match kind {
             MessageKind::LineRequest => tr!(self, "request (Get)"),
@@ -131,7 +129,6 @@ impl Language {
         }
     }
 
-    /// A role, in a word.
     #[must_use]
     pub fn role(self, role: RoleView) -> &'static str {
         self.translate(match role {
@@ -154,7 +151,6 @@ impl Language {
         })
     }
 
-    /// What a lane is painted with, in a word.
     #[must_use]
     pub fn lane_state(self, state: LaneState) -> &'static str {
         self.translate(match state {
@@ -216,7 +212,7 @@ impl Language {
         say!(self, "{client} accepts the answer to “{operation}”: {answer}.")
     }
 
-    /// What became of an operation: its answer, or a word.
+    /// Returns an operation's answer, or a word for its outcome.
     #[must_use]
     pub fn outcome(self, operation: &OperationView) -> String {
         match (&operation.outcome, &operation.answer) {

@@ -70,6 +70,13 @@ pub(crate) fn capitalised(word: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
+/// Asserts that a sentence has a translation, and that all its placeholders are filled in.
+#[cfg(test)]
+#[track_caller]
+pub(crate) fn assert_translated(translation: &str, english: &str) {
+    assert!(translation != english && !translation.contains('{'), "{translation}");
+}
+
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::cluster::rules::Rule;
@@ -91,7 +98,7 @@ mod tests {
     fn no_bug_rule_or_setting_is_called_by_another_s_name() {
         for language in Language::all() {
             let mut texts: Vec<_> = Bug::ALL.map(|bug| language.bug_rule(bug)).into();
-            texts.extend(GUESSED.map(|bug| language.bug_lesson(bug)));
+            texts.extend(GUESSED.map(|bug| language.bug_lesson(bug).unwrap()));
             texts.extend(Rule::ALL.map(|rule| language.rule(rule)));
             texts.extend(AnySetting::all().map(|setting| language.setting_effect(setting)));
             texts.extend(lock::bug::Bug::ALL.map(|bug| language.lock_bug_rule(bug)));

@@ -1,7 +1,7 @@
-//! What servers and clients say of what they decide: one sentence for each kind of note.
+//! The sentences for the trace events of Raft's servers and clients.
 
-use lockstep_core::lab::{Names, NodeName, Note};
-use lockstep_core::raft::note::{Topic, Unwillingness, VoteRefusal};
+use lockstep_core::lab::{Names, Note};
+use lockstep_core::raft::note::{Unwillingness, VoteRefusal};
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::words::joining::without_reason;
@@ -10,7 +10,7 @@ use crate::shared::words::{Language, plural, say, tr, words};
 impl Language {
     pub(crate) fn note(self, names: Names, node: NodeId, note: &Note) -> String {
         let text = self.told_note(names, node, note);
-        // Why a server removes or commits something is the rule's word, if it went by the rule.
+        // The reason for a removal or a commit is only true if the server followed the rule.
         match note {
             Note::Truncated { by_rule: false, .. } | Note::Committed { by_rule: false, .. } => {
                 without_reason(text)
@@ -20,21 +20,9 @@ impl Language {
     }
 
     fn told_note(self, names: Names, node: NodeId, note: &Note) -> String {
-        match note.topic() {
-            Topic::Own => match note {
-                Note::Own(note) => words(note.lab()).note(self, names, names.name(node), note),
-                _ => String::new(),
-            },
-            Topic::Elections => self.election_note(names, node, note),
-            Topic::Entries => self.log_note(names, node, note),
-            Topic::Clients => self.client_note(names, node, note),
-            Topic::Membership => self.member_note(names, node, note),
-        }
-    }
-
-    fn election_note(self, names: Names, node: NodeId, note: &Note) -> String {
         let node = names.name(node);
         match *note {
+            Note::Own(ref note) => words(note.lab()).note(self, names, node, note),
             Note::BecameCandidate { term } => {
                 say!(self, "{node} becomes a candidate in term {term} and votes for itself.")
             }
@@ -60,65 +48,6 @@ impl Language {
                 let why = self.vote_refusal(names, reason);
                 say!(self, "{node} refuses to vote for {candidate}: {why}.")
             }
-            _ => self.office_note(names, node, note),
-        }
-    }
-
-    fn log_note(self, names: Names, node: NodeId, note: &Note) -> String {
-        let node = names.name(node);
-        match *note {
-            Note::Proposed { index } => {
-                say!(self, "{node} appends a command to its log as entry {index}.")
-            }
-            Note::Stored { index } => say!(self, "{node} stores entries up to {index}."),
-            // Translators: Keep the colon. The part after it is left out in a run with a bug.
-            Note::Truncated { from, .. } => say!(
-                self,
-                "{node} removes its entries from {from} on: they conflict with the leader's log.",
-            ),
-            Note::RefusedEntries { previous_index } => say!(
-                self,
-                "{node} rejects entries: its log does not match at index {previous_index}.",
-            ),
-            // Translators: Keep the colon. The part after it is left out in a run with a bug.
-            Note::Committed { index, .. } => {
-                say!(self, "{node} commits up to entry {index}: a majority stores it.")
-            }
-            Note::DidNotCount { index, term } => say!(
-                self,
-                "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
-                 earlier term ({term}).",
-            ),
-            Note::Applied { index } => {
-                say!(self, "{node} applies entries up to {index} to its store.")
-            }
-            _ => self.snapshot_note(names, node, note),
-        }
-    }
-
-    fn client_note(self, names: Names, node: NodeId, note: &Note) -> String {
-        let node = names.name(node);
-        match *note {
-            Note::Invoked { request } => {
-                say!(self, "{node} starts operation {request}.")
-            }
-            Note::Completed { request } => {
-                say!(self, "{node} gets the answer to operation {request}.")
-            }
-            Note::Redirected { request, to } => {
-                let to = names.name(to);
-                say!(self, "{node} is turned away and will send operation {request} to {to}.")
-            }
-            Note::GaveUp { request } => {
-                say!(self, "{node} gives up waiting for operation {request}.")
-            }
-            _ => self.read_note(names, node, note),
-        }
-    }
-
-    /// Asking beforehand, and handing over (dissertation §9.6, §6.2, §3.10).
-    fn office_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match *note {
             Note::BecamePreCandidate { term } => {
                 say!(self, "{node} asks whether it would be elected in term {term}.")
             }
@@ -148,47 +77,31 @@ impl Language {
                 let to = names.name(to);
                 say!(self, "{node} is no longer leader and cancels the transfer to {to}.")
             }
-            _ => String::new(),
-        }
-    }
-
-    /// Who belongs to the cluster (dissertation §4).
-    fn member_note(self, names: Names, node: NodeId, note: &Note) -> String {
-        let node = names.name(node);
-        match *note {
-            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
-            Note::Unwilling { reason } => {
-                let why = self.unwillingness(reason);
-                say!(self, "{node} refuses: {why}.")
+            Note::Proposed { index } => {
+                say!(self, "{node} appends a command to its log as entry {index}.")
             }
-            Note::ChangeBegan { index } => {
-                say!(self, "{node} starts a membership change with entry {index}.")
+            Note::Stored { index } => say!(self, "{node} stores entries up to {index}."),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
+            Note::Truncated { from, .. } => say!(
+                self,
+                "{node} removes its entries from {from} on: they conflict with the leader's log.",
+            ),
+            Note::RefusedEntries { previous_index } => say!(
+                self,
+                "{node} rejects entries: its log does not match at index {previous_index}.",
+            ),
+            // Translators: Keep the colon. The part after it is left out in a run with a bug.
+            Note::Committed { index, .. } => {
+                say!(self, "{node} commits up to entry {index}: a majority stores it.")
             }
-            Note::ChangeCommitted { index } => {
-                say!(self, "{node}: the membership change in entry {index} is committed.")
+            Note::DidNotCount { index, term } => say!(
+                self,
+                "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
+                 earlier term ({term}).",
+            ),
+            Note::Applied { index } => {
+                say!(self, "{node} applies entries up to {index} to its store.")
             }
-            Note::CaughtUp { server } => {
-                let server = names.name(server);
-                say!(self, "{node}: {server} has caught up and may vote.")
-            }
-            Note::FellBehind { server } => {
-                let server = names.name(server);
-                say!(self, "{node}: {server} is not catching up, so the change is cancelled.")
-            }
-            Note::ChangeDropped { server } => {
-                let server = names.name(server);
-                say!(
-                    self,
-                    "{node} is no longer leader: the change to make {server} a voter is cancelled.",
-                )
-            }
-            _ => String::new(),
-        }
-    }
-
-    /// Snapshots, and batches on their way (paper §7, dissertation §10.2.2).
-    fn snapshot_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match *note {
             Note::SnapshotTaken { index } => {
                 say!(self, "{node} takes a snapshot and drops its log up to entry {index}.")
             }
@@ -218,13 +131,19 @@ impl Language {
                      match.",
                 )
             }
-            _ => String::new(),
-        }
-    }
-
-    /// Reads outside the log, sessions and retries (dissertation §6.3, §6.4).
-    fn read_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match *note {
+            Note::Invoked { request } => {
+                say!(self, "{node} starts operation {request}.")
+            }
+            Note::Completed { request } => {
+                say!(self, "{node} gets the answer to operation {request}.")
+            }
+            Note::Redirected { request, to } => {
+                let to = names.name(to);
+                say!(self, "{node} is turned away and will send operation {request} to {to}.")
+            }
+            Note::GaveUp { request } => {
+                say!(self, "{node} gives up waiting for operation {request}.")
+            }
             Note::ReadHeld { client, request, index } => {
                 let client = names.name(client);
                 say!(
@@ -257,7 +176,32 @@ impl Language {
                 let to = names.name(to);
                 say!(self, "{node} has no answer to operation {request} and retries at {to}.")
             }
-            _ => String::new(),
+            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
+            Note::Unwilling { reason } => {
+                let why = self.unwillingness(reason);
+                say!(self, "{node} refuses: {why}.")
+            }
+            Note::ChangeBegan { index } => {
+                say!(self, "{node} starts a membership change with entry {index}.")
+            }
+            Note::ChangeCommitted { index } => {
+                say!(self, "{node}: the membership change in entry {index} is committed.")
+            }
+            Note::CaughtUp { server } => {
+                let server = names.name(server);
+                say!(self, "{node}: {server} has caught up and may vote.")
+            }
+            Note::FellBehind { server } => {
+                let server = names.name(server);
+                say!(self, "{node}: {server} is not catching up, so the change is cancelled.")
+            }
+            Note::ChangeDropped { server } => {
+                let server = names.name(server);
+                say!(
+                    self,
+                    "{node} is no longer leader: the change to make {server} a voter is cancelled.",
+                )
+            }
         }
     }
 
@@ -306,7 +250,7 @@ mod tests {
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
 
-    /// What is said of what was committed and removed in a story.
+    /// Returns the sentences for the commits and removals in a story.
     fn told(story: Story) -> Vec<String> {
         let scenario = story.scenario();
         let mut session = scenario.open();

@@ -1,13 +1,12 @@
-//! Numbers for the screen: lengths of a drawing and times that people read.
+//! The formatting of lengths in drawings, and of times and counts.
 //!
-//! Drawings are computed in floating point, which is fine here: nothing on the page decides what a
-//! run does. They are written with one decimal, by whole-number arithmetic: finer differences
-//! cannot be seen, equal texts let Yew skip an attribute, and the float formatter stays out of the
-//! program.
+//! Drawings use floating point, which is safe because they never affect a run. Lengths are written
+//! with one decimal, by integer arithmetic: finer differences are invisible, equal texts let Yew
+//! skip an attribute, and the float formatter stays out of the program.
 
 use crate::shared::words::{Language, tr};
 
-/// A length with one decimal, as an SVG attribute takes it.
+/// Writes a length with one decimal, for an SVG attribute.
 #[must_use]
 pub fn tenths(length: f64) -> String {
     let mut text = String::with_capacity(8);
@@ -46,14 +45,14 @@ pub fn write_tenths(text: &mut String, length: f64, apart: bool) {
     text.push_str(str::from_utf8(&written[place..]).unwrap_or_default());
 }
 
-/// The nearest whole number.
+/// Rounds to the nearest whole number.
 #[must_use]
 #[expect(clippy::cast_possible_truncation, reason = "`as` saturates, and no drawing is that large")]
 pub const fn whole(number: f64) -> i64 {
     number.round() as i64
 }
 
-/// A count of microseconds as a number to draw with. Runs last an hour at most: it is exact.
+/// Converts microseconds for drawing. This is exact, because a run lasts at most an hour.
 #[must_use]
 #[expect(
     clippy::cast_precision_loss,
@@ -63,13 +62,13 @@ pub const fn real(microseconds: u64) -> f64 {
     microseconds as f64
 }
 
-/// The nearest whole number of microseconds, none below zero.
+/// Rounds to whole microseconds, and clamps at zero.
 #[must_use]
 pub fn microseconds(number: f64) -> u64 {
     u64::try_from(whole(number)).unwrap_or(0)
 }
 
-/// How far `now` is from `from` to `to`: 0 to 1.
+/// Returns the position of `now` between `from` and `to`, from 0 to 1.
 #[must_use]
 pub fn fraction(from: u64, to: u64, now: u64) -> f64 {
     if to <= from {
@@ -79,7 +78,7 @@ pub fn fraction(from: u64, to: u64, now: u64) -> f64 {
 }
 
 impl Language {
-    /// A number that is written with a decimal point, as this language writes it: `1.8`, `1,8`.
+    /// Replaces a number's decimal point by this language's sign: `1.8`, `1,8`.
     #[must_use]
     pub fn decimal(self, number: &str) -> String {
         let sign = tr!(self, ".", context = "decimal separator");
@@ -87,7 +86,7 @@ impl Language {
         number.chars().map(|letter| if letter == '.' { sign } else { letter }).collect()
     }
 
-    /// A count of tenths, with one decimal: `1.8`.
+    /// Writes a count of tenths with one decimal: `1.8`.
     #[must_use]
     pub fn tenths(self, tenths: u64) -> String {
         self.decimal(&format!("{}.{}", tenths / 10, tenths % 10))
@@ -105,7 +104,7 @@ impl Language {
         self.seconds(time_us).trim_end_matches('0').trim_end_matches(['.', ',']).to_owned()
     }
 
-    /// A duration as a person would say it: `640 µs`, `12 ms`, `1.8 s`.
+    /// Writes a duration in a suitable unit: `640 µs`, `12 ms`, `1.8 s`.
     #[must_use]
     pub fn duration(self, time_us: u64) -> String {
         match time_us {
@@ -117,13 +116,13 @@ impl Language {
     }
 }
 
-/// What [`Language::seconds`] leaves out: microseconds, three digits.
+/// Writes the three digits of microseconds that [`Language::seconds`] leaves out.
 #[must_use]
 pub fn rest_of_seconds(time_us: u64) -> String {
     format!("{:03}", time_us % 1_000)
 }
 
-/// A count with its thousands set apart by thin spaces: `4 812`.
+/// Writes a count with thin spaces between its thousands: `4 812`.
 #[must_use]
 pub fn grouped(count: u64) -> String {
     let digits = count.to_string();
@@ -137,7 +136,7 @@ pub fn grouped(count: u64) -> String {
     text
 }
 
-/// A digest in full, as the command line prints it.
+/// Writes a digest in full, as the command line prints it.
 #[must_use]
 pub fn digest(value: u64) -> String {
     format!("{value:016x}")

@@ -1,4 +1,4 @@
-//! What is wrong with a link or a run, and where. What can be wrong with a file alone is in
+//! The error messages for links and runs. Those that only a file can cause are in
 //! [`file_problems`](crate::shared::words::file_problems).
 
 use lockstep_core::format::Must;
@@ -8,7 +8,7 @@ use lockstep_core::scenario::{Problem, Unit, Wrong};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What is wrong with something that came from outside, and where in it.
+    /// Says what is wrong with outside input, and where.
     #[must_use]
     pub fn problem(self, problem: &Problem) -> String {
         let (place, wrong) = (self.problem_place(&problem.place), self.wrong(&problem.wrong));
@@ -27,7 +27,7 @@ impl Language {
         }
     }
 
-    /// A place in a file is a path and needs no translation; a place in a link is said in words.
+    /// Names a problem's place in a link. A place in a file is a path, and is not translated.
     fn problem_place(self, place: &str) -> String {
         if place == "run" {
             return tr!(self, "the run").to_owned();
@@ -74,11 +74,9 @@ impl Language {
             Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::Newer => {
                 self.broken_link(wrong).to_owned()
             }
-            Wrong::AlreadySo => tr!(self, "has no effect: it is already so").to_owned(),
-            Wrong::NoFallback => {
-                tr!(self, "has no effect: a fallback needs more servers than replicas").to_owned()
-            }
-            // No link says any of these: the page does without the words.
+            Wrong::AlreadySo => self.translate_marked(Wrong::ALREADY_SO_TEXT).to_owned(),
+            Wrong::NoFallback => self.translate_marked(Wrong::NO_FALLBACK_TEXT).to_owned(),
+            // No link has these problems, so the viewer does not download their words.
             Wrong::NotText(_)
             | Wrong::NotJson(_)
             | Wrong::NotA(_)
@@ -112,8 +110,8 @@ impl Language {
     fn broken_link(self, wrong: &Wrong) -> &'static str {
         match wrong {
             Wrong::Cut => tr!(self, "the link is truncated: its end is missing"),
-            Wrong::Altered => tr!(self, "the link is incomplete or was altered"),
-            Wrong::Newer => tr!(self, "made by a newer version of Lockstep"),
+            Wrong::Altered => self.translate_marked(Wrong::ALTERED_TEXT),
+            Wrong::Newer => self.translate_marked(Wrong::NEWER_TEXT),
             _ => tr!(self, "this is not a Lockstep link"),
         }
     }
@@ -140,7 +138,7 @@ impl Language {
         }
     }
 
-    /// What something must be, where there is no number in it.
+    /// Words a requirement that has no number.
     fn must_be(self, must: Must) -> &'static str {
         match must {
             Must::Ascend => tr!(self, "must have its smaller value first"),

@@ -6,7 +6,7 @@ use lockstep_core::lab::cluster::rules::Part;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// Whom rules are for.
+    /// Returns the heading of a group of rules.
     #[must_use]
     pub fn rule_part(self, part: Part) -> &'static str {
         match part {
@@ -22,7 +22,6 @@ impl Language {
         }
     }
 
-    /// A rule.
     #[must_use]
     pub fn rule(self, rule: Rule) -> &'static str {
         match rule {
@@ -40,12 +39,6 @@ impl Language {
                 tr!(self, "Majority of votes: become leader.")
             }
             Rule::FollowLeader => tr!(self, "Message from this term's leader: follow it."),
-            _ => self.log_rule(rule),
-        }
-    }
-
-    fn log_rule(self, rule: Rule) -> &'static str {
-        match rule {
             Rule::Heartbeat => tr!(self, "Send heartbeats to prevent new elections."),
             Rule::TakeCommand => tr!(self, "Client command: append it to the log."),
             Rule::SendEntries => tr!(self, "A follower is missing entries: send them."),
@@ -66,13 +59,6 @@ impl Language {
             Rule::RefuseGap => tr!(self, "The previous entry does not match: reject."),
             Rule::RemoveConflict => tr!(self, "An entry conflicts: remove it and all later ones."),
             Rule::Store => tr!(self, "Append new entries."),
-            _ => self.further_rule(rule),
-        }
-    }
-
-    /// Rules beyond figure 2.
-    fn further_rule(self, rule: Rule) -> &'static str {
-        match rule {
             Rule::AskBeforehand => tr!(self, "Election timer expires: hold a pre-vote first."),
             Rule::WouldVote => tr!(self, "Would vote: grant the pre-vote, keep the term."),
             Rule::StickToLeader => tr!(self, "The leader is still active: grant no votes."),
@@ -97,12 +83,6 @@ impl Language {
             Rule::RefuseInstruction => {
                 tr!(self, "Not the leader, a change in progress, or no commit this term: reject.")
             }
-            _ => self.client_rule(rule),
-        }
-    }
-
-    fn client_rule(self, rule: Rule) -> &'static str {
-        match rule {
             Rule::TakeSnapshot => {
                 tr!(self, "Enough entries applied: take a snapshot and drop them.")
             }
@@ -120,11 +100,10 @@ impl Language {
             Rule::ServeOnLease => tr!(self, "The lease is valid: answer without asking."),
             Rule::SkipRepeated => tr!(self, "Duplicate command: return the saved answer."),
             Rule::AskAgain => tr!(self, "A client that gets no answer retries."),
-            _ => "",
         }
     }
 
-    /// A section of the paper, or of the dissertation.
+    /// Cites a section of the paper or of the dissertation.
     #[must_use]
     pub fn section(self, section: &str) -> String {
         match section.strip_prefix("diss. ") {

@@ -1,4 +1,4 @@
-//! The settings in words: what each is called, what it buys and what it costs.
+//! The names, trade-offs and values of settings.
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::raft::setting::Setting;
@@ -6,31 +6,29 @@ use lockstep_core::raft::setting::Setting;
 use crate::shared::words::{Language, plural, say, tr, words};
 
 impl Language {
-    /// The name of a setting.
     #[must_use]
     pub fn setting(self, setting: AnySetting) -> &'static str {
         words(setting.lab()).setting(self, setting)[0]
     }
 
-    /// What a setting buys, and what it costs.
+    /// Describes a setting's trade-off.
     #[must_use]
     pub fn setting_effect(self, setting: AnySetting) -> &'static str {
         words(setting.lab()).setting(self, setting)[1]
     }
 
-    /// What a setting is set to.
     #[must_use]
     pub fn setting_value(self, setting: AnySetting, value: u64) -> String {
         words(setting.lab()).setting_value(self, setting, value)
     }
 
-    /// Which check's assumption is void while a setting is so, if one is.
+    /// Says which check does not apply while a setting has this value. The text is empty if all
+    /// apply.
     #[must_use]
     pub fn voids(self, setting: AnySetting, value: u64) -> &'static str {
-        words(setting.lab()).voids(self, setting, value)
+        words(setting.lab()).voids(self, setting, value).unwrap_or_default()
     }
 
-    /// The name of a setting of Raft.
     pub(crate) fn raft_setting(self, setting: Setting) -> &'static str {
         match setting {
             Setting::PreVote => "PreVote",
@@ -43,11 +41,10 @@ impl Language {
             Setting::Reads => tr!(self, "Reads"),
             Setting::Sessions => tr!(self, "Client sessions"),
             Setting::TunedTimeouts => tr!(self, "Tuned timeouts"),
-            _ => tr!(self, "Client retries"),
+            Setting::Retries => tr!(self, "Client retries"),
         }
     }
 
-    /// What it buys, and what it costs.
     pub(crate) fn raft_setting_effect(self, setting: Setting) -> &'static str {
         match setting {
             Setting::PreVote => tr!(
@@ -70,12 +67,6 @@ impl Language {
                 "Changes any number of members at once, using both old and new majorities. Off: \
                  one server at a time (diss. §4.3, §4.1).",
             ),
-            _ => self.other_effect(setting),
-        }
-    }
-
-    fn other_effect(self, setting: Setting) -> &'static str {
-        match setting {
             Setting::CatchUp => tr!(
                 self,
                 "A new server copies the log before it votes, so commits don't wait for it. Costs \
@@ -107,16 +98,15 @@ impl Language {
                  Costs more heartbeats, and needless elections when the network slows down. \
                  Includes PreVote (Dynatune).",
             ),
-            _ => tr!(
+            Setting::Retries => tr!(
                 self,
                 "Fewer outcomes stay unknown, but without sessions a command may be applied twice.",
             ),
         }
     }
 
-    /// Which check's assumption is void while it has this value, if one is.
-    pub(crate) fn raft_voids(self, setting: Setting, value: u64) -> &'static str {
-        match (setting, value) {
+    pub(crate) fn raft_voids(self, setting: Setting, value: u64) -> Option<&'static str> {
+        Some(match (setting, value) {
             (Setting::Sessions, 0) => {
                 tr!(self, "∅ When off, session exactness is not applicable.")
             }
@@ -132,11 +122,10 @@ impl Language {
             (Setting::TunedTimeouts, 1) => {
                 tr!(self, "∅ When on, read freshness is not applicable with a lease.")
             }
-            _ => "",
-        }
+            _ => return None,
+        })
     }
 
-    /// What it is set to.
     pub(crate) fn raft_setting_value(self, setting: Setting, value: u64) -> String {
         match (setting, value) {
             (Setting::Reads, 0) => tr!(self, "through the log").to_owned(),
@@ -155,7 +144,7 @@ impl Language {
         }
     }
 
-    /// What can be done with settings of a run that is under way.
+    /// Explains the buttons that change a setting during a run.
     #[must_use]
     pub fn settings_intro(self) -> &'static str {
         tr!(
@@ -182,19 +171,19 @@ impl Language {
         }
     }
 
-    /// The section of the form that is about settings.
+    /// Returns the heading of the form's settings.
     #[must_use]
     pub fn beyond(self) -> &'static str {
         tr!(self, "Protocol options")
     }
 
-    /// Every setting on, or as the paper's core has it.
+    /// Labels the button that turns all settings on, or back to the paper's core.
     #[must_use]
     pub fn all_settings(self, on: bool) -> &'static str {
         if on { tr!(self, "Everything on") } else { tr!(self, "The paper's §5 only") }
     }
 
-    /// How many servers are members at first: its name, and what it does.
+    /// Returns the label and the help text of the number of initial members.
     #[must_use]
     pub fn voters(self) -> [&'static str; 2] {
         [

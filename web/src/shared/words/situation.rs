@@ -6,7 +6,7 @@ use crate::shared::words::joining::without_reason;
 use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
-    /// The headline: the term, who leads it, how much is committed.
+    /// Returns the headline: the term, its leader, and how much is committed.
     #[must_use]
     pub fn headline(self, situation: &Situation) -> String {
         let Situation { term, leader, committed, .. } = situation;
@@ -26,8 +26,8 @@ impl Language {
         }
     }
 
-    /// What matters most at this moment. What must follow from it, by the rules, stands after a
-    /// colon, and is said only where every server keeps to them.
+    /// Returns the most important remark on this moment. A consequence of the rules stands after a
+    /// colon, and is only stated if every server follows them.
     #[must_use]
     pub fn remark(self, Situation { remark, sound, .. }: &Situation) -> String {
         let text = self.told(remark);
@@ -35,27 +35,6 @@ impl Language {
     }
 
     fn told(self, remark: &Remark) -> String {
-        match remark {
-            Remark::NoMajority { .. }
-            | Remark::TwoLeaders { .. }
-            | Remark::SameTerm { .. }
-            | Remark::MinorityLeader { .. }
-            | Remark::CutOffCandidate { .. } => self.trouble(remark),
-            Remark::SplitVote { .. } | Remark::Electing { .. } | Remark::Waiting { .. } => {
-                self.election(remark)
-            }
-            Remark::Conflict { .. }
-            | Remark::OldTermEntry { .. }
-            | Remark::Replicating { .. }
-            | Remark::Behind { .. } => self.replication(remark),
-            Remark::Steady => {
-                tr!(self, "Every running member has the leader's full log.").to_owned()
-            }
-            Remark::Idle => tr!(self, "No running server can become leader.").to_owned(),
-        }
-    }
-
-    fn trouble(self, remark: &Remark) -> String {
         match remark {
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::NoMajority { up, majority } => plural!(
@@ -83,12 +62,6 @@ impl Language {
                 self,
                 "{candidate} reaches {reaches} of the {majority} servers it needs: it cannot win.",
             ),
-            _ => String::new(),
-        }
-    }
-
-    fn election(self, remark: &Remark) -> String {
-        match remark {
             Remark::SplitVote { candidates } => {
                 let candidates = self.list(candidates);
                 // Translators: Keep the colon. The part after it is left out in a run with a bug.
@@ -99,12 +72,6 @@ impl Language {
                 "{candidate} is requesting votes and has {votes} of the {majority} it needs.",
             ),
             Remark::Waiting { next } => say!(self, "{next}'s election timer will expire first."),
-            _ => String::new(),
-        }
-    }
-
-    fn replication(self, remark: &Remark) -> String {
-        match remark {
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
             Remark::Conflict { follower, index } => say!(
                 self,
@@ -129,7 +96,10 @@ impl Language {
             Remark::Behind { follower, lacks } => {
                 say!(self, "{follower} is missing {lacks} committed entries.")
             }
-            _ => String::new(),
+            Remark::Steady => {
+                tr!(self, "Every running member has the leader's full log.").to_owned()
+            }
+            Remark::Idle => tr!(self, "No running server can become leader.").to_owned(),
         }
     }
 }

@@ -180,7 +180,7 @@ fn continue_test(language: Language, test: &CodeTest, link: &str, passed: u64) -
     let failed_run = judgement.code.as_mut().and_then(|code| code.failure.as_mut());
     if let Some((run, failure)) = failed_run.zip(failure) {
         let names = failure.trial.config.names();
-        run.translation = Some(language.finding(&failure.finding, names));
+        run.translation = Some(failure.finding.wording(language, names));
     }
     Progress::Done(Box::new(judgement))
 }

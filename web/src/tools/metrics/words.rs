@@ -15,19 +15,14 @@ impl Language {
         if low == high { low } else { Some(format!("{}–{}", low?, high?)) }
     }
 
-    /// Translates the name of a metric, or of one of its labels.
+    /// Returns the label of a metric or of one of its series, or else its Prometheus name.
     #[must_use]
     pub fn metric(self, lab: Lab, name: &'static str) -> &'static str {
-        match self.known_metric(lab, name) {
-            // Fall back to the Prometheus name.
-            "" => name,
-            said => said,
-        }
+        self.known_metric(lab, name).unwrap_or(name)
     }
 
-    /// Translates a name, or returns an empty string if it has no text.
-    fn known_metric(self, lab: Lab, name: &str) -> &'static str {
-        match name {
+    fn known_metric(self, lab: Lab, name: &str) -> Option<&'static str> {
+        Some(match name {
             "messages_sent" => tr!(self, "Messages sent"),
             "messages_lost" => tr!(self, "Messages lost"),
             "disk_writes" => tr!(self, "Disk writes"),
@@ -50,8 +45,8 @@ impl Language {
             "choice" => tr!(self, "by hand", context = "why a message was lost"),
             "down" => tr!(self, "node down"),
             "disconnected" => tr!(self, "disconnected"),
-            _ => words(lab).metric(self, name),
-        }
+            _ => words(lab).metric(self, name)?,
+        })
     }
 
     /// Formats a metric's value with its unit.
@@ -84,7 +79,7 @@ mod tests {
             let series = survey.record().series();
             for language in Language::all() {
                 let name = |name| {
-                    let said = language.known_metric(lab, name);
+                    let said = language.known_metric(lab, name).unwrap_or_default();
                     assert!(!said.is_empty(), "{name} has no words in {language:?}");
                     said
                 };

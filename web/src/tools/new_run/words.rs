@@ -189,24 +189,18 @@ impl Language {
                 tr!(self, "Without client sessions, a duplicated request is applied twice.")
                     .to_owned()
             }
-            _ => self.settings_warning(warning).to_owned(),
-        }
-    }
-
-    /// Returns the text of a warning about Raft's settings.
-    fn settings_warning(self, warning: Warning) -> &'static str {
-        match warning {
             Warning::RepeatedRequests => tr!(
                 self,
                 "Clients retry without sessions, so a command may be applied twice. The session \
                  check is not applicable.",
-            ),
+            )
+            .to_owned(),
             Warning::UnguardedLease => tr!(
                 self,
                 "Reads rely on a lease, but servers may elect another leader before it expires. \
                  The read freshness check is not applicable.",
-            ),
-            _ => "",
+            )
+            .to_owned(),
         }
     }
 }

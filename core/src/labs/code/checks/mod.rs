@@ -11,6 +11,7 @@ mod history;
 mod leaders;
 mod log;
 mod posts;
+mod wording;
 
 pub use finding::{Exchange, Finding, Loss};
 

@@ -1,6 +1,7 @@
 //! The reasons for which a server's code stops. A stopped server ignores events until it restarts.
 
 use lockstep_sandbox::{Cause, Stop};
+use lockstep_words::{English, Translator, say, text};
 
 /// The stop of a server's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,25 +50,61 @@ impl From<Limit> for Reason {
     }
 }
 
+impl Halt {
+    /// Says how the code has stopped, as the rest of a sentence that begins with the server's name.
+    #[must_use]
+    pub fn wording(&self, language: impl Translator) -> String {
+        Self::wording_of(language, &self.reason.predicate(), self.line.map(u64::from))
+    }
+
+    /// Does the same for a [predicate](Reason::predicate), which is all that a trace event has.
+    #[must_use]
+    pub fn wording_of(language: impl Translator, predicate: &str, line: Option<u64>) -> String {
+        let stopped = match predicate.strip_prefix(&thrown(English, "")) {
+            Some(error) => thrown(language, error),
+            None => language.translate(predicate).to_owned(),
+        };
+        match line {
+            Some(line) => say!(language, "{stopped} (line {line})", stopped, line),
+            None => stopped,
+        }
+    }
+}
+
 impl Reason {
     /// Says in English what a server did, as the rest of a sentence that begins with its name.
     #[must_use]
     pub fn predicate(&self) -> String {
         match self {
-            Self::Sandbox(Cause::Thrown(text)) => return format!("stopped with {text}"),
-            Self::Sandbox(Cause::Fuel) => "did not finish one event within its limit on work",
-            Self::Sandbox(Cause::Depth) => "nested its calls or values too deeply",
-            Self::Sandbox(Cause::Memory) => "used up its 16 MB of memory",
-            Self::Sandbox(Cause::Output) => "sent, saved and printed over 256 KB in one event",
-            Self::Sandbox(Cause::Trap) => "broke the JavaScript engine or the node API",
-            Self::Sandbox(Cause::NoEngine) => "could not start: the JavaScript engine is missing",
-            Self::Limit(Limit::Work) => "kept computing for too many events in a row",
-            Self::Limit(Limit::TotalWork) => "used up the work that a node has for one run",
-            Self::Limit(Limit::Messages) => "kept sending over 1,000 messages or 1 MB a second",
-            Self::Limit(Limit::Disk) => "saved more than the 1 MB that its disk holds",
-            Self::Limit(Limit::Timers) => "had more than 1,000 timers running",
-            Self::Limit(Limit::Fields) => "showed more than 32 fields or 100,000 log entries",
+            Self::Sandbox(Cause::Thrown(error)) => return thrown(English, error),
+            Self::Sandbox(Cause::Fuel) => {
+                text!("did not finish one event within its limit on work")
+            }
+            Self::Sandbox(Cause::Depth) => text!("nested its calls or values too deeply"),
+            Self::Sandbox(Cause::Memory) => text!("used up its 16 MB of memory"),
+            Self::Sandbox(Cause::Output) => {
+                text!("sent, saved and printed over 256 KB in one event")
+            }
+            Self::Sandbox(Cause::Trap) => text!("broke the JavaScript engine or the node API"),
+            Self::Sandbox(Cause::NoEngine) => {
+                text!("could not start: the JavaScript engine is missing")
+            }
+            Self::Limit(Limit::Work) => text!("kept computing for too many events in a row"),
+            Self::Limit(Limit::TotalWork) => text!("used up the work that a node has for one run"),
+            Self::Limit(Limit::Messages) => {
+                text!("kept sending over 1,000 messages or 1 MB a second")
+            }
+            Self::Limit(Limit::Disk) => text!("saved more than the 1 MB that its disk holds"),
+            Self::Limit(Limit::Timers) => text!("had more than 1,000 timers running"),
+            Self::Limit(Limit::Fields) => {
+                text!("showed more than 32 fields or 100,000 log entries")
+            }
         }
         .to_owned()
     }
+}
+
+fn thrown(language: impl Translator, error: &str) -> String {
+    // Translators: This follows a server's name. {error} is a JavaScript error message.
+    say!(language, "stopped with {error}", error)
 }

@@ -1,11 +1,11 @@
-//! The rules of the queue that can be broken on purpose, in words.
+//! The names and lessons of the queue's planted bugs.
 
 use lockstep_core::labs::brokers::protocol::bug::Bug;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// What brokers do that have a bug of the queue, and why the rule is needed that it breaks.
+    /// Returns a bug's description, and why the rule that it breaks is needed.
     pub(in crate::labs::brokers) fn queue_bug(self, bug: Bug) -> [&'static str; 2] {
         match bug {
             Bug::AckBeforeSync => [

@@ -1,11 +1,11 @@
-//! What the checks of the queue check.
+//! The names and meanings of the queue's checks.
 
 use lockstep_core::labs::brokers::checks::BrokerCheck;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a check of the queue, and what it says about the run.
+    /// Returns a check's name and its meaning.
     pub(in crate::labs::brokers) fn queue_check(self, check: BrokerCheck) -> [&'static str; 2] {
         match check {
             BrokerCheck::Kept => [

@@ -1,4 +1,4 @@
-//! The queue lab in words.
+//! The queue lab's texts.
 
 pub(crate) mod bugs;
 pub(crate) mod checks;

@@ -1,4 +1,4 @@
-//! What the nodes of a queue say of what they do: one sentence for each kind of note.
+//! The sentences for the trace events and requests of the queue lab.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::brokers::fields::id_name;
@@ -10,7 +10,6 @@ use lockstep_core::labs::brokers::protocol::ring::Ring;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What a node says of itself.
     pub(in crate::labs::brokers) fn queue_note(
         self,
         names: Names,
@@ -51,17 +50,6 @@ impl Language {
             Note::TooLate(_) => {
                 say!(self, "The ack for {message} arrives too late, so {node} rejects it.")
             }
-            Note::RingChanged(_)
-            | Note::Settled
-            | Note::Missed(_)
-            | Note::Joined(_)
-            | Note::Removed(_) => self.queue_ring_note(names, node, note),
-            _ => self.queue_client_note(node, &message, note),
-        }
-    }
-
-    fn queue_ring_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match note {
             Note::RingChanged(Ring { epoch, members, .. }) => {
                 let members: Vec<String> =
                     members.iter().map(|node| names.name(node).to_string()).collect();
@@ -81,12 +69,6 @@ impl Language {
                 let broker = names.name(*broker);
                 say!(self, "{node} removes {broker} from the ring.")
             }
-            _ => String::new(),
-        }
-    }
-
-    fn queue_client_note(self, node: NodeName, message: &str, note: &Note) -> String {
-        match note {
             Note::Began(_) => {
                 say!(self, "{node} starts processing {message}.")
             }
@@ -105,11 +87,10 @@ impl Language {
             Note::BookedBefore(_) => {
                 say!(self, "The ledger has already recorded {message} and ignores the duplicate.")
             }
-            _ => String::new(),
         }
     }
 
-    /// That a node is asked for something.
+    /// Describes a request to a node.
     pub(in crate::labs::brokers) fn queue_asked(self, node: NodeName, order: &Order) -> String {
         match order {
             Order::Put(Draft { body, group, .. }, times) => match (times, group) {
@@ -135,7 +116,7 @@ impl Language {
         }
     }
 
-    /// What the rules are about that are to be found.
+    /// Groups the planted bugs by area, for the bug hunt.
     pub(in crate::labs::brokers) fn queue_areas(self) -> [&'static str; 3] {
         [tr!(self, "Copies"), tr!(self, "Delivery"), tr!(self, "Order and duplicates")]
     }

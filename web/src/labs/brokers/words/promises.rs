@@ -1,9 +1,9 @@
-//! What the words of a queue promise, and what they do not.
+//! The guarantees behind the queue's terms, and their limits.
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// A word, what it promises, and what it does not.
+    /// Lists each term with what it guarantees and what it does not.
     pub(in crate::labs::brokers) fn queue_promises(self) -> [[&'static str; 3]; 6] {
         [
             [

@@ -1,4 +1,4 @@
-//! What can be asked about a queue, in words.
+//! The questions and statements for the queue's queries.
 
 use lockstep_core::lab::query::NOTHING;
 

@@ -1,4 +1,4 @@
-//! The settings of the queue in words: what each is called, what it buys and what it costs.
+//! The names, trade-offs and values of the queue's settings.
 
 use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::brokers::protocol::setting::{Setting, Sync};
@@ -6,7 +6,7 @@ use lockstep_core::labs::brokers::protocol::setting::{Setting, Sync};
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a setting of the queue, and what it buys and costs.
+    /// Returns a setting's name and its trade-off.
     pub(in crate::labs::brokers) fn queue_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Visibility => [
@@ -82,7 +82,7 @@ impl Language {
         }
     }
 
-    /// The same, of how messages are stored.
+    /// Continues with the settings of storage.
     fn queue_storing_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::DedupWindow => [
@@ -124,7 +124,7 @@ impl Language {
         }
     }
 
-    /// The same, of who has which messages, and of the ledger.
+    /// Continues with the settings of placement and of the ledger.
     fn queue_placing_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Grace => [
@@ -177,7 +177,7 @@ impl Language {
         }
     }
 
-    /// When what a broker has written reaches its disk.
+    /// Names a policy for syncing a broker's disk.
     pub(in crate::labs::brokers) fn queue_sync(self, sync: Sync) -> &'static str {
         match sync {
             Sync::Always => tr!(self, "before each reply"),
@@ -186,7 +186,7 @@ impl Language {
         }
     }
 
-    /// How messages are dealt out to brokers.
+    /// Names a way to assign messages to brokers.
     pub(in crate::labs::brokers) fn queue_placement(self, placement: Placement) -> &'static str {
         match placement {
             Placement::Ring => tr!(self, "ring"),

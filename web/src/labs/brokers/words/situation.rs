@@ -1,4 +1,4 @@
-//! What is going on in a queue, and what those on its stage are doing.
+//! The queue lab's headline, and the states of its nodes and messages.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::QueueView;
@@ -9,7 +9,6 @@ use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
-    /// The headline of the queue lab.
     pub(in crate::labs::brokers) fn queue_headline(self, view: &QueueView) -> String {
         match &view.situation {
             QueueSituation::Lost { message } => say!(self, "{message} is lost"),
@@ -45,7 +44,7 @@ impl Language {
         }
     }
 
-    /// The remark below it.
+    /// Returns the remark below the headline.
     pub(in crate::labs::brokers) fn queue_remark(self, view: &QueueView) -> String {
         let metrics = &view.metrics;
         match &view.situation {
@@ -104,11 +103,11 @@ impl Language {
             BrokerView { out: out @ 1.., .. } => {
                 plural!(self, *out, "awaits ack", "awaits acks")
             }
-            _ => String::new(),
+            BrokerView { out: 0, .. } => String::new(),
         }
     }
 
-    /// What a consumer does.
+    /// Describes a consumer's state in a word or two.
     pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
         match consumer {
             ConsumerView { there: false, .. } => {
@@ -152,12 +151,11 @@ impl Language {
         say!(self, "{missing} missing")
     }
 
-    /// What a ledger has.
+    /// Summarises the ledger's contents.
     pub(in crate::labs::brokers) fn queue_effects(self, effects: u64, messages: u64) -> String {
         say!(self, "effects: {effects}, messages: {messages}")
     }
 
-    /// Where a message is in its life.
     pub(in crate::labs::brokers) fn queue_state(self, state: MessageState) -> &'static str {
         match state {
             MessageState::Waiting => tr!(self, "waiting"),
@@ -168,7 +166,7 @@ impl Language {
         }
     }
 
-    /// A group of messages between nodes.
+    /// Names a group of message kinds.
     pub(in crate::labs::brokers) fn queue_group(self, group: Group) -> &'static str {
         match group {
             Group::Votes => tr!(self, "ring"),

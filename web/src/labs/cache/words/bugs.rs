@@ -1,17 +1,17 @@
-//! The rules of the cache that can be broken on purpose, in words.
+//! The names and lessons of the cache's planted bugs.
 
 use lockstep_core::labs::cache::protocol::bug::Bug;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The rules' title.
+    /// Returns the heading of the list of bugs.
     #[must_use]
     pub fn cache_rules(self) -> &'static str {
         tr!(self, "Coherence")
     }
 
-    /// What is done wrong where a bug of the cache is planted.
+    /// Describes a bug.
     #[must_use]
     pub fn cache_bug_rule(self, bug: Bug) -> &'static str {
         match bug {
@@ -62,7 +62,7 @@ impl Language {
         }
     }
 
-    /// Why that goes wrong.
+    /// Explains why the rule that a bug breaks is needed.
     #[must_use]
     pub fn cache_bug_lesson(self, bug: Bug) -> &'static str {
         match bug {

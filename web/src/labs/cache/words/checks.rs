@@ -1,11 +1,11 @@
-//! What the checks of the cache check.
+//! The names and meanings of the cache's checks.
 
 use lockstep_core::labs::cache::checks::CacheCheck;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a check of the cache, and what it says about the run.
+    /// Returns a check's name and its meaning.
     pub(crate) fn cache_check(self, check: CacheCheck) -> [&'static str; 2] {
         match check {
             CacheCheck::SingleWriter => [

@@ -1,4 +1,4 @@
-//! What shows that a check of the cache has failed.
+//! The evidence for a failed check of the cache.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::checks::{Evidence, Seen};
@@ -9,7 +9,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::shared::words::{Language, say};
 
 impl Language {
-    /// What contradicts what.
+    /// Describes the contradiction that a check has found.
     pub(crate) fn evidence(self, line: Option<Line>, evidence: &Evidence, names: Names) -> String {
         let line = line.map_or_else(String::new, |line| line.to_string());
         let name = |node: NodeId| names.name(node);
@@ -41,7 +41,7 @@ impl Language {
         }
     }
 
-    /// That a word is not what was written last.
+    /// Says that a word differs from its last write.
     fn value(self, seen: Seen, node: NodeName, found: &str, written: Word) -> String {
         match seen {
             // Translators: {found} is an address with its value, such as "x = 1".
@@ -53,7 +53,7 @@ impl Language {
         }
     }
 
-    /// Who has a line in which state.
+    /// Lists the caches that hold a line, with their states.
     fn copies(self, copies: &[(NodeId, CacheState)], names: Names) -> String {
         let place = |(node, state): &(NodeId, CacheState)| {
             let (state, node) = (state.name(), names.name(*node));

@@ -1,4 +1,4 @@
-//! The cache lab in words.
+//! The cache lab's texts.
 
 pub(crate) mod bugs;
 pub(crate) mod checks;

@@ -1,4 +1,4 @@
-//! What the nodes of the cache say of what they do: one sentence for each kind of note.
+//! The sentences for the trace events of the cache lab.
 //!
 //! States, requests and columns of the tables keep the primer's names in every language.
 
@@ -10,27 +10,6 @@ use crate::shared::words::{Language, plural, say};
 
 impl Language {
     pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match note {
-            Note::Moved { .. }
-            | Note::DirectoryMoved { .. }
-            | Note::Stalled { .. }
-            | Note::Unexpected { .. } => self.transition_note(names, node, note),
-            Note::Began { .. } | Note::Finished { .. } => self.processor_note(node, note),
-            Note::Replaced { line } => {
-                say!(self, "{node} is full and evicts {line}, its least recently used line.")
-            }
-            Note::WriteBackDue { line } => {
-                say!(self, "{node} writes {line} back: its write-back timer has expired.")
-            }
-            Note::LeaseOver { .. }
-            | Note::GivenUp { .. }
-            | Note::PossiblyLost { .. }
-            | Note::HomeMoved { .. }
-            | Note::SessionBegan { .. } => self.failure_note(names, node, note),
-        }
-    }
-
-    fn transition_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match note {
             Note::Moved { line, from, event, to } if from == to => {
                 let (from, event) = (from.name(), event.name());
@@ -72,12 +51,6 @@ impl Language {
                 self,
                 "{node} drops a message about {line}: its transition table has no entry for it.",
             ),
-            _ => String::new(),
-        }
-    }
-
-    fn processor_note(self, node: NodeName, note: &Note) -> String {
-        match note {
             Note::Began { operation: operation @ Operation::Evict(_), hit: true } => {
                 say!(self, "{node} begins {operation}: it has no copy, so there is nothing to do.")
             }
@@ -93,35 +66,12 @@ impl Language {
                 None => say!(self, "{node} begins {operation}."),
             },
             Note::Finished { operation, outcome } => self.finished(node, *operation, *outcome),
-            _ => String::new(),
-        }
-    }
-
-    fn finished(self, node: NodeName, operation: Operation, outcome: Outcome) -> String {
-        match outcome {
-            Outcome::Read(value) => {
-                say!(self, "{node}: {operation} returns {value}.")
+            Note::Replaced { line } => {
+                say!(self, "{node} is full and evicts {line}, its least recently used line.")
             }
-            Outcome::Done => {
-                say!(self, "{node}: {operation} is done.")
+            Note::WriteBackDue { line } => {
+                say!(self, "{node} writes {line} back: its write-back timer has expired.")
             }
-            Outcome::Swapped => {
-                say!(self, "{node}: {operation} succeeds.")
-            }
-            Outcome::Differed(value) => {
-                say!(self, "{node}: {operation} finds {value} and changes nothing.")
-            }
-            Outcome::Unknown => {
-                say!(self, "{node} failed during {operation}: the outcome is unknown.")
-            }
-            Outcome::Pending => {
-                say!(self, "{node}: {operation} is in progress.")
-            }
-        }
-    }
-
-    fn failure_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match note {
             Note::LeaseOver { home, lines } => self.session_ended(node, names.name(*home), *lines),
             Note::GivenUp { node: given_up } => {
                 let given_up = names.name(*given_up);
@@ -146,7 +96,29 @@ impl Language {
                 let with = names.name(*with);
                 say!(self, "{node} and {with} start session {session}.")
             }
-            _ => String::new(),
+        }
+    }
+
+    fn finished(self, node: NodeName, operation: Operation, outcome: Outcome) -> String {
+        match outcome {
+            Outcome::Read(value) => {
+                say!(self, "{node}: {operation} returns {value}.")
+            }
+            Outcome::Done => {
+                say!(self, "{node}: {operation} is done.")
+            }
+            Outcome::Swapped => {
+                say!(self, "{node}: {operation} succeeds.")
+            }
+            Outcome::Differed(value) => {
+                say!(self, "{node}: {operation} finds {value} and changes nothing.")
+            }
+            Outcome::Unknown => {
+                say!(self, "{node} failed during {operation}: the outcome is unknown.")
+            }
+            Outcome::Pending => {
+                say!(self, "{node}: {operation} is in progress.")
+            }
         }
     }
 

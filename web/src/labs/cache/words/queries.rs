@@ -1,4 +1,4 @@
-//! What can be asked about caches, in words.
+//! The questions and statements for the cache's queries.
 
 use lockstep_core::lab::query::NOTHING;
 
@@ -6,7 +6,7 @@ use crate::shared::words::queries::Asked;
 use crate::shared::words::{plural, say, tr};
 
 impl Asked<'_> {
-    /// A question about caches, and what is answered to it.
+    /// Returns the question and the statement for a query about caches.
     pub(in crate::labs::cache) fn of_caches(&self) -> [String; 2] {
         let Self { language, word, about: [of, line, _], answer } = *self;
         // A bound such as "at least 5" ends with its number.

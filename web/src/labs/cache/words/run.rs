@@ -1,5 +1,4 @@
-//! What is said in the form of a new run of the cache lab, and where a processor is asked for
-//! something.
+//! The texts of the cache lab's forms for a new run and for a processor's request.
 
 use lockstep_core::lab::config::Field;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
@@ -9,7 +8,7 @@ use crate::labs::cache::form::AccessKind;
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// What a number of the network does here, where that differs from other labs.
+    /// Returns this lab's help text for a field of the network, if it has its own.
     #[must_use]
     pub fn cache_effect(self, field: Field) -> Option<&'static str> {
         match field {
@@ -20,7 +19,6 @@ impl Language {
         }
     }
 
-    /// One of the interconnects.
     #[must_use]
     pub fn interconnect_kind(self, interconnect: Interconnect) -> &'static str {
         match interconnect {
@@ -29,7 +27,6 @@ impl Language {
         }
     }
 
-    /// A pattern of a workload.
     #[must_use]
     pub fn pattern(self, pattern: Pattern) -> &'static str {
         match pattern {
@@ -50,7 +47,6 @@ impl Language {
         }
     }
 
-    /// What a pattern does.
     #[must_use]
     pub fn pattern_effect(self, pattern: Pattern) -> &'static str {
         match pattern {
@@ -78,7 +74,7 @@ impl Language {
         }
     }
 
-    /// What a processor can be asked for.
+    /// Names a kind of request to a processor.
     #[must_use]
     pub fn access(self, kind: AccessKind) -> &'static str {
         match kind {
@@ -100,25 +96,22 @@ impl Language {
         }
     }
 
-    /// A value that is typed is none.
+    /// Says that the typed text is no valid value.
     #[must_use]
     pub fn not_a_value(self) -> &'static str {
         tr!(self, "Enter a whole number below 2³².")
     }
 
-    /// Which cache is asked.
     #[must_use]
     pub fn which_cache(self) -> &'static str {
         tr!(self, "Cache")
     }
 
-    /// Which line.
     #[must_use]
     pub fn which_line(self) -> &'static str {
         tr!(self, "Line", context = "cache line")
     }
 
-    /// Which word of the line.
     #[must_use]
     pub fn which_word(self) -> &'static str {
         tr!(self, "Word", context = "part of a cache line")

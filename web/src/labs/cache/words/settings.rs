@@ -1,4 +1,4 @@
-//! The settings of the cache in words: what each is called, what it buys and what it costs.
+//! The names, trade-offs and values of the cache's settings.
 
 use lockstep_core::labs::cache::protocol::setting::Setting;
 
@@ -64,14 +64,14 @@ impl Language {
         }
     }
 
-    /// Of which check nothing is said while a setting of the cache is so, if there is one.
-    pub(crate) fn cache_voids(self, setting: Setting, value: u64) -> &'static str {
-        match (setting, value) {
+    /// Says which check does not apply while a setting has this value.
+    pub(crate) fn cache_voids(self, setting: Setting, value: u64) -> Option<&'static str> {
+        Some(match (setting, value) {
             (Setting::WriteBackWithin, 0) => tr!(
                 self,
                 "Without a bound, “Losses are bounded” is not reached: nothing is promised.",
             ),
-            _ => "",
-        }
+            _ => return None,
+        })
     }
 }

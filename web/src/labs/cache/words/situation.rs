@@ -7,7 +7,6 @@ use lockstep_core::labs::cache::situation::{CacheSituation, Going};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// The headline of the cache lab.
     #[must_use]
     pub fn cache_headline(self, view: &CacheView) -> String {
         match &view.situation.going {
@@ -38,7 +37,7 @@ impl Language {
         }
     }
 
-    /// What matters about it.
+    /// Returns the remark below the headline.
     #[must_use]
     pub fn cache_remark(self, view: &CacheView) -> String {
         match &view.situation.going {
@@ -93,7 +92,7 @@ impl Language {
         }
     }
 
-    /// What a node asked for: "n1 asked to write (GetM)".
+    /// Describes a node's request: "n1 asked to write (GetM)".
     fn asked(self, node: NodeName, to_write: bool) -> String {
         match to_write {
             true => say!(self, "{node} asked to write (GetM)"),
@@ -101,7 +100,7 @@ impl Language {
         }
     }
 
-    /// Which copies and how much of memory are out of date.
+    /// Says which copies and how much of memory are stale.
     fn memory_behind(self, view: &CacheView) -> String {
         let CacheSituation { modified, kept, outdated, .. } = &view.situation;
         if let Some((node, line)) = outdated {

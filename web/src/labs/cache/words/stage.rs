@@ -1,6 +1,6 @@
-//! The stage of the cache lab in words.
+//! The texts of the cache lab's picture.
 //!
-//! States, events and messages are called what the primer calls them, in every language.
+//! States, events and messages keep the primer's names in every language.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
@@ -10,7 +10,7 @@ use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
-    /// A group of kinds of messages.
+    /// Names a group of message kinds.
     #[must_use]
     pub fn coherence_group(self, group: Group) -> &'static str {
         match group {
@@ -22,7 +22,7 @@ impl Language {
         }
     }
 
-    /// How many acknowledgements a copy still waits for.
+    /// Counts the acknowledgements that a copy still waits for.
     #[must_use]
     pub fn acks_left(self, acks: u8) -> String {
         plural!(self, acks, "{acks} ack left", "{acks} acks left")
@@ -61,7 +61,7 @@ impl Language {
         say!(self, "directory on {machine}")
     }
 
-    /// That an operation is not done yet, and how many wait behind it.
+    /// Says that an operation is in progress, and how many wait behind it.
     #[must_use]
     pub fn under_way(self, queued: u64) -> String {
         match queued {
@@ -70,13 +70,13 @@ impl Language {
         }
     }
 
-    /// How much of a table has been seen: in this run, and in all.
+    /// Counts the cells of a table that were seen in this run, and in all runs.
     #[must_use]
     pub fn cells_seen(self, here: usize, seen: usize, all: usize) -> String {
         say!(self, "You have seen {seen} of {all} transitions, {here} of them in this run.")
     }
 
-    /// That a card leaves so many lines out, with where they are and without.
+    /// Counts the lines that a card leaves out, with and without their location.
     #[must_use]
     pub fn left_out(self, count: usize) -> (String, String) {
         let short = say!(self, "+{count} more");
@@ -85,37 +85,37 @@ impl Language {
         (say!(self, "+{count} more, under {tab}"), short)
     }
 
-    /// How a cell looks that another run has shown.
+    /// Explains the look of a cell that another run has reached.
     #[must_use]
     pub fn seen_elsewhere(self) -> &'static str {
         tr!(self, "seen in another run")
     }
 
-    /// How a cell looks that was seen where it does not count.
+    /// Explains the look of a cell that was reached in a run that does not count.
     #[must_use]
     pub fn seen_astray(self) -> &'static str {
         tr!(self, "seen with a planted bug or another protocol: does not count")
     }
 
-    /// What other runs have shown is to be forgotten.
+    /// Labels the button that forgets the cells of other runs.
     #[must_use]
     pub fn forget_cells(self) -> &'static str {
         tr!(self, "Forget other runs")
     }
 
-    /// No story shows a cell.
+    /// Says that no story reaches a cell.
     #[must_use]
     pub fn no_story(self) -> &'static str {
         tr!(self, "No story reaches this transition. Other runs may.")
     }
 
-    /// The way to a moment of another story.
+    /// Labels the link to a moment of another story.
     #[must_use]
     pub fn shown_in(self, story: &str, time: &str) -> String {
         say!(self, "In “{story}”, at {time} s")
     }
 
-    /// What the table is good for.
+    /// Says how to use the table.
     #[must_use]
     pub fn press_a_cell(self) -> &'static str {
         tr!(
@@ -125,7 +125,7 @@ impl Language {
         )
     }
 
-    /// How the cache is built, in a few words.
+    /// Describes the cache's configuration in a few words.
     #[must_use]
     pub fn variant_name(self, view: &CacheView) -> String {
         let variant = &view.variant;
@@ -135,7 +135,7 @@ impl Language {
     }
 }
 
-/// The name of a cell of a table: a state, and what happens in it.
+/// Names a cell of a table by its state and event.
 #[must_use]
 pub fn cell_name(mark: CellLandmark) -> String {
     match mark {

@@ -1,11 +1,11 @@
-//! The rules of failure detectors that can be broken on purpose, in words.
+//! The names and lessons of the detectors' planted bugs.
 
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// What nodes do that have a bug of the detectors, and why the rule is needed that it breaks.
+    /// Returns a bug's description, and why the rule that it breaks is needed.
     pub(in crate::labs::detectors) fn detector_bug(self, bug: Bug) -> [&'static str; 2] {
         match bug {
             Bug::WaitsForSecondBeat => [
@@ -166,7 +166,7 @@ impl Language {
         }
     }
 
-    /// What the rules are about that are to be found.
+    /// Groups the planted bugs by area, for the bug hunt.
     pub(in crate::labs::detectors) fn detector_areas(self) -> [&'static str; 3] {
         [tr!(self, "Heartbeats"), tr!(self, "Suspecting and refuting"), tr!(self, "Rejoining")]
     }

@@ -1,11 +1,11 @@
-//! What the checks of failure detectors check.
+//! The names and meanings of the detectors' checks.
 
 use lockstep_core::labs::detectors::checks::DetectorCheck;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a check of failure detectors, and what it says about the run.
+    /// Returns a check's name and its meaning.
     pub(in crate::labs::detectors) fn detector_check(
         self,
         check: DetectorCheck,

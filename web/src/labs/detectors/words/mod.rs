@@ -1,4 +1,4 @@
-//! The lab of failure detectors in words.
+//! The texts of the lab of failure detectors.
 
 pub(crate) mod bugs;
 pub(crate) mod checks;

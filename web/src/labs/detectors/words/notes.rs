@@ -1,4 +1,4 @@
-//! What nodes that watch each other say of what they do: one sentence for each kind of note.
+//! The sentences for the trace events and requests of the failure detectors.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
@@ -9,7 +9,6 @@ use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What a node says of itself and of others.
     pub(in crate::labs::detectors) fn detector_note(
         self,
         names: Names,
@@ -58,13 +57,6 @@ impl Language {
                 self,
                 "{node} gets no ack from {about} and asks helpers for an indirect ping ({by}).",
             ),
-            _ => self.detector_own_note(node, by, note),
-        }
-    }
-
-    /// The same, of what is about the node itself.
-    fn detector_own_note(self, node: NodeName, by: &str, note: &Note) -> String {
-        match *note {
             Note::Objected(_, incarnation) => {
                 say!(self, "{node} refutes a suspicion with incarnation {incarnation} ({by}).")
             }
@@ -86,11 +78,10 @@ impl Language {
             Note::WorkResumed => {
                 say!(self, "{node}'s worker resumes.")
             }
-            _ => String::new(),
         }
     }
 
-    /// What a conclusion of a node rests on, as a part of a sentence.
+    /// Returns the clause with the evidence for a node's conclusion.
     fn detector_evidence(self, names: Names, node: NodeName, evidence: Evidence) -> String {
         match evidence {
             Evidence::Silence { silent_us, allowed_us } => {
@@ -109,7 +100,7 @@ impl Language {
                 let waited = self.duration(waited_us);
                 say!(self, "no refutation within {waited}")
             }
-            // Nobody else told it: it goes by its own ping.
+            // The node relies on its own ping, and not on another node's report.
             Evidence::Told(teller) if names.name(teller) == node => {
                 say!(self, "its probe got no ack")
             }
@@ -120,12 +111,12 @@ impl Language {
             Evidence::OwnWord(incarnation) => {
                 say!(self, "it reports itself alive with incarnation {incarnation}")
             }
-            // What is said of connections needs no further reason.
+            // The sentence about a connection already states its reason.
             Evidence::Connection => String::new(),
         }
     }
 
-    /// The short name of a detector.
+    /// Returns a detector's short name.
     pub(in crate::labs::detectors) fn detector_name(self, detector: Detector) -> &'static str {
         match detector {
             Detector::Connection => tr!(self, "connection"),
@@ -138,7 +129,7 @@ impl Language {
         }
     }
 
-    /// What a node thinks of another one.
+    /// Names a node's opinion of another node.
     pub(in crate::labs::detectors) fn detector_opinion(self, opinion: Opinion) -> &'static str {
         match opinion {
             Opinion::Alive => tr!(self, "alive"),
@@ -148,7 +139,7 @@ impl Language {
         }
     }
 
-    /// That a node is told to do something.
+    /// Describes a request to a node.
     pub(in crate::labs::detectors) fn detector_order(self, node: NodeName, order: Order) -> String {
         match order {
             Order::Work(false) => {

@@ -1,9 +1,9 @@
-//! What the words of failure detectors promise, and what they do not.
+//! The guarantees behind the detectors' terms, and their limits.
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// What is said of a node, what that promises, and what it does not.
+    /// Lists each verdict on a node with what it guarantees and what it does not.
     pub(in crate::labs::detectors) fn detector_promises(self) -> [[&'static str; 3]; 6] {
         [
             [

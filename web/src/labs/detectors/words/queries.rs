@@ -1,4 +1,4 @@
-//! What can be asked about failure detectors, in words.
+//! The questions and statements for the detectors' queries.
 
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 
@@ -7,7 +7,7 @@ use crate::shared::words::queries::servers::count;
 use crate::shared::words::{plural, say};
 
 impl Asked<'_> {
-    /// A question about detectors, and what is answered to it.
+    /// Returns the question and the statement for a query about detectors.
     pub(in crate::labs::detectors) fn of_detectors(&self) -> [String; 2] {
         let Self { language, word, about: [of, other, by], answer } = *self;
         match word {
@@ -42,7 +42,7 @@ impl Asked<'_> {
         }
     }
 
-    /// What detectors say of one node.
+    /// Words a query about the opinions on one node.
     fn of_node(&self) -> [String; 2] {
         let Self { language, word, about: [of, by, _], answer } = *self;
         let by = self.detector(by);
@@ -74,7 +74,7 @@ impl Asked<'_> {
         }
     }
 
-    /// How well a detector does.
+    /// Words a query about a detector's quality.
     fn of_detector(&self) -> [String; 2] {
         let by = self.detector(self.about[0]);
         let Self { language, answer, .. } = *self;
@@ -101,7 +101,6 @@ impl Asked<'_> {
         ]
     }
 
-    /// What a detector is called here.
     fn detector(&self, name: &str) -> String {
         let known = Detector::named(name).map(|by| self.language.detector_name(by));
         known.unwrap_or(name).to_owned()

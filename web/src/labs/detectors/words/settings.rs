@@ -1,11 +1,11 @@
-//! The settings of failure detectors in words: what each is called, what it buys and what it costs.
+//! The names, trade-offs and values of the detectors' settings.
 
 use lockstep_core::labs::detectors::protocol::setting::{Sender, Setting};
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a setting of the detectors, and what it buys and costs.
+    /// Returns a setting's name and its trade-off.
     pub(in crate::labs::detectors) fn detector_setting(
         self,
         setting: Setting,
@@ -68,7 +68,7 @@ impl Language {
         }
     }
 
-    /// The same, of how long a silence may last.
+    /// Continues with the settings of how long a silence may last.
     fn detector_silence_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Beat => [
@@ -127,7 +127,7 @@ impl Language {
         }
     }
 
-    /// The same, of SWIM and Lifeguard.
+    /// Continues with the settings of SWIM and Lifeguard.
     fn detector_group_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::Period => [
@@ -196,7 +196,7 @@ impl Language {
         }
     }
 
-    /// Who sends a node's heartbeats.
+    /// Names the sender of a node's heartbeats.
     pub(in crate::labs::detectors) fn detector_sender(self, sender: Sender) -> &'static str {
         match sender {
             Sender::Timer => tr!(self, "a separate timer"),

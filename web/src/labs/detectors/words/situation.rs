@@ -1,4 +1,4 @@
-//! What is going on between the detectors, in words.
+//! The headline of the lab of failure detectors.
 
 use lockstep_core::labs::detectors::situation::DetectorSituation;
 
@@ -6,7 +6,7 @@ use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// The headline of this lab, and the remark below it.
+    /// Returns the headline, and the remark below it.
     pub(in crate::labs::detectors) fn detector_situation(
         self,
         situation: &DetectorSituation,
@@ -53,7 +53,7 @@ impl Language {
         self.enumerated(known.map(|detector| self.detector_name(detector)))
     }
 
-    /// A group of messages between nodes.
+    /// Names a group of message kinds.
     pub(in crate::labs::detectors) fn detector_group(self, group: Group) -> &'static str {
         match group {
             Group::Votes => tr!(self, "indirect pings"),

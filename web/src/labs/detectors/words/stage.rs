@@ -1,4 +1,4 @@
-//! What is written in the picture of the lab of failure detectors.
+//! The texts of the detectors' picture.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::detectors::protocol::accrual::Habit;
@@ -8,7 +8,7 @@ use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use crate::shared::words::{Language, plural, say};
 
 impl Language {
-    /// After a node's name, above what it thinks: by one detector, or by several.
+    /// Returns the words between a node's name and its opinions, by one detector or several.
     pub(in crate::labs::detectors) fn thinks(self, by: &[Detector]) -> String {
         let count = by.len();
         if let [only] = by {
@@ -79,7 +79,7 @@ impl Language {
         say!(self, "interval {mean} ± {deviation} ms")
     }
 
-    /// After a node's name, while Lifeguard has made it slower to accuse others.
+    /// Returns the words after a node's name while Lifeguard slows its accusations.
     pub(in crate::labs::detectors) fn doubts(self, score: u8) -> String {
         say!(self, "health penalty: {score} of {MAX_SCORE}")
     }
@@ -89,17 +89,17 @@ impl Language {
         say!(self, "{some} of {all}", context = "a number of detectors")
     }
 
-    /// On a message that says something bad of some nodes.
+    /// Labels a message that accuses some nodes.
     pub(in crate::labs::detectors) fn accuses(self, nodes: &str) -> String {
         say!(self, "accuses {nodes}")
     }
 
-    /// The title of the chart.
+    /// Returns the chart's title.
     pub(in crate::labs::detectors) fn hears(self, who: NodeName, whom: NodeName) -> String {
         say!(self, "How much {who} suspects {whom}")
     }
 
-    /// Above the line in the chart: the threshold of φ, the timeout, or both.
+    /// Labels the chart's line: the threshold of φ, the timeout, or both.
     pub(in crate::labs::detectors) fn threshold(
         self,
         phi: Option<u8>,
@@ -118,19 +118,19 @@ impl Language {
         }
     }
 
-    /// Below the dots in the chart.
+    /// Labels the chart's dots.
     pub(in crate::labs::detectors) fn beats_in(self, span_us: u64) -> String {
         let span = self.tenths(span_us / 100_000);
         say!(self, "heartbeats, last {span} s")
     }
 
-    /// What a timeout goes by.
+    /// Gives the length of the silence that a timeout measures.
     pub(in crate::labs::detectors) fn silent_for(self, silent_us: u64) -> String {
         let time = self.tenths(silent_us / 100_000);
         say!(self, "silent for {time} s")
     }
 
-    /// How often a detector has taken a living node for failed.
+    /// Counts a detector's false positives.
     pub(in crate::labs::detectors) fn false_alarms(self, count: u64) -> String {
         plural!(self, count, "{count} false positive", "{count} false positives")
     }

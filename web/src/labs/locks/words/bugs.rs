@@ -1,17 +1,17 @@
-//! The rules of the lock manager that can be broken on purpose, in words.
+//! The names and lessons of the lock manager's planted bugs.
 
 use lockstep_core::labs::locks::protocol::bug::Bug;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The rules' title.
+    /// Returns the heading of the list of bugs.
     #[must_use]
     pub fn lock_rules(self) -> &'static str {
         tr!(self, "Locks")
     }
 
-    /// What is done wrong where a bug of the lock manager is planted.
+    /// Describes a bug.
     #[must_use]
     pub fn lock_bug_rule(self, bug: Bug) -> &'static str {
         match bug {
@@ -59,7 +59,7 @@ impl Language {
         }
     }
 
-    /// Why that goes wrong.
+    /// Explains why the rule that a bug breaks is needed.
     #[must_use]
     pub fn lock_bug_lesson(self, bug: Bug) -> &'static str {
         match bug {

@@ -1,11 +1,11 @@
-//! What the checks of the lock manager check.
+//! The names and meanings of the lock manager's checks.
 
 use lockstep_core::labs::locks::checks::LockCheck;
 
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// The name of a check of the lock manager, and what it says about the run.
+    /// Returns a check's name and its meaning.
     pub(crate) fn lock_check(self, check: LockCheck) -> [&'static str; 2] {
         match check {
             LockCheck::MutualExclusion => [

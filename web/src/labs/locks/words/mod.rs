@@ -1,4 +1,4 @@
-//! The lock lab in words.
+//! The lock lab's texts.
 
 pub(crate) mod bugs;
 pub(crate) mod checks;

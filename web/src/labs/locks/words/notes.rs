@@ -1,5 +1,4 @@
-//! What the lock manager, its clients and the vault say of what they do: one sentence for each kind
-//! of note.
+//! The sentences for the trace events of the lock manager, its clients and the vault.
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::locks::fields::owner_name;
@@ -10,43 +9,6 @@ use crate::shared::words::{Language, say, tr};
 
 impl Language {
     pub(crate) fn lock_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match note {
-            Note::Granted { .. }
-            | Note::Queued { .. }
-            | Note::Released { .. }
-            | Note::Downgraded { .. }
-            | Note::Refused { .. } => self.table_note(names, node, note),
-            Note::TimedOut { .. }
-            | Note::Aborted { .. }
-            | Note::Expired { .. }
-            | Note::DeadlockFound { .. }
-            | Note::Overtook { .. }
-            | Note::Void { .. }
-            | Note::CycleGathered { .. } => self.leader_task_note(names, node, note),
-            Note::Began { .. }
-            | Note::Ended { .. }
-            | Note::GaveUp { .. }
-            | Note::BackedOff { .. }
-            | Note::Holds { .. }
-            | Note::LostSession => self.locker_note(node, note),
-            Note::Wrote { .. }
-            | Note::Read { .. }
-            | Note::Stale { .. }
-            | Note::SharedOnly { .. }
-            | Note::UnknownResource { .. }
-            | Note::Unheard { .. } => self.vault_note(names, note),
-        }
-    }
-
-    /// A mode, before the word for a lock.
-    fn mode(self, mode: Mode) -> &'static str {
-        match mode {
-            Mode::Shared => tr!(self, "shared", context = "lock mode"),
-            Mode::Exclusive => tr!(self, "exclusive", context = "lock mode"),
-        }
-    }
-
-    fn table_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match note {
             Note::Granted { owner, resource, mode, token } => {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
@@ -75,12 +37,6 @@ impl Language {
                 // Translators: {why} is a few words, such as "not held".
                 say!(self, "{node} refuses {owner}: {why}.")
             }
-            _ => String::new(),
-        }
-    }
-
-    fn leader_task_note(self, names: Names, node: NodeName, note: &Note) -> String {
-        match note {
             Note::TimedOut { owner } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "{owner}'s lock request times out.")
@@ -121,12 +77,6 @@ impl Language {
                      {victim} as the victim.",
                 )
             }
-            _ => String::new(),
-        }
-    }
-
-    fn locker_note(self, node: NodeName, note: &Note) -> String {
-        match note {
             Note::Began { transaction, attempt: 1 } => {
                 say!(self, "{node} begins transaction {transaction}.")
             }
@@ -152,12 +102,6 @@ impl Language {
             Note::LostSession => {
                 say!(self, "{node} learns that its session has ended and its locks are gone.")
             }
-            _ => String::new(),
-        }
-    }
-
-    fn vault_note(self, names: Names, note: &Note) -> String {
-        match note {
             Note::Wrote { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "The store accepts {owner}'s write to {resource}, token {token}.")
@@ -192,7 +136,14 @@ impl Language {
                      retry.",
                 )
             }
-            _ => String::new(),
+        }
+    }
+
+    /// Names a mode, as an adjective before "lock".
+    fn mode(self, mode: Mode) -> &'static str {
+        match mode {
+            Mode::Shared => tr!(self, "shared", context = "lock mode"),
+            Mode::Exclusive => tr!(self, "exclusive", context = "lock mode"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What became of what a client wanted to lock, in words.
+//! The outcomes of a client's lock requests.
 
 use lockstep_core::labs::locks::operation_outcome::{Became, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
@@ -6,13 +6,13 @@ use lockstep_core::labs::locks::protocol::command::Cause;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What is told below: which locks a client got, and who was in its way.
+    /// Introduces the list of a client's locks and of the clients that blocked it.
     #[must_use]
     pub fn its_locks(self) -> &'static str {
         tr!(self, "Its locks in this transaction")
     }
 
-    /// What became of a wish.
+    /// Describes the outcome of a lock request.
     #[must_use]
     pub fn lock_became(self, became: &Became) -> String {
         match became {

@@ -1,4 +1,4 @@
-//! What can be asked about locks, in words.
+//! The questions and statements for the lock lab's queries.
 
 use lockstep_core::lab::query::NOTHING;
 
@@ -6,7 +6,7 @@ use crate::shared::words::queries::Asked;
 use crate::shared::words::{plural, say, tr};
 
 impl Asked<'_> {
-    /// A question about locks, and what is answered to it.
+    /// Returns the question and the statement for a query about locks.
     pub(in crate::labs::locks) fn of_locks(&self) -> [String; 2] {
         let Self { language, word, about: [of, ..], answer } = *self;
         // A bound such as "at least 5" ends with its number.

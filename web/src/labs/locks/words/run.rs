@@ -1,4 +1,4 @@
-//! What is said in the form of a new run of the lock lab, and where a script is written.
+//! The texts of the lock lab's forms for a new run and for a script.
 
 use lockstep_core::lab::config::Field;
 use lockstep_core::labs::locks::config::MAX_RESOURCES;
@@ -7,7 +7,7 @@ use crate::labs::locks::form::{NameFault, Snippet};
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What can be locked: its name, and what to write.
+    /// Returns the label and the help text of the resources' field.
     #[must_use]
     pub fn resources(self) -> [String; 2] {
         let name = tr!(self, "resources").to_owned();
@@ -18,7 +18,7 @@ impl Language {
         [name, effect]
     }
 
-    /// What is wrong with the names of resources.
+    /// Says what is wrong with the names of resources.
     #[must_use]
     pub fn name_fault(self, fault: &NameFault) -> String {
         match fault {
@@ -36,7 +36,7 @@ impl Language {
         }
     }
 
-    /// What a number does in a lock lab, where that is not what it does in Raft's.
+    /// Returns this lab's help text for a field, if it differs from that of the Raft lab.
     #[must_use]
     pub fn lock_effect(self, field: Field) -> Option<&'static str> {
         Some(match field {
@@ -55,14 +55,13 @@ impl Language {
         })
     }
 
-    /// What a client does from the beginning.
+    /// Labels a client's initial script.
     #[must_use]
     pub fn script_of(self, client: &str) -> String {
         // Translators: labels the field that holds the script of this client.
         say!(self, "{client} runs")
     }
 
-    /// What to write as a script.
     #[must_use]
     pub fn script_hint(self) -> &'static str {
         tr!(
@@ -72,13 +71,13 @@ impl Language {
         )
     }
 
-    /// A script that is written names what there is not.
+    /// Says that a script names an unknown resource.
     #[must_use]
     pub fn no_such_resource(self, resource: &str) -> String {
         say!(self, "There is no resource “{resource}”, so the request will be refused.")
     }
 
-    /// The script of a client, as the name of where it is written.
+    /// Labels the field for a client's script.
     #[must_use]
     pub fn script(self) -> &'static str {
         tr!(self, "Script")
@@ -102,13 +101,13 @@ impl Language {
         tr!(self, "Stop", context = "button: stop a script")
     }
 
-    /// Where a script to begin with is chosen.
+    /// Labels the menu of example scripts.
     #[must_use]
     pub fn snippets(self) -> &'static str {
         tr!(self, "Examples")
     }
 
-    /// A script to begin with.
+    /// Names an example script.
     #[must_use]
     pub fn snippet(self, snippet: Snippet) -> &'static str {
         match snippet {

@@ -1,4 +1,4 @@
-//! What can be wrong with a script of a lock client.
+//! The error messages for the scripts of lock clients.
 
 use lockstep_core::labs::locks::protocol::script::{
     Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError,
@@ -7,19 +7,19 @@ use lockstep_core::labs::locks::protocol::script::{
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// What is wrong with a script, and where: characters are counted from 1.
+    /// Says what is wrong with a script, and where. Characters are counted from 1.
     #[must_use]
     pub fn script_error(self, error: ScriptError) -> String {
         let (problem, at) = (self.script_problem(error.problem), error.at + 1);
         say!(self, "{problem} (character {at})")
     }
 
-    /// Why an order is refused.
+    /// Says why an order is refused.
     pub(crate) fn only_shops(self) -> &'static str {
         tr!(self, "“ask” and “write below” work only in the System lab's shop")
     }
 
-    /// What the steps of an order do.
+    /// Explains the steps of an order.
     pub(crate) fn order_hint(self) -> &'static str {
         tr!(
             self,

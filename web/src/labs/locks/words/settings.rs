@@ -1,4 +1,4 @@
-//! The settings of the lock manager in words: what each is called, what it buys and what it costs.
+//! The names, trade-offs and values of the lock manager's settings.
 
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
 use lockstep_core::labs::locks::protocol::setting::Setting;
@@ -77,7 +77,6 @@ impl Language {
         }
     }
 
-    /// What is done about deadlock.
     fn policy(self, policy: Policy) -> &'static str {
         match policy {
             Policy::Detect => tr!(self, "detection"),
@@ -88,7 +87,6 @@ impl Language {
         }
     }
 
-    /// Who gives way.
     fn victim(self, victim: Victim) -> &'static str {
         match victim {
             Victim::Youngest => tr!(self, "the youngest"),
@@ -98,16 +96,16 @@ impl Language {
         }
     }
 
-    /// Which check's assumption is void while a setting of the lock manager is so, if one is.
-    pub(crate) fn lock_voids(self, setting: Setting, value: u64) -> &'static str {
-        match (setting, value) {
+    /// Says which check does not apply while a setting has this value.
+    pub(crate) fn lock_voids(self, setting: Setting, value: u64) -> Option<&'static str> {
+        Some(match (setting, value) {
             (Setting::Fencing, 0) => {
                 tr!(self, "∅ With fencing off, “Mutual exclusion” is not applicable.")
             }
             (Setting::Policy, 1..) => {
                 tr!(self, "∅ Without detection, “Deadlocks are broken” is not applicable.")
             }
-            _ => "",
-        }
+            _ => return None,
+        })
     }
 }

@@ -1,4 +1,4 @@
-//! The lock lab in words: what is going on, what clients are doing, what went wrong for them.
+//! The lock lab's headline, and the states and failures of its clients.
 
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::NodeName;
@@ -13,7 +13,6 @@ use lockstep_core::labs::locks::situation::{Going, LockSituation};
 use crate::shared::words::{Language, plural, say, sentences, tr};
 
 impl Language {
-    /// The headline of the lock lab.
     #[must_use]
     pub fn lock_headline(self, view: &LocksView) -> String {
         let LockSituation { held, waiting, lost, going, .. } = &view.situation;
@@ -87,7 +86,7 @@ impl Language {
         }
     }
 
-    /// The remark below the headline of the lock lab.
+    /// Returns the remark below the headline.
     #[must_use]
     pub fn lock_remark(self, view: &LocksView) -> String {
         let LockSituation { going, features, .. } = &view.situation;
@@ -154,7 +153,7 @@ impl Language {
         }
     }
 
-    /// "c1 waits for c2, c2 for c1."
+    /// Describes a deadlock: "c1 waits for c2, c2 for c1."
     fn waits_in_circle(self, cycle: &[NodeName]) -> String {
         let mut sentence = String::new();
         for (place, one) in cycle.iter().enumerate() {
@@ -170,7 +169,7 @@ impl Language {
         say!(self, "{sentence}.")
     }
 
-    /// Who gives way, and by which rule it was chosen, if by one: "c2, the youngest,".
+    /// Names the victim, with the rule that chose it if there is one: "c2, the youngest,".
     fn yielder(self, victim: NodeName, rule: Victim, by_rule: bool) -> String {
         match rule {
             _ if !by_rule => victim.to_string(),
@@ -218,7 +217,7 @@ impl Language {
         }
     }
 
-    /// What a client is doing, in a word.
+    /// Names a client's activity in a word.
     #[must_use]
     pub fn doing(self, doing: Doing) -> &'static str {
         match doing {
@@ -248,7 +247,7 @@ impl Language {
         }
     }
 
-    /// What went wrong for a client, in a few words.
+    /// Describes a client's failure in a few words.
     #[must_use]
     pub fn mishap(self, why: Why) -> &'static str {
         match why {
@@ -276,7 +275,7 @@ impl Language {
         }
     }
 
-    /// Why an attempt was aborted, in a word or two.
+    /// Names the cause of an abort in a word or two.
     #[must_use]
     pub fn abort_cause(self, cause: Cause) -> &'static str {
         match cause {
@@ -292,7 +291,7 @@ impl Language {
         }
     }
 
-    /// Why something was refused, in a few words.
+    /// Gives the reason for a refusal in a few words.
     #[must_use]
     pub fn lock_refusal(self, refusal: Refusal) -> &'static str {
         match refusal {
@@ -314,13 +313,13 @@ impl Language {
         }
     }
 
-    /// The same as [`table_of`](Self::table_of), in fewer words.
+    /// Shortens [`table_of`](Self::table_of).
     #[must_use]
     pub fn table_shortly(self, server: NodeName, applied: u64, agree: u8, all: usize) -> String {
         say!(self, "{server}: entry {applied} ({agree} of {all})")
     }
 
-    /// Whose table is shown, and how many have the same.
+    /// Says whose table is shown, and how many servers have the same.
     #[must_use]
     pub fn table_of(self, server: NodeName, applied: u64, agree: u8, all: usize) -> String {
         plural!(
@@ -332,7 +331,7 @@ impl Language {
     }
 }
 
-/// "c1 → c2 → c1".
+/// Writes a cycle: "c1 → c2 → c1".
 fn circle(cycle: &[NodeName]) -> String {
     let names = cycle.iter().chain(cycle.first()).map(ToString::to_string);
     names.collect::<Vec<_>>().join(" → ")

@@ -1,4 +1,4 @@
-//! What a card says, as short lines: the most telling first, since the rest may find no room.
+//! The short lines of a card. The most important come first, because the others may not fit.
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::RoleView;
@@ -14,9 +14,9 @@ pub(crate) type Toned = (&'static str, String);
 /// A line on a card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Line {
-    /// Words, after their class in the style sheet.
+    /// A text after its class in the style sheet.
     Text(&'static str, String),
-    /// Tiles in so many columns.
+    /// The number of columns, and the tiles.
     Tiles(u8, Vec<Toned>),
 }
 
@@ -36,7 +36,7 @@ pub(super) fn listed(names: impl Iterator<Item = NodeName>) -> String {
     all.join(" ")
 }
 
-/// A node, and all that its card is read from.
+/// A node, with the data for its card.
 #[derive(Clone, Copy)]
 pub(crate) struct Card<'a> {
     pub(crate) language: Language,
@@ -47,7 +47,7 @@ pub(crate) struct Card<'a> {
 }
 
 impl Card<'_> {
-    /// The class of its frame. `how`: how the node is.
+    /// Returns the class of the card's frame. `how` is the node's condition.
     pub(crate) fn frame(&self, how: &str) -> &'static str {
         match (how, self.view.servers.get(self.node.index()).map(|server| server.role)) {
             ("down", _) => "is-down",
@@ -59,7 +59,7 @@ impl Card<'_> {
         }
     }
 
-    /// What a machine or a shop says in the row of a layer.
+    /// Returns the lines of a machine or a shop in the row of a layer.
     pub(crate) fn cell(&self, lab: Lab, is_open: bool) -> Vec<Line> {
         let lines = match (self.view.servers.get(self.node.index()), lab) {
             (Some(server), Lab::Raft) => Some(self.raft(server)),

@@ -1,4 +1,4 @@
-//! What a machine's card says of each layer.
+//! The lines of a machine's card for each layer.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::{RoleView, ServerView};
@@ -12,11 +12,11 @@ use crate::labs::system::words::cell::{Card, Line, listed, tiles};
 use crate::player::stage::server::role_word;
 use crate::shared::words::{plural, say};
 
-/// How many of a log's last entries are shown.
+/// The number of a log's last entries that are shown.
 const ENTRIES: usize = 9;
 
 impl Card<'_> {
-    /// Role and term; then the end of the log.
+    /// Shows the role and the term, then the end of the log.
     pub(super) fn raft(&self, server: &ServerView) -> Vec<Line> {
         let Self { language, view, .. } = *self;
         let (term, commit) = (server.current_term, server.commit_index);
@@ -42,7 +42,7 @@ impl Card<'_> {
         lines
     }
 
-    /// Who holds and who waits, on the machine whose table counts; how far the others are.
+    /// Shows holders and waiters on the machine whose table counts, and the others' progress.
     pub(super) fn locks(&self, server: &ServerView, is_open: bool) -> Option<Vec<Line>> {
         let Self { language, view, system, name, .. } = *self;
         let (table, applied) = (system.locks.tables.first()?, server.last_applied);
@@ -95,12 +95,12 @@ impl Card<'_> {
         Some(lines)
     }
 
-    /// The name of the item whose price stands in a line, or else that of the line.
+    /// Names the item whose price a cache line holds, or else the line.
     pub(super) fn item<'a>(&'a self, line: &'a str) -> &'a str {
         self.system.shop.stock.iter().find(|item| item.line == line).map_or(line, |item| &item.name)
     }
 
-    /// The letters of the first lines; when it is open, each with its value, and whose home it is.
+    /// Shows the states of the first cache lines. An open row adds their values and homes.
     pub(super) fn cache(&self, is_open: bool) -> Option<Vec<Line>> {
         let Self { language, system, node, .. } = *self;
         let cache = system.cache.caches.get(node.index())?;
@@ -129,14 +129,14 @@ impl Card<'_> {
         Some(lines)
     }
 
-    /// The items whose home is here.
+    /// Lists the items whose home is this machine.
     fn homed(&self) -> impl Iterator<Item = &str> {
         let home = Some(NodeName::Home(self.node.0 + 1));
         let lines = self.system.cache.lines.iter().filter(move |line| line.home == home);
         lines.map(|line| self.item(&line.name))
     }
 
-    /// What only this node had, and which lines wait for it.
+    /// Shows what only this node had, and which cache lines wait for it.
     fn lost_cache(&self) -> Vec<Line> {
         let Self { language, system, name, .. } = *self;
         let losses = || system.cache.homes.iter().flat_map(|home| &home.losses);
@@ -154,7 +154,7 @@ impl Card<'_> {
         lines
     }
 
-    /// How many messages it answers for and where they are; then each, and the copies it keeps.
+    /// Counts the broker's messages by state. An open row lists them, and the copies that it keeps.
     pub(super) fn queue(&self) -> Option<Vec<Line>> {
         let Self { language, system, node, name, .. } = *self;
         let queue = &system.queue;
@@ -196,7 +196,7 @@ impl Card<'_> {
         Some([Text("", first), second].into_iter().chain(tiles(2, &all)).collect())
     }
 
-    /// Whom it has given up, and by how many detectors; when it is open, what each thinks.
+    /// Shows the failed machines, and how many detectors agree. An open row has each opinion.
     pub(super) fn detectors(&self, is_open: bool) -> Option<Vec<Line>> {
         let language = self.language;
         let node = self.system.detectors.nodes.get(self.node.index())?;
@@ -237,7 +237,7 @@ pub(super) fn state_tone(letter: &str) -> &'static str {
     }
 }
 
-/// What the three detectors that the ring can go by think of each other machine.
+/// Lists the opinions on each other machine, by the three detectors that the ring can use.
 fn opinions(thoughts: &[ThoughtView]) -> Vec<Line> {
     let mut lines = Vec::new();
     for (by, name) in

@@ -1,4 +1,4 @@
-//! What is said of the whole system, in every language.
+//! The texts of the whole system.
 
 pub(crate) mod cell;
 pub(crate) mod machine;

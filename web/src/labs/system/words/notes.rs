@@ -1,4 +1,4 @@
-//! What tills and the post say of themselves.
+//! The sentences for the trace events of the tills and the post.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::system::protocol::note::Note;
@@ -7,7 +7,6 @@ use lockstep_core::labs::system::protocol::order::End;
 use crate::shared::words::{Language, say};
 
 impl Language {
-    /// What has happened to an order, in a sentence.
     pub(crate) fn shop_note(self, node: NodeName, note: Note) -> String {
         let id = note.order();
         match note {

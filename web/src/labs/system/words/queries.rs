@@ -1,4 +1,4 @@
-//! What can be asked about the shop, in words.
+//! The questions and statements for the shop's queries.
 
 use lockstep_core::lab::query::NOTHING;
 
@@ -6,7 +6,7 @@ use crate::shared::words::queries::Asked;
 use crate::shared::words::{say, tr};
 
 impl Asked<'_> {
-    /// A question about the shop, and what is answered to it.
+    /// Returns the question and the statement for a query about the shop.
     pub(in crate::labs::system) fn of_shop(&self) -> [String; 2] {
         [self.shop_question(), self.shop_statement()]
     }

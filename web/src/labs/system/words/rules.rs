@@ -1,4 +1,4 @@
-//! What the shop promises, what can be broken in it, and what can be set.
+//! The texts of the shop's checks, planted bugs and settings.
 
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
@@ -6,7 +6,7 @@ use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use crate::shared::words::{Language, tr};
 
 impl Language {
-    /// A check: its name, and what it says of a run.
+    /// Returns a check's name and its meaning.
     pub(crate) fn shop_check(self, check: ShopCheck) -> [&'static str; 2] {
         match check {
             ShopCheck::StockKept => {
@@ -67,7 +67,7 @@ impl Language {
         }
     }
 
-    /// A bug: what nodes do that have it, and why the rule is needed.
+    /// Returns a bug's description, and why the rule that it breaks is needed.
     pub(crate) fn shop_bug(self, bug: Bug) -> [&'static str; 2] {
         match bug {
             Bug::LimitIgnored => [
@@ -138,7 +138,7 @@ impl Language {
         }
     }
 
-    /// A setting: its name, and what it buys and costs.
+    /// Returns a setting's name and its trade-off.
     pub(crate) fn shop_setting(self, setting: Setting) -> [&'static str; 2] {
         match setting {
             Setting::KnownOrders => [

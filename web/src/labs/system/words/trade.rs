@@ -1,4 +1,4 @@
-//! What is said of orders, and on the cards of shops, workers, store and post.
+//! The texts of orders, and of the cards of shops, workers, store and post.
 
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::system::view::{OrderView, ShopView};
@@ -9,7 +9,7 @@ use crate::labs::system::words::cell::{Card, Line, Toned, listed, tiles};
 use crate::shared::words::{Language, say, sentences, tr};
 
 impl Language {
-    /// What a node is there for.
+    /// Names a node's purpose.
     pub(crate) fn trade(self, name: NodeName) -> &'static str {
         // A word that only repeats the node's name is left out.
         let gloss = |name: &str, word: &'static str| if word == name { "" } else { word };
@@ -24,7 +24,7 @@ impl Language {
         }
     }
 
-    /// How a node is, by the core's word for it.
+    /// Translates the core's word for a node's condition.
     pub(crate) fn node_condition(self, how: &str) -> &str {
         match how {
             "up" => tr!(self, "up", context = "condition of a node"),
@@ -35,7 +35,6 @@ impl Language {
         }
     }
 
-    /// How far an order has come.
     pub(crate) fn order_state(self, order: &OrderView) -> Toned {
         let OrderView { sales, parcels, end, .. } = *order;
         if let Some(stage) = order.timing.stage.filter(|_| sales <= 1 && parcels == 0) {
@@ -55,7 +54,7 @@ impl Language {
         }
     }
 
-    /// How business is, and who is not well.
+    /// Summarises the sales, and names the nodes that have faults.
     pub(crate) fn shop_remark(self, shop: &ShopView) -> String {
         let (sold, shipped) = (shop.stock.iter().map(|item| item.sold).sum::<u32>(), shop.shipped);
         let mut said = vec![say!(self, "{sold} sold, {shipped} shipped.")];
@@ -72,7 +71,7 @@ impl Language {
 }
 
 impl Card<'_> {
-    /// What a shop's last order asks of a layer. It asks nothing of Raft: there stands the order.
+    /// Describes what a shop's last order asks of a layer. Raft's row shows the order itself.
     pub(super) fn errand(&self, lab: Lab) -> Option<Vec<Line>> {
         let Self { language, system, name, .. } = *self;
         let order = system.shop.orders.iter().find(|order| order.shop == name);
@@ -119,7 +118,7 @@ impl Card<'_> {
         })
     }
 
-    /// The lock that a client waits for, and those that it believes it holds.
+    /// Shows the lock that a client waits for, and those that it believes it holds.
     fn locked(&self) -> Option<Vec<Line>> {
         let client =
             self.system.locks.clients.iter().find(|one| one.node == self.node && one.up)?;

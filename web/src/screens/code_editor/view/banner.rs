@@ -47,7 +47,7 @@ impl Banner {
         };
         Self {
             verdict: words::failed(language, outcome, language.finding_title(finding)),
-            headline: language.finding(finding, run.session.names()),
+            headline: finding.wording(language, run.session.names()),
             remark,
             failure_step: Some(*step),
         }

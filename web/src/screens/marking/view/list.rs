@@ -1,6 +1,6 @@
 //! The table of a list, and the buttons that choose between all its tasks and one.
 
-use lockstep_core::marking::{Group, ListRow, Missing, Outcome, Row};
+use lockstep_core::marking::{Group, ListRow, Missing, Outcome, Row, wording};
 use yew::prelude::*;
 
 use super::row::{class, look, sign, student, watch};
@@ -97,11 +97,11 @@ fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
             Some(exercise) => words::row::cause(language, cell, exercise),
             None => words::row::code_cause(language, cell),
         };
-        let flags = cell.flags.iter().map(|flag| words::row::flag(language, flag));
-        let doubts = cell.doubts.iter().map(|doubt| words::row::doubt(language, *doubt));
-        flags.chain(doubts).chain(cause).chain(words::row::encoding(language, cell)).collect()
+        let flags = cell.flags.iter().map(|flag| wording::flag(language, flag));
+        let doubts = cell.doubts.iter().map(|doubt| wording::doubt(language, *doubt));
+        flags.chain(doubts).chain(cause).chain(wording::encoding(language, cell)).collect()
     };
-    let own = row.flags.iter().map(|flag| words::row::flag(language, flag));
-    let own = own.chain(words::list::strays(language, row));
+    let own = row.flags.iter().map(|flag| wording::flag(language, flag));
+    let own = own.chain(wording::strays(language, row));
     sentences(own.chain(row.remarks(&listed.homework, &of_cell)))
 }

@@ -1,7 +1,7 @@
 //! One student's row.
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::marking::{Entry, Group, Move, Outcome, Row, UnmetLine};
+use lockstep_core::marking::{Entry, Group, Move, Outcome, Row, UnmetLine, wording};
 use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
 
@@ -167,9 +167,9 @@ fn remarks(row: &Row, task: &Task, language: Language) -> Html {
     };
     let cause =
         cause.into_iter().chain(is_also_reached.then(|| words::row::reaches_goal(language)));
-    let flags = row.flags.iter().map(|flag| words::row::flag(language, flag));
-    let flags = flags.chain(row.doubts.iter().map(|doubt| words::row::doubt(language, *doubt)));
-    let quiet = unmet.into_iter().chain(words::row::notes(language, row));
+    let flags = row.flags.iter().map(|flag| wording::flag(language, flag));
+    let flags = flags.chain(row.doubts.iter().map(|doubt| wording::doubt(language, *doubt)));
+    let quiet = unmet.into_iter().chain(wording::notes(language, row));
     let all = (flags.map(|it| ("mark-flag", it)))
         .chain(cause.map(|it| ("mark-cause", it)))
         .chain(quiet.map(|it| ("mark-note", it)));

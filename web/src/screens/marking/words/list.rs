@@ -1,6 +1,6 @@
 //! The texts for the marking of a list.
 
-use lockstep_core::marking::{Column, ListRow, Task};
+use lockstep_core::marking::{Column, Task};
 
 use crate::screens::code_editor;
 use crate::shared::words::{Language, Text, plural, say, text};
@@ -39,17 +39,4 @@ pub(in crate::screens::marking) fn use_own(language: Language, name: &str) -> St
         "" => say!(language, "Use my list"),
         name => say!(language, "Use my list “{name}”"),
     }
-}
-
-/// Returns a remark if some of a student's hand-ins match no task of the list.
-pub(in crate::screens::marking) fn strays(language: Language, row: &ListRow) -> Option<String> {
-    let count = row.stray_count;
-    (count > 0).then(|| {
-        plural!(
-            language,
-            count,
-            "{count} hand-in answers no task of this list.",
-            "{count} hand-ins answer no task of this list."
-        )
-    })
 }

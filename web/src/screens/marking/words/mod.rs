@@ -5,11 +5,8 @@ pub(super) mod code;
 pub(super) mod list;
 pub(super) mod row;
 
-use lockstep_core::marking::read::{
-    MAX_CELLS, MAX_COLUMNS, MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES,
-    ReadError, Role, Unreadable,
-};
-use lockstep_core::marking::{Group, ListRefusal, Refusal};
+use lockstep_core::marking::read::Role;
+use lockstep_core::marking::{Group, ListRefusal, Refusal, wording};
 
 use crate::screens::marking::{Rejection, Status, Task};
 use crate::shared::words::{Language, Text, plural, say, text, tr};
@@ -208,64 +205,11 @@ pub(super) fn status(language: Language, status: &Status) -> String {
             say!(language, "this is an exercise, not a hand-in.")
         }
         Status::Refused(error) => {
-            let problem = read_error(language, *error);
+            let problem = wording::read_error(language, *error);
             // Translators: this ends a clause, such as "the file holds no hand-ins".
             say!(language, "{problem}.")
         }
         Status::Failed => say!(language, "this could not be read."),
-    }
-}
-
-/// Explains why a file was refused. The English matches the error's `Display`.
-fn read_error(language: Language, error: ReadError) -> String {
-    let max_mib = MAX_FILE_BYTES >> 20;
-    match error {
-        ReadError::TooLarge => say!(language, "the file is larger than {max_mib} MiB"),
-        ReadError::UnpacksTooLarge => {
-            let max_mib = MAX_UNPACKED_BYTES >> 20;
-            say!(language, "the archive unpacks to more than {max_mib} MiB")
-        }
-        ReadError::TooManyEntries => {
-            say!(language, "the archive has more than {MAX_ENTRIES} entries")
-        }
-        ReadError::TooManySubmissions => {
-            say!(language, "the file has more than {MAX_SUBMISSIONS} hand-ins")
-        }
-        ReadError::TooManyCells => {
-            say!(language, "the file has more than {MAX_CELLS} cells or {MAX_COLUMNS} columns")
-        }
-        ReadError::FolderTooLarge => {
-            say!(language, "the folder has more than {MAX_ENTRIES} files or {max_mib} MiB")
-        }
-        ReadError::Empty => {
-            say!(language, "the file holds no hand-ins")
-        }
-        ReadError::Unreadable(cause) => unreadable(language, cause).to_owned(),
-    }
-}
-
-fn unreadable(language: Language, cause: Unreadable) -> &'static str {
-    match cause {
-        Unreadable::Pdf => {
-            tr!(language, "this is a PDF, which is not read; copy the link from it as text")
-        }
-        Unreadable::Picture => tr!(language, "this is a picture; the link is needed as text"),
-        Unreadable::Workbook => {
-            tr!(language, "this workbook has a binary format or a password; save it as CSV")
-        }
-        Unreadable::NotText => {
-            tr!(language, "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive")
-        }
-        Unreadable::Encrypted => tr!(language, "this file needs a password; unpack it first"),
-        Unreadable::Damaged => {
-            tr!(language, "the file is damaged, or uses an unsupported compression method")
-        }
-        Unreadable::NestedArchive => {
-            tr!(language, "this archive inside another was not opened; unpack it first")
-        }
-        Unreadable::TooLarge => {
-            tr!(language, "this file is too large to be read along with the others")
-        }
     }
 }
 

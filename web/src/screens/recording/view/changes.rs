@@ -1,6 +1,6 @@
 //! The list of leader changes, each with its cause and a link to a story about that cause.
 
-use lockstep_core::recording::Change;
+use lockstep_core::recording::{Change, english, wording};
 use yew::prelude::*;
 
 use crate::screens::recording::{Action, Shown};
@@ -19,13 +19,14 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
         let label = tr!(language, "See it in a story");
         html! {
             <li key={index} class={change.reason.is_inferred().then_some("inferred")}>
-                <p><time>{ at }</time>{ " " }{ language.change_reason(summary, change) }</p>
+                <p><time>{ at }</time>{ " " }{ wording::reason(language, summary, change) }</p>
                 if let Some(line) = &change.line {
                     <p>{ super::quote(summary, line) }</p>
                 }
                 if let Some((cure, href)) =
-                    language.change_cure(change.reason).zip(change.reason.story()) {
-                    <p>{ language.change_settings(summary, change) }</p>
+                    english::cure(change.reason).map(|it| language.translate_marked(it))
+                        .zip(change.reason.story()) {
+                    <p>{ wording::settings(language, summary, change) }</p>
                     <p>{ cure }{ " " }<a {href}>{ label }</a></p>
                 }
             </li>

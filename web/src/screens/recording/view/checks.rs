@@ -1,7 +1,7 @@
 //! The verdicts of a recording's checks, the causes of a contradiction, and the history's model.
 
 use lockstep_core::recording::read::Options;
-use lockstep_core::recording::{Failure, Finding, Model, Operation, Report, Verdict};
+use lockstep_core::recording::{Failure, Finding, Model, Operation, Report, Verdict, wording};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             <li key={*check as u8} data-verdict={verdict.name()}>
                 <b>{ language.recorded_check(*check, summary.model) }</b>
                 <span>{ language.recorded_verdict_name(verdict) }</span>
-                <p>{ language.recorded_verdict(summary, *check, verdict) }</p>
+                <p>{ wording::verdict(language, summary, *check, verdict) }</p>
                 <ul class="causing">{ for causes.iter().enumerate().map(cause).chain(lines) }</ul>
             </li>
         }

@@ -2,7 +2,7 @@
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::parse_zone;
-use lockstep_core::recording::{Remark, Source};
+use lockstep_core::recording::{Remark, Source, wording};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub(super) fn remarks(shown: &Shown, page: &Page<Action>) -> Html {
         (page.language, &shown.excerpt.summary, shown.input.options.clone());
     let remark = |(index, it): (usize, &Remark)| {
         html! {
-            <li key={index}>{ language.recorded_remark(summary, *it) }</li>
+            <li key={index}>{ wording::remark(language, summary, *it) }</li>
         }
     };
     let needs_zone = options.zone_us.is_some()
@@ -69,7 +69,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
                 "{format}, {lines} line, {left_out} left out",
                 "{format}, {lines} lines, {left_out} left out",
             ),
-            _ => language.recorded_remark(&shown.excerpt.summary, Remark::Skipped(index)),
+            _ => wording::remark(language, &shown.excerpt.summary, Remark::Skipped(index)),
         };
         let label = tr!(language, "Show left-out lines");
         html! {

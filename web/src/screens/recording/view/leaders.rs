@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::recording::{Begin, Ending, Gap, Leadership, Period, Summary};
+use lockstep_core::recording::{Begin, Ending, Gap, Leadership, Period, Summary, wording};
 use yew::prelude::*;
 
 use crate::screens::recording::{Action, Item, Shown};
@@ -96,7 +96,7 @@ fn leader_row(index: usize, summary: &Summary, leader: &Leadership, page: &Page<
             from
         },
         if leader.ending == Ending::NotLogged { "?".to_owned() } else { to },
-        language.recorded_ending(summary.scale, leader),
+        wording::ending(language, summary.scale, leader),
     ];
     row(index, "led", page.on(Action::ZoomTo(election(summary, leader))), cells)
 }

@@ -9,7 +9,7 @@ mod lanes;
 mod leaders;
 mod start;
 
-use lockstep_core::recording::{Quote, Reason, Summary, Verdict};
+use lockstep_core::recording::{Quote, Reason, Summary, Verdict, wording};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
@@ -119,7 +119,7 @@ fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     }
     match &viewer.trouble {
         Some(Trouble::Refused(problem)) => {
-            let problem = language.recording_problem(problem);
+            let problem = wording::problem(language, problem);
             let text = say!(language, "These files cannot be shown: {problem}");
             html! { <p class="refused-files">{ text }</p> }
         }
@@ -143,7 +143,7 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
     let failures = summary.checks.iter().filter_map(|report| {
         let Verdict::Fails(failure) = &report.verdict else { return None };
         let heading = language.failure_heading(report.check, summary.model);
-        let verdict = language.recorded_verdict(summary, report.check, &report.verdict);
+        let verdict = wording::verdict(language, summary, report.check, &report.verdict);
         Some(html! {
             <p key={report.check as u8} class="recorded-failure">
                 { sentences([heading, verdict.as_str()]) }{ " " }
@@ -159,7 +159,7 @@ fn headline(shown: &Shown, page: &Page<Action>) -> Html {
     let change = summary.changes.first().filter(|change| {
         Some(&change.leadership) == summary.leaders.first() && change.reason != Reason::Unknown
     });
-    let why = change.map(|change| language.change_reason(summary, change));
+    let why = change.map(|change| wording::reason(language, summary, change));
     let told = [
         language.leaders_headline(&shown.excerpt, why.as_deref()),
         language.history_headline(summary),

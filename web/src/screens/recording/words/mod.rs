@@ -1,6 +1,5 @@
 //! The texts of recordings: times, labels, and the headlines above the timeline.
 
-mod changes;
 mod findings;
 mod items;
 
@@ -9,7 +8,7 @@ use std::cmp::Ordering;
 use lockstep_core::recording::time::{Lack, Scale, date};
 use lockstep_core::recording::{
     Begin, Ending, Excerpt, Finding, Gap, Lane, Leadership, Model, Period, Remark, Span, Summary,
-    Verdict, english,
+    Verdict, english, wording,
 };
 
 use crate::shared::words::number::grouped;
@@ -18,17 +17,11 @@ use crate::shared::words::{Language, say, sentences, tr};
 impl Language {
     /// Formats a time: `06:11:20.885`, `2.500 s` or `line 35`.
     pub(super) fn recorded_moment(self, scale: Scale, time_us: u64) -> String {
-        let number = self.decimal(&scale.number(time_us, english::decimals(scale, time_us)));
-        match scale {
-            Scale::Dates => number,
-            Scale::Seconds => number + " s",
-            Scale::Lines => say!(self, "line {number}"),
-            Scale::Events => say!(self, "event {number}"),
-        }
+        wording::moment(self, scale, time_us)
     }
 
     pub(super) fn recorded_duration(self, length_us: u64) -> String {
-        self.decimal(&english::duration(length_us))
+        wording::duration(self, length_us)
     }
 
     /// Returns the title of the time axis.
@@ -97,7 +90,7 @@ impl Language {
     /// Names a leader with its term, and says if it is inferred or only reported.
     pub(super) fn leader_name(self, summary: &Summary, leader: &Leadership) -> String {
         let name = summary.name(leader.node);
-        match (leader.term, self.recorded_begin(leader)) {
+        match (leader.term, english::begin(leader).map(|it| self.translate_marked(it))) {
             // Translators: the doubt is a remark such as "inferred".
             (Some(term), Some(doubt)) => {
                 say!(self, "{name} (term {term}, {doubt})")
@@ -181,7 +174,7 @@ impl Language {
             (Verdict::Holds, _) => {
                 say!(self, "The history is linearizable.")
             }
-            (verdict, _) => self.recorded_verdict(summary, report.check, verdict),
+            (verdict, _) => wording::verdict(self, summary, report.check, verdict),
         })
     }
 

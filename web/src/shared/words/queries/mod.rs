@@ -1,8 +1,8 @@
-//! What a run can be asked, in words: a question ("Who leads?"), and what it answers ("n3 leads").
+//! The wording of queries, as a question ("Who leads?") and as a statement ("n3 leads").
 //!
-//! Each lab says its own topics ([`LabWords::query`](crate::shared::words::LabWords::query)); what
-//! a check says is asked in all of them. A statement has no full stop, so that it can stand in a
-//! longer sentence. Where something is still to be chosen, `…` may stand for it.
+//! Each lab words its own topics in [`LabWords::query`](crate::shared::words::LabWords::query); all
+//! labs share the queries about checks. A statement has no full stop, so that it can stand in a
+//! longer sentence. `…` stands for an argument that is not chosen yet.
 
 pub(crate) mod servers;
 
@@ -12,28 +12,26 @@ use lockstep_core::lab::query::{NOBODY, NOTHING};
 
 use crate::shared::words::{Language, say, words};
 
-/// A query, taken apart, and what is answered to it.
+/// A parsed query with its answer.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
-    /// In which language that is said.
     pub language: Language,
-    /// The word that it begins with.
+    /// The query's first word.
     pub word: &'a str,
-    /// What it is about, and after that empty texts.
+    /// The query's arguments, padded with empty texts.
     pub about: [&'a str; 3],
-    /// The answer.
     pub answer: &'a str,
 }
 
 impl Language {
-    /// A query as a question: "Who leads?"
+    /// Words a query as a question: "Who leads?"
     #[must_use]
     pub fn question(self, lab: Lab, query: &str) -> String {
         let [question, _] = self.question_and_statement(lab, query, "");
         question
     }
 
-    /// What is answered to a query, as a statement: "n3 leads".
+    /// Words a query's answer as a statement: "n3 leads".
     #[must_use]
     pub fn statement(self, lab: Lab, query: &str, answer: &str) -> String {
         let [_, statement] = self.question_and_statement(lab, query, answer);
@@ -83,7 +81,7 @@ impl Language {
         [say!(self, "Does “{check}” hold?"), statement]
     }
 
-    /// The nodes of an answer in a row: "n1 and n2". `None` if there are none.
+    /// Lists the nodes of an answer: "n1 and n2". Returns `None` if there are none.
     #[must_use]
     pub(crate) fn named(self, answer: &str) -> Option<String> {
         // "At least 2" counts them, and names none.
@@ -94,7 +92,7 @@ impl Language {
         (!matches!(answer, NOBODY | NOTHING)).then(|| self.listed(&names))
     }
 
-    /// One of two statements, by the answer.
+    /// Picks one of two statements by the answer.
     #[must_use]
     pub(crate) fn either(self, answer: &str, yes: String, no: String) -> String {
         if answer == "yes" { yes } else { no }
@@ -110,7 +108,7 @@ mod tests {
 
     use super::*;
 
-    /// What can be asked at the end of the first story of a lab, with the answers.
+    /// Lists the queries at the end of a lab's first story, with their answers.
     fn asked(lab: Lab) -> Vec<(String, String)> {
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
         let scenario = stories.next().expect("the lab has stories").scenario();

@@ -1,4 +1,4 @@
-//! What can be asked about a cluster and about the clients of its store, in words.
+//! The questions and statements for queries about a cluster and its store's clients.
 
 use lockstep_core::lab::query::NOTHING;
 
@@ -6,7 +6,7 @@ use crate::shared::words::queries::Asked;
 use crate::shared::words::{plural, say, tr};
 
 impl Asked<'_> {
-    /// A question about servers or the store, and what is answered to it.
+    /// Returns the question and the statement for a query about servers or the store.
     pub(crate) fn of_servers(&self) -> [String; 2] {
         let Self { language, word, about: [of, ..], answer } = *self;
         let nothing = answer == NOTHING;
@@ -118,7 +118,7 @@ impl Asked<'_> {
         }
     }
 
-    /// "n1 is a follower", "n1 leads".
+    /// States a role: "n1 is a follower", "n1 leads".
     fn role(&self) -> String {
         let Self { language, about: [of, ..], answer, .. } = *self;
         match answer {
@@ -185,7 +185,7 @@ impl Asked<'_> {
         }
     }
 
-    /// What became of one request.
+    /// States the outcome of a request.
     fn outcome(&self) -> [String; 2] {
         let Self { language, about: [of, number, _], answer, .. } = *self;
         let question = say!(language, "What happened to {of}'s request {number}?");
@@ -199,7 +199,7 @@ impl Asked<'_> {
         [question, statement]
     }
 
-    /// The value of something: "x = 5".
+    /// States a value: "x = 5".
     #[must_use]
     pub(crate) fn value(&self) -> [String; 2] {
         let Self { language, about: [of, ..], answer, .. } = *self;
