@@ -3,6 +3,7 @@
 //! It writes these files to `OUT_DIR`:
 //!
 //! - `stories/NAME.json`: each story's file, with an `"id"` after each translated `"en"`;
+//! - `story_files.rs`: the list of those files, sorted by name;
 //! - `indonesian.rs`: the English texts in ascending order, each with its translation;
 //! - `fingerprints.rs`: the fingerprint of the translation of each story and exercise.
 
@@ -50,7 +51,7 @@ fn main() -> io::Result<()> {
     }
     fs::create_dir(&stories)?;
 
-    let mut fingerprints = Vec::new();
+    let (mut fingerprints, mut rows) = (Vec::new(), BTreeMap::new());
     for folder in ["stories", "exercises"] {
         for path in json_files(folder)? {
             let text = fs::read_to_string(&path)?;
@@ -62,12 +63,22 @@ fn main() -> io::Result<()> {
                 let copy = stories.join(path.file_name().unwrap_or_default());
                 assert!(!copy.exists(), "{}: another lab has a story of this name", path.display());
                 fs::write(copy, with_translations(&text, &fields))?;
+                let name = path.file_stem().unwrap_or_default().display().to_string();
+                rows.insert(name.clone(), story_row(&path, &name));
             }
         }
     }
+    fs::write(out.join("story_files.rs"), format!("[{}]", String::from_iter(rows.into_values())))?;
     fingerprints.sort_unstable();
     fs::write(out.join("fingerprints.rs"), format!("&{fingerprints:?}"))?;
     fs::write(out.join("indonesian.rs"), format!("&{:?}", Vec::from_iter(catalogue)))
+}
+
+/// Writes a story's row of `story_files.rs`.
+fn story_row(path: &Path, name: &str) -> String {
+    let folder = path.ancestors().nth(2).and_then(Path::file_name).unwrap_or_default().display();
+    let json = format!("crate::lab::story_files::story_file!({name:?})");
+    format!("File {{ folder: \"{folder}\", name: {name:?}, json: {json} }},\n")
 }
 
 /// Reads the catalogue, without its fuzzy, obsolete and empty entries.

@@ -1,14 +1,23 @@
-//! Selects between the page's two builds.
+//! Generates the tables of the stories' facts, and selects between the page's two builds.
 //!
 //! The published page is split after it is linked (see `build/split.mjs`). That needs relocations,
 //! which the linker leaves out unless it is asked. The development build is not split, and has
 //! `cfg(development)`.
 
-use std::env;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use lockstep_stories::{LABS, tables};
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rustc-check-cfg=cfg(development)");
+    // Watching the whole folder notices new files. A change in it rebuilds the core anyway.
+    println!("cargo::rerun-if-changed=../{LABS}");
+    if let Err(error) = write_story_tables() {
+        println!("cargo::error={error}");
+    }
     if !env::var("TARGET").is_ok_and(|target| target.starts_with("wasm32")) {
         return;
     }
@@ -18,4 +27,12 @@ fn main() {
     } else {
         println!("cargo::rustc-cfg=development");
     }
+}
+
+fn write_story_tables() -> Result<(), Box<dyn Error>> {
+    let (labs, out) =
+        (lockstep_stories::read(Path::new(".."))?, PathBuf::from(env::var("OUT_DIR")?));
+    fs::write(out.join("story_words.rs"), tables::words(&labs))?;
+    fs::write(out.join("story_listings.rs"), tables::listings(&labs))?;
+    Ok(fs::write(out.join("story_practice.rs"), tables::practice(&labs))?)
 }

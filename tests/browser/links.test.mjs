@@ -110,7 +110,7 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
 // Quizzes and questions about futures need the lazy UI, so they are left out.
 async function linksIn(folder) {
   const links = [];
-  for (const file of await readdir(folder)) {
+  for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
     const { choices, quiz } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
     if (quiz) continue;
     const captions = choices.flatMap((choice) => choice.say ?? []);

@@ -10,6 +10,8 @@ const folders = (await readdir(LABS)).filter((name) => !name.endsWith(".rs") && 
 
 export const STORY_FOLDERS = folders.map((name) => new URL(`${name}/stories/`, LABS));
 
+const isScenario = (file) => file.endsWith(".json");
+
 // Returns the path of one story file of each lab.
 export const storyOfEachLab = () =>
-  Promise.all(STORY_FOLDERS.map(async (folder) => fileURLToPath(new URL((await readdir(folder)).sort()[0], folder))));
+  Promise.all(STORY_FOLDERS.map(async (folder) => fileURLToPath(new URL((await readdir(folder)).sort().find(isScenario), folder))));

@@ -26,7 +26,8 @@ fn path(name: &str) -> PathBuf {
 
 /// A line for each branch of a story, by these rules.
 fn lines(story: Story, rules: Rules) -> String {
-    let mut scenario = story.scenario();
+    // `stories.bin` may be outdated in a run that regenerates both it and the digests.
+    let mut scenario = story.scenario_of_file();
     scenario.config.rules = rules;
     let at = Moment::after(scenario.until_us);
     let mut lines = String::new();

@@ -75,7 +75,8 @@ fn opened(scenario: &Scenario) -> Session {
 
 /// What a story's link and its end are today.
 fn current(story: Story) -> Published {
-    let scenario = story.scenario();
+    // `stories.bin` may be outdated in a run that regenerates both it and the links.
+    let scenario = story.scenario_of_file();
     Published {
         name: story.name().to_owned(),
         engine: ENGINE_VERSION,
@@ -129,8 +130,10 @@ fn every_published_link_opens_to_its_digest() {
         let current = current(story);
         // A corrected translation changes the link, but not the run.
         let is_listed = |listed: &Published| {
-            let is_same =
-                || Scenario::decode(&listed.link).unwrap().in_english() == story.in_english();
+            let is_same = || {
+                Scenario::decode(&listed.link).unwrap().in_english()
+                    == story.scenario_of_file().in_english()
+            };
             Published { link: current.link.clone(), ..listed.clone() } == current && is_same()
         };
         assert!(

@@ -58,7 +58,7 @@ pub trait LazyUi: Debug + Sync {
     fn look_inside(&self, model: &mut Model) -> Vec<Effect>;
 
     /// Returns the questions of practice. Their texts are in this chunk, with those of the stories.
-    fn practised(&self) -> &'static [&'static [Practised]];
+    fn practised(&self) -> &'static [Practised];
 
     /// Continues a comparison of branches for one frame.
     fn compare(&self, model: &mut Model);
@@ -241,7 +241,7 @@ impl LazyUi for WholeLazyUi {
         features::story::look_inside(model)
     }
 
-    fn practised(&self) -> &'static [&'static [Practised]] {
+    fn practised(&self) -> &'static [Practised] {
         PRACTISED
     }
 

@@ -37,8 +37,5 @@ pub const WORDS: Dictionary = Dictionary {
             .about(text!("A finished write, or a later one, is on the disks of a majority.")),
         entry("write_finishes", text!("Writes finish"))
             .about(text!("Once faults stop, the pending write finishes.")),
-        entry("example-one-server-down", text!("One server is down"))
-            .about(text!("Can a write finish without every server?"))
-            .guide(text!("Crash a second server, then write again.")),
     ],
 };

@@ -1,7 +1,8 @@
-//! Finds the English texts: in the page's Rust, in its shell, and in the stories' files.
+//! Finds the English texts: in the page's Rust, in its shell, and in the stories' two files.
 
 use crate::shell::root;
 use anyhow::{Context, Result, anyhow, bail};
+use lockstep_stories::{About, BRANCH, TERMS};
 use lockstep_translations::{END_OF_CONTEXT, STORY};
 use proc_macro2::{Group, TokenStream, TokenTree};
 use std::collections::BTreeMap;
@@ -14,6 +15,11 @@ const HINT: &str = "Translators:";
 /// The files whose texts show before the program has loaded.
 pub(super) const SHELL: [&str; 2] = ["index.html", "web/runtime/start.js"];
 
+/// The module that has the names of branches, and those titles of stories that the viewer loads.
+const STORY_WORDS: &str = "web/src/shared/words/stories.rs";
+/// The module that has the stories' search terms and the settings of practice.
+const REGISTRY: &str = "web/src/screens/catalogue/register/mod.rs";
+
 /// An English text with all its uses.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Message {
@@ -24,6 +30,9 @@ pub(super) struct Message {
     pub(super) hints: Vec<String>,
     /// The files that use it. Line numbers would change the catalogues with every edit.
     pub(super) paths: Vec<String>,
+    /// The files that decide when its translation loads. They are the `paths`, except where the
+    /// build moves a story's text into a shared module.
+    pub(super) homes: Vec<String>,
 }
 
 impl Message {
@@ -43,7 +52,7 @@ pub(super) fn messages() -> Result<Vec<Message>> {
     let shell = SHELL.map(str::to_owned).into_iter();
     let files = shell.chain(paths("web/src", ".rs")?).chain(paths("core/src", ".json")?);
     let files = files.chain(core_files_with_texts()?);
-    let (mut messages, mut places) = (Vec::<Message>::new(), BTreeMap::new());
+    let mut uses = Vec::new();
     for path in files.filter(|path| !path.ends_with("tests.rs")) {
         let source = fs::read_to_string(root().join(&path)).context(path.clone())?;
         let found = match path.rsplit('.').next() {
@@ -52,21 +61,31 @@ pub(super) fn messages() -> Result<Vec<Message>> {
             Some("js") => quoted_after(&source, "translated(", None),
             _ => Ok(in_html(&source)),
         };
-        for found in found.context(path.clone())? {
-            let place = *places.entry(found.key()).or_insert(messages.len());
-            let Message { context, english, plural, hints, .. } = found;
-            if place == messages.len() {
-                let plural = plural.clone();
-                messages.push(Message { context, english, plural, ..Message::default() });
-            }
-            let message = &mut messages[place];
-            if message.plural != plural {
-                let (english, other) = (&message.english, &message.paths);
-                bail!("{path}: {english:?} has other plural forms in {other:?}; add a context");
-            }
-            add_new(&mut message.hints, hints);
-            add_new(&mut message.paths, [path.clone()]);
+        let placed = |it| Message { paths: vec![path.clone()], homes: vec![path.clone()], ..it };
+        uses.extend(found.context(path.clone())?.into_iter().map(placed));
+    }
+    for lab in lockstep_stories::read(&root()).map_err(anyhow::Error::msg)? {
+        uses.extend(lab.stories.iter().flat_map(|story| in_about(&lab.folder, story)));
+    }
+    merged(uses)
+}
+
+/// Joins the uses of each text.
+fn merged(uses: Vec<Message>) -> Result<Vec<Message>> {
+    let (mut messages, mut places) = (Vec::<Message>::new(), BTreeMap::new());
+    for found in uses {
+        let place = *places.entry(found.key()).or_insert(messages.len());
+        let Some(message) = messages.get_mut(place) else {
+            messages.push(found);
+            continue;
+        };
+        if message.plural != found.plural {
+            let (path, english, other) = (found.paths.concat(), &message.english, &message.paths);
+            bail!("{path}: {english:?} has other plural forms in {other:?}; add a context");
         }
+        add_new(&mut message.hints, found.hints);
+        add_new(&mut message.paths, found.paths);
+        add_new(&mut message.homes, found.homes);
     }
     Ok(messages)
 }
@@ -77,6 +96,25 @@ fn core_files_with_texts() -> Result<Vec<String>> {
     let source = |path: &String| fs::read_to_string(root().join(path)).unwrap_or_default();
     files.retain(|path| source(path).contains("use lockstep_words::"));
     Ok(files)
+}
+
+/// Lists the texts in the file of facts beside a story.
+fn in_about(folder: &str, story: &About) -> Vec<Message> {
+    let message = |english: &String, context: Option<&str>, home: &str| Message {
+        context: context.map(str::to_owned),
+        english: english.clone(),
+        paths: vec![story.path.clone()],
+        homes: vec![home.to_owned()],
+        ..Message::default()
+    };
+    // The viewer's chunk has all the words of the Raft lab.
+    let home = if story.loads_with_viewer || folder == "raft" { STORY_WORDS } else { &story.path };
+    let texts = story.texts.iter().flatten().map(|text| message(text, None, home));
+    let terms = story.listing.iter().map(|it| message(&it.terms, Some(TERMS), REGISTRY));
+    let branches = story.branches.iter().map(|name| message(name, Some(BRANCH), STORY_WORDS));
+    let settings = story.practice.iter().filter_map(|question| question.setting.as_ref());
+    let settings = settings.map(|text| message(text, None, REGISTRY));
+    texts.chain(terms).chain(branches).chain(settings).collect()
 }
 
 fn add_new(known: &mut Vec<String>, more: impl IntoIterator<Item = String>) {

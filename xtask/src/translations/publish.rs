@@ -138,7 +138,7 @@ fn part_of<'a>(
             _ => VIEWER,
         }
     };
-    let mut parts = message.paths.iter().map(part_of_path).filter(|part| *part != REST);
+    let mut parts = message.homes.iter().map(part_of_path).filter(|part| *part != REST);
     let first = parts.next().unwrap_or(REST);
     if parts.all(|part| part == first) { first } else { VIEWER }
 }
@@ -151,8 +151,8 @@ mod tests {
     fn a_text_is_in_the_earliest_part_that_can_show_it() {
         let labs = labs().unwrap();
         let part = |english: &str, paths: &[&str]| {
-            let paths = paths.iter().map(ToString::to_string).collect();
-            let message = Message { english: english.into(), paths, ..Message::default() };
+            let homes = paths.iter().map(ToString::to_string).collect();
+            let message = Message { english: english.into(), homes, ..Message::default() };
             part_of(&message, Some(b"\0ShareNext\0"), &labs)
         };
         let (queue, locks) = ("web/src/labs/brokers/words/mod.rs", "web/src/labs/locks/said.rs");
@@ -165,5 +165,19 @@ mod tests {
         assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);
         assert_eq!(part("Put", &["core/logs/src/english.rs", "core/src/marking/wording.rs"]), REST);
         assert_eq!(part("Put", &["core/src/labs/code/checks/wording.rs"]), VIEWER);
+    }
+
+    #[test]
+    fn each_fact_of_a_story_is_in_the_part_of_the_chunk_that_shows_it() {
+        let (labs, messages) = (labs().unwrap(), extract::messages().unwrap());
+        let part = |key: &str| {
+            let message = messages.iter().find(|message| message.key() == key);
+            part_of(message.expect(key), Some(b""), &labs)
+        };
+        assert_eq!(part("A three-way deadlock"), "locks");
+        assert_eq!(part("Two candidates"), VIEWER);
+        assert_eq!(part("The MESI table"), VIEWER);
+        assert_eq!(part("branch\u{4}No fencing"), VIEWER);
+        assert_eq!(part("search terms\u{4}split vote, tie, randomized timeout"), REST);
     }
 }

@@ -368,7 +368,8 @@ impl TimerRole {
 /// The names of a lab's stories. Each is a file in the lab's `stories` folder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stories {
-    /// The stories that explain the protocol. The lab opens with the first.
+    /// The stories that explain the protocol. The lab opens with the first. A file that is not
+    /// listed follows them in the gallery.
     pub questions: &'static [&'static str],
     /// One story for each planted bug, in the order of the bugs.
     pub bugs: &'static [&'static str],

@@ -1,5 +1,4 @@
-//! The first story, which the page begins with: made here, it needs neither the others nor what
-//! reads them.
+//! The page's first story, built in code so that it needs neither the other stories nor a decoder.
 
 use crate::check::raft::RaftCheck;
 use crate::lab::Choice;
@@ -13,11 +12,10 @@ use crate::sim::time::Moment;
 struct Said {
     at_us: u64,
     english: &'static str,
-    /// What it takes for granted: queries, each with its answer.
+    /// The queries that it assumes, each with its answer.
     expect: &'static [(&'static str, &'static str)],
 }
 
-/// What is said.
 const CAPTIONS: [Said; 5] = [
     Said {
         at_us: 100_000,

@@ -1,18 +1,18 @@
-//! What has happened: public incidents, each as a run that shows its mechanism.
+//! Real outages, each as a run that shows its mechanism.
 //!
-//! A run is a model of what the report tells, and not of a company's system. On another branch
-//! something is set that would have helped.
+//! A run models the published report, not the company's system. Another branch shows a setting that
+//! would have helped.
 
 use crate::lab::story_files::story_files;
 
-/// Something that has happened. When, and where the report is, stands in its file.
+/// A real outage. Its file has the date and the address of the report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Incident {
     /// A queue acknowledges messages that are on no disk, and the power fails.
     Nats2025,
     /// A worker that was held up overwrites a newer plan with an old one.
     Aws2025,
-    /// One message crashes whoever takes it, and comes back each time.
+    /// A message crashes each consumer that takes it, and is redelivered each time.
     IncidentIo2022,
     /// A server that has lost only the leader deposes it again and again.
     Cloudflare2020,

@@ -10,7 +10,7 @@ use super::{Story, TourPart};
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::Moment;
 
-/// How many characters of an unknown name are quoted.
+/// The maximum number of characters that are quoted from an unknown name.
 const LONGEST_QUOTE: usize = 60;
 
 /// A step of a story of the gallery.
@@ -22,7 +22,7 @@ pub struct ShortLink {
     pub step: usize,
 }
 
-/// What a short link names that does not exist.
+/// The part of a short link that names something nonexistent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unknown {
     /// No story has this name.
@@ -33,9 +33,9 @@ pub enum Unknown {
     Step {
         /// The story.
         story: Story,
-        /// What stands where the step's number belongs.
+        /// The text in place of the step's number.
         step: String,
-        /// How many steps the story has.
+        /// The number of the story's steps.
         steps: usize,
     },
 }

@@ -8,10 +8,11 @@ use lockstep_core::labs::cache::planted::Area;
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{CacheStory, Story};
 
 use crate::labs::cache::words::cell_name;
 use crate::shared::words::queries::Asked;
+use crate::shared::words::stories::tables;
 use crate::shared::words::{LabWords, Language, say, tr};
 
 pub(crate) struct CacheWords;
@@ -29,8 +30,16 @@ impl LabWords for CacheWords {
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Story::Cache(story) = story else { return [""; 3] };
-        [language.cache_story(story), language.cache_question(story), language.cache_guide(story)]
+        let Story::Cache(CacheStory::Broken(bug)) = story else {
+            return language.story_in(tables::cache, story);
+        };
+        let rule = language.cache_bug_rule(bug);
+        let guide = tr!(
+            language,
+            "Follow the captions, then open Checks to see which check fails, and when. Start a \
+             new run with the same interventions but without the bug: no check fails.",
+        );
+        [rule, rule, guide]
     }
 
     fn query(&self, asked: &Asked<'_>) -> [String; 2] {

@@ -88,29 +88,4 @@ const TERMS: &[Entry] = &[
         "A participant in doubt also asks its peers for the decision. Three-phase commit \
              always does."
     )),
-    // Stories
-    entry("commit-transfer", text!("A transfer commits"))
-        .about(text!("How do three machines commit as one?"))
-        .guide(text!("Transfer more than n1 has, or crash a node in the middle of a transfer.")),
-    entry("commit-no-majority", text!("One participant is down"))
-        .about(text!("Is a majority of yes votes enough to commit?"))
-        .guide(text!("Crash n3 just after its vote instead, and restart it later.")),
-    entry("commit-blocks", text!("The coordinator crashes"))
-        .about(text!("Why does two-phase commit block?"))
-        .guide(text!("Compare the two branches. Can a participant tell them apart?")),
-    entry("commit-ask-peer", text!("One participant knows"))
-        .about(text!("Must participants always wait for a crashed coordinator?"))
-        .guide(text!("Crash n1 before the others ask it.")),
-    entry("commit-lost-disk", text!("The coordinator loses its disk"))
-        .about(text!("What if the only copy of the decision is lost?"))
-        .guide(text!("Heal the partition before the coordinator returns.")),
-    entry("commit-three-phase", text!("Three-phase commit"))
-        .about(text!("Does a third phase end the blocking?"))
-        .guide(text!("Crash the coordinator just after it sends pre-commit instead.")),
-    entry("commit-three-phase-split", text!("Three phases and a partition"))
-        .about(text!("Does three-phase commit survive a partition?"))
-        .guide(text!("Heal the partition before the timeouts expire.")),
-    entry("commit-replicated", text!("Paxos keeps the decision"))
-        .about(text!("Why does Paxos not block?"))
-        .guide(text!("Crash the coordinator before it proposes. Then crash two acceptors.")),
 ];

@@ -40,7 +40,7 @@ pub(super) enum Kind {
     Heading,
 }
 
-/// Creates the entry for `name`, with its label. A story's label is its title.
+/// Creates the entry for `name`, with its label.
 #[must_use]
 pub const fn entry(name: &'static str, text: Text) -> Entry {
     Entry { name, kind: Kind::Term, texts: [text, Text::EMPTY, Text::EMPTY] }
@@ -103,24 +103,18 @@ pub const fn joined<const N: usize>(mut parts: &[&[Entry]]) -> [Entry; N] {
 }
 
 impl Entry {
-    /// Adds the explanation of a parameter, setting, bug or check, or the question of a story.
+    /// Adds the explanation of a parameter, setting, bug or check.
     #[must_use]
     pub const fn about(mut self, text: Text) -> Self {
         self.texts[1] = text;
         self
     }
 
-    /// Adds a suggestion for a story's reader to try next.
-    #[must_use]
-    pub const fn guide(mut self, text: Text) -> Self {
-        self.texts[2] = text;
-        self
-    }
-
     /// Adds a bug's area, which is the hint in “Find the planted bug”.
     #[must_use]
-    pub const fn area(self, text: Text) -> Self {
-        self.guide(text)
+    pub const fn area(mut self, text: Text) -> Self {
+        self.texts[2] = text;
+        self
     }
 }
 
@@ -140,7 +134,7 @@ impl Dictionary {
         Some(fill(language.translate(self.entry(kind, name)?.texts[0]), values))
     }
 
-    /// Returns the label, the explanation and the guide for `name`, if it has an entry.
+    /// Returns the label, the explanation and the area for `name`, if it has an entry.
     pub(super) fn find(&self, language: Language, name: &str) -> Option<[&'static str; 3]> {
         let entry = self.entry(Kind::Term, name)?;
         Some(entry.texts.map(|text| language.translate(text)))

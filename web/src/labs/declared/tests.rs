@@ -155,13 +155,12 @@ fn every_name_of_a_declared_lab_has_words() {
         let explained = explained.chain(table.bugs.iter().map(|bug| bug.name));
         let explained = explained.chain(table.checks.iter().map(|check| check.name));
         let needs = labelled.into_iter().map(|name| (name, 1)).chain(explained.map(|it| (it, 2)));
-        let needs = needs.chain(table.stories.questions.iter().map(|name| (*name, 3)));
         let is_missing = |(name, texts): &(&str, usize)| {
             let entry = dictionary.entry(Kind::Term, name);
             entry.is_none_or(|entry| entry.texts[..*texts].contains(&Text::EMPTY))
         };
         let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();
-        assert_eq!(missing, [""; 0], "these lack a label, `about` or `guide` in {lab:?}");
+        assert_eq!(missing, [""; 0], "these lack a label or `about` in {lab:?}");
         let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
         assert!(stories.all(|story| Language::ENGLISH.story(story) != story.name()));
     }

@@ -17,6 +17,7 @@ use lockstep_core::sim::time::MILLISECOND_US;
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{Dictionary, manifest};
 use crate::shared::words::queries::Asked;
+use crate::shared::words::stories::StoryTexts;
 use crate::shared::words::{LabWords, Language, say, tr};
 
 /// The words, the form and the quiz of a declared lab. The words also load with the lab.
@@ -24,6 +25,7 @@ use crate::shared::words::{LabWords, Language, say, tr};
 pub struct DeclaredUi {
     pub lab: Lab,
     pub dictionary: Dictionary,
+    pub(crate) stories: StoryTexts,
     /// The sentences that it builds itself, if any.
     pub sentences: Option<&'static dyn Sentences>,
 }
@@ -156,15 +158,14 @@ impl LabWords for DeclaredUi {
         self.explained(language, check.name())
     }
 
-    /// Returns a story's texts. A bug's story falls back to the bug's texts.
+    /// Returns a story's texts. A bug's story has the bug's texts.
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
         let bug = if let Story::Declared(story) = story { story.bug() } else { None };
-        let of_bug = || {
-            let [label, about] = self.explained(language, manifest(self.lab).bugs.get(bug?)?.name);
-            Some([label, label, about])
+        let Some(bug) = bug.and_then(|bug| manifest(self.lab).bugs.get(bug)) else {
+            return language.story_in(self.stories, story);
         };
-        let own = self.dictionary.find(language, story.name());
-        own.or_else(of_bug).unwrap_or([story.name(), story.name(), ""])
+        let [label, about] = self.explained(language, bug.name);
+        [label, label, about]
     }
 
     fn query(&self, asked: &Asked<'_>) -> [String; 2] {

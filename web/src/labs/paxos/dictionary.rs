@@ -78,36 +78,4 @@ const TERMS: &[Entry] = &[
     entry("slot_window", text!("Slot window (α)")).about(text!(
         "The slots that a leader may have open at once. More are faster, but can leave gaps."
     )),
-    // Stories.
-    entry("paxos-chosen", text!("Chosen before anybody knows"))
-        .about(text!("When is a value chosen?"))
-        .guide(text!(
-            "Crash the proposer at different moments, then let another server propose Z."
-        )),
-    entry("paxos-late-vote", text!("A late vote"))
-        .about(text!("X is chosen. Can a server still vote for Y?"))
-        .guide(text!("Heal the partition before n1 begins its ballot. Does n4 still vote for Y?")),
-    entry("paxos-different-ballots", text!("A majority is not enough"))
-        .about(text!("Two of three servers have voted for X. Is it chosen?"))
-        .guide(text!("Crash n2 instead of n3, and see which value wins.")),
-    entry("paxos-duel", text!("Duelling proposers"))
-        .about(text!("Two proposers keep overtaking each other. Who wins?"))
-        .guide(text!("End the duel without backoff: pause a proposer, or delay one prepare.")),
-    entry("paxos-flp", text!("The FLP theorem"))
-        .about(text!("FLP: can a consensus protocol promise to finish?"))
-        .guide(text!("Prolong the schedule: pause each proposer once n2 has promised it.")),
-    entry("paxos-gap", text!("A gap in the log"))
-        .about(text!("A new leader hears of slots 1, 2 and 4. What goes into slot 3?"))
-        .guide(text!(
-            "Restart n1 before the new ballot, and let it time out first. What is in slot 3?"
-        )),
-    entry("paxos-shortest-log", text!("The shortest log leads"))
-        .about(text!("Can the server with the shortest log become leader?"))
-        .guide(text!("Select n2's promise in flight to see the votes that it carries.")),
-    entry("paxos-flexible-quorums", text!("Flexible quorums"))
-        .about(text!("Can writes go on with half of the servers down?"))
-        .guide(text!("Start a new run with quorums of 2 and 3. Which crashes does it survive?")),
-    entry("paxos-disjoint-quorums", text!("Quorums that do not overlap"))
-        .about(text!("What if two quorums need not overlap?"))
-        .guide(text!("Start a new run with a phase 1 quorum of 3, and keep the interventions.")),
 ];

@@ -73,40 +73,4 @@ const TERMS: &[Entry] = &[
         "Replicas answer reads without ordering them. Clients then need a quorum of matching \
          replies, for writes too."
     )),
-    // Stories.
-    entry("pbft-normal-case", text!("Three phases"))
-        .about(text!("How do replicas agree if any one of them might lie?"))
-        .guide(text!(
-            "Crash one backup before the request, and then two. When does c1 get no answer?"
-        )),
-    entry("pbft-lying-primary", text!("A lying primary"))
-        .about(text!("Can a lying primary make the backups disagree?"))
-        .guide(text!(
-            "Give n1's copies other peers. Can you get both A and B executed as number 1?"
-        )),
-    entry("pbft-wrong-reply", text!("A wrong reply"))
-        .about(text!("A wrong reply arrives first. Does the client believe it?"))
-        .guide(text!("Let n3 send wrong results too. What does c1 accept?")),
-    entry("pbft-three-replicas", text!("Three replicas, one liar"))
-        .about(text!("Three replicas survive a crash. Do they survive a liar?"))
-        .guide(text!("Start a new run with a quorum of 3, and keep the interventions.")),
-    entry("pbft-three-unanimous", text!("Three replicas, three votes"))
-        .about(text!("Does it help if all three replicas must agree?"))
-        .guide(text!("Start a new run with four replicas, and let one of them talk to nobody.")),
-    entry("pbft-two-liars", text!("Two liars among four"))
-        .about(text!("What if two of four replicas lie?"))
-        .guide(text!("Try the same with seven replicas. How many liars does it take?")),
-    entry("pbft-view-change", text!("A view change"))
-        .about(text!("The primary fails mid-request. Does the request keep its number?"))
-        .guide(text!("Select a view change in flight to see the certificate that it carries.")),
-    entry("pbft-checkpoint", text!("Checkpoints"))
-        .about(text!("How does a replica catch up once the log is discarded?"))
-        .guide(text!(
-            "Let n1 send wrong results to n4 before it restarts. Whose state does n4 install?"
-        )),
-    entry("pbft-fast-read", text!("Fast reads"))
-        .about(text!("What does it cost to let reads skip the three phases?"))
-        .guide(text!(
-            "Plant the bug “Decisions are not forwarded” before the last write. Is c1 answered?"
-        )),
 ];

@@ -96,35 +96,4 @@ const TERMS: &[Entry] = &[
     entry("cassandra", text!("Like Cassandra")).about(text!(
         "Three replicas at QUORUM. The last writer wins, and a read repairs only its own quorum."
     )),
-    // Stories.
-    entry("quorums-meet", text!("Do the quorums meet?"))
-        .about(text!("A write is done. Does the next read see it?"))
-        .guide(text!(
-            "Set W = 3 and R = 1. Then crash a replica: which requests are still answered?"
-        )),
-    entry("quorums-back-in-time", text!("Back in time"))
-        .about(text!("One read sees a new value. Must the next?"))
-        .guide(text!("Open Clients in the details to see why no order of the operations fits.")),
-    entry("quorums-last-writer", text!("The last writer loses"))
-        .about(text!("Clocks order the writes. Does the last writer win?"))
-        .guide(text!("Go back, and write at n2 at other times. From when on does the write stay?")),
-    entry("quorums-two-carts", text!("Two carts"))
-        .about(text!("Two clients change one cart at once. What does a read return?"))
-        .guide(text!(
-            "Start a new run with versions from clocks, and keep the interventions. Which item \
-             does c1's second read lack?"
-        )),
-    entry("quorums-sloppy", text!("A sloppy quorum"))
-        .about(text!("Fallbacks acknowledge a write. Does R + W > N still help?"))
-        .guide(text!("Set the fallbacks to hints before the partition. When is c2's write done?")),
-    entry("quorums-cap", text!("The CAP theorem"))
-        .about(text!("CAP: the network splits. Who is answered?"))
-        .guide(text!(
-            "Compare with the same partition in Raft: search the stories for “minority”."
-        )),
-    entry("quorums-timed-out", text!("A write times out"))
-        .about(text!("A write has timed out. Can it still be read?"))
-        .guide(text!(
-            "Go back, and destroy n1's disk before the network heals. What does c2 read?"
-        )),
 ];

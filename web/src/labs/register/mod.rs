@@ -112,6 +112,7 @@ macro_rules! tables {
                 crate::labs::declared::DeclaredUi {
                     lab: super::Lab::$lab,
                     dictionary: crate::labs::$declared::WORDS,
+                    stories: crate::shared::words::stories::tables::$declared,
                     sentences: super::sentences(super::Lab::$lab),
                 };)*
         }

@@ -6,9 +6,10 @@ use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Lab, Names, NodeName};
 use lockstep_core::labs::system::lab_of_topic;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{Story, SystemStory};
 
 use crate::shared::words::queries::Asked;
+use crate::shared::words::stories::tables;
 use crate::shared::words::{LabWords, Language, tr, words};
 
 pub(crate) struct SystemWords;
@@ -21,7 +22,17 @@ impl LabWords for SystemWords {
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        if let Story::System(story) = story { language.system_story(story) } else { [""; 3] }
+        let Story::System(SystemStory::Broken(bug)) = story else {
+            return language.story_in(tables::system, story);
+        };
+        let [rule, lesson] = language.shop_bug(bug);
+        // The names of these two bugs would answer their stories' questions.
+        let title = match bug {
+            Bug::LimitIgnored => tr!(language, "A shop skips the stock check"),
+            Bug::LastPieceRefused => tr!(language, "A shop miscounts its sales"),
+            _ => rule,
+        };
+        [title, title, lesson]
     }
 
     fn query(&self, asked: &Asked<'_>) -> [String; 2] {

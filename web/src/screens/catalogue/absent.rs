@@ -14,7 +14,7 @@ const MIN_PREFIX_LETTERS: usize = 4;
 /// A subject that no story covers.
 #[derive(Debug)]
 pub(super) struct Absent {
-    /// Its name, as the object of a sentence.
+    /// The subject's name, as the object of a sentence.
     pub(super) name: Text,
     /// The searches for it, separated by commas.
     pub(super) terms: Text,

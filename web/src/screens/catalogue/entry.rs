@@ -1,4 +1,4 @@
-//! The things that the catalogue lists: stories, exercises, challenges and comparisons.
+//! The catalogue's entries: stories, exercises, challenges and comparisons.
 
 use lockstep_core::comparison;
 use lockstep_core::exercise::BuiltIn;
@@ -19,7 +19,7 @@ const EXERCISE_TERMS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
     text!("exercise, homework, assignment", context = "search terms");
 
-/// One line of the catalogue.
+/// A line of the catalogue.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Entry {
     Story(Story),
@@ -29,22 +29,18 @@ pub(super) enum Entry {
 }
 
 impl Entry {
-    /// Lists the stories of a group.
     pub(super) fn stories(group: Group) -> impl Iterator<Item = Self> {
         group.stories().into_iter().map(Self::Story)
     }
 
-    /// Lists the exercises of a lab.
     pub(super) fn exercises(lab: Lab) -> impl Iterator<Item = Self> {
         BuiltIn::all().filter(move |exercise| exercise.lab == lab).map(Self::Exercise)
     }
 
-    /// Lists the challenges.
     pub(super) fn challenges() -> impl Iterator<Item = Self> {
         code_editor::list::in_order().map(Self::Challenge)
     }
 
-    /// Lists the comparisons.
     pub(super) fn comparisons() -> impl Iterator<Item = Self> {
         comparison::Story::all().map(Self::Comparison)
     }
@@ -70,7 +66,7 @@ impl Entry {
         }
     }
 
-    /// Returns it as the target of a list's item.
+    /// Returns the entry as the target of a list's item.
     pub(super) const fn target(self) -> Target {
         match self {
             Self::Story(story) => Target::Story(story),

@@ -1,4 +1,4 @@
-//! What is offered where a search finds nothing: other searches that find something.
+//! Suggestions for a search that finds nothing.
 
 use strsim::osa_distance;
 
@@ -6,9 +6,8 @@ use crate::screens::catalogue::hits::{Hits, vocabulary};
 use crate::screens::catalogue::query::{Words, is_wide_word};
 use crate::shared::words::Language;
 
-/// How many searches are offered at most.
 const MAX_HINTS: usize = 4;
-/// A word may have one typing error for so many letters after its first.
+/// The number of letters, after a word's first, for which one typing error is allowed.
 const LETTERS_PER_ERROR: usize = 4;
 
 /// Lists searches to try instead: the text without its typing errors, or its words one by one.
@@ -32,8 +31,8 @@ pub(super) fn hints(language: Language, text: &str) -> Vec<String> {
     hints
 }
 
-/// The known word that is nearest to a typed one, if one is near. A short word is near to too many
-/// others, and the first letter is seldom mistyped.
+/// Corrects a typed word to the nearest known one, if that is near enough. Short words are near to
+/// too many others to be corrected, and the first letter is seldom mistyped.
 fn corrected(word: String, known: &[String]) -> String {
     // An input method produces whole words, so a similar wide word is a different one.
     if is_wide_word(&word) {

@@ -1,7 +1,7 @@
-//! What a search finds, and in which order.
+//! The search of the catalogue, and the ranking of its hits.
 //!
 //! Every story is searched in English and in the language of the page. Hits are listed by topic:
-//! the topic with the best [`Fit`] first, equal ones in the order in which one learns. Planted bugs
+//! the topic with the best [`Fit`] first, and equal ones in teaching order. Planted bugs
 //! and mere mentions are folded away below them, unless there is nothing else.
 
 use std::cell::RefCell;
@@ -16,11 +16,11 @@ use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::links;
 use crate::screens::catalogue::query::{Query, Words, items, searched, versions};
 use crate::screens::catalogue::register::{ABSENT, SHELVES, is_named_by_general_term};
-use crate::screens::catalogue::shelves::Group;
+use crate::screens::catalogue::shelves::{self, Group};
 use crate::shared::run::stories;
 use crate::shared::words::{Language, Text, text, tr};
 
-/// How many questions are offered where a search finds none.
+/// The maximum number of questions that are suggested when a search finds none.
 const MAX_NEAREST: usize = 4;
 
 /// The headings of earlier releases, each with today's. Shared `#find=` addresses contain them.
@@ -36,7 +36,7 @@ pub(super) const FORMER_HEADINGS: [(Text, &str); 9] = [
     (text!("It has happened", context = "former heading"), "Real outages"),
 ];
 
-/// How well a story fits a search, the best first.
+/// The quality of a story's match with a search, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fit {
     /// The search is the name of its topic.
@@ -45,30 +45,30 @@ enum Fit {
     TopicTerm,
     /// The search is one of its own terms.
     OwnTerm,
-    /// Its topic's name or one of those terms has the words.
+    /// The words occur in its topic's name, or in one of the topic's terms.
     InTopicTerm,
-    /// One of its own terms has them.
+    /// The words occur in one of its own terms.
     InOwnTerm,
-    /// They are spread over its question, title, terms and lab.
+    /// The words are spread over its question, title, terms and lab.
     InQuestion,
-    /// Only its sentences have them.
+    /// The words are found only if its captions are included.
     InSentences,
 }
 
 /// Stories under their headings.
 pub(super) type Listed = Vec<(Group, Vec<Story>)>;
 
-/// What a search has found.
+/// The results of a search.
 #[derive(Debug, Default)]
 pub(super) struct Hits {
     /// The language that was searched besides English.
     pub(super) language: Language,
     pub(super) query: Query,
-    /// What is shown at once.
+    /// The stories that are shown unfolded.
     pub(super) best: Listed,
-    /// Other questions that mention it.
+    /// The other questions that match, which are folded away.
     pub(super) mentions: Listed,
-    /// Planted bugs that do.
+    /// The planted bugs that match, which are folded away too.
     pub(super) bugs: Listed,
     /// The comparisons, exercises and challenges that fit.
     pub(super) others: Vec<Entry>,
@@ -76,7 +76,7 @@ pub(super) struct Hits {
     pub(super) absent: Option<&'static Absent>,
 }
 
-/// A group with all that it is found by.
+/// A group with its searchable words.
 struct Indexed {
     group: Group,
     names: Vec<Words>,
@@ -84,17 +84,17 @@ struct Indexed {
     entries: Vec<IndexedStory>,
 }
 
-/// A story with all that it is found by.
+/// A story with its searchable words.
 struct IndexedStory {
     story: Story,
     terms: Vec<Words>,
-    /// Question, title, name and terms, with those of its group.
+    /// The words of its question, title, name and terms, and those of its group.
     question: Words,
-    /// The same, and all that is said in it.
+    /// The words of `question`, and those of its captions.
     sentences: Words,
 }
 
-/// All that a search reads, in English and one language of the page.
+/// The searchable words of the catalogue, in English and one language of the page.
 struct Index {
     language: Language,
     groups: Vec<Indexed>,
@@ -126,7 +126,7 @@ impl Indexed {
     fn of(language: Language, group: Group) -> Self {
         let split = |terms| items(language, terms).map(|term| Words::of(language, term)).collect();
         let entry = |story: Story| {
-            let (own, notes) = (group.terms_of(story), stories::scenario(story).captions);
+            let (own, notes) = (shelves::terms_of(story), stories::scenario(story).captions);
             let (mut asked, mut said) = (vec![story.name().to_owned()], Vec::new());
             for it in searched(language) {
                 asked.extend([it.heading(group), it.story_question(story), it.story(story)]);
@@ -149,7 +149,7 @@ impl Indexed {
         }
     }
 
-    /// Its stories that fit, each with how well. Those with a fitting term of their own are first.
+    /// Lists the matching stories with their fits. Those that match by a term of their own lead.
     fn search(&self, query: &Query) -> Vec<(Fit, Story)> {
         let is_one = |terms: &[Words]| terms.iter().any(|term| query.is(term));
         let is_in_one = |terms: &[Words]| terms.iter().any(|term| query.is_in(term));
@@ -183,7 +183,7 @@ impl Hits {
         let is_asked = |name: Text| versions(language, name).any(|name| query.is_name(name));
         let renamed = FORMER_HEADINGS.iter().find(|(former, _)| is_asked(*former));
         let query = renamed.map_or(query, |(_, heading)| Query::of(language, heading));
-        // Its words may be in some story, but none is about it.
+        // The subject's words may occur in a story, but no story is about it.
         if let Some(absent) = Absent::named(language, text) {
             return Self { absent: Some(absent), ..Self::default() };
         }
@@ -215,7 +215,7 @@ impl Hits {
         Self { best, bugs, ..Self::default() }
     }
 
-    /// Lists all that belongs to a lab.
+    /// Lists the entries of a lab.
     fn of_lab(lab: Lab) -> Self {
         let mut best: Listed = Group::of_lab(lab).into_iter().map(whole).collect();
         let mut incidents = Group::Incidents.stories();
@@ -240,7 +240,7 @@ impl Hits {
             ranked.into_iter().map(|(_, listed)| listed).collect::<Listed>()
         };
         let is_topic = |group: Group| group.topic().is_some();
-        // What is shown at once: the first of these that has any hit.
+        // The first of these filters that has a hit selects the unfolded stories.
         let choices: [&dyn Fn(Group, Fit) -> bool; 5] = [
             &|_, fit| fit < Fit::InQuestion,
             &|group, fit| is_topic(group) && fit == Fit::InQuestion,
@@ -284,32 +284,31 @@ fn whole(group: Group) -> (Group, Vec<Story>) {
     (group, group.stories())
 }
 
-/// How many stories are listed.
+/// Counts the stories in all groups.
 pub(super) fn count(listed: &Listed) -> usize {
     listed.iter().map(|(_, stories)| stories.len()).sum()
 }
 
-/// The questions that have the most of a search's words, where none has all. A word counts the more
-/// the fewer stories have it, and three times as much in a question as in its sentences.
-pub(super) fn nearest(language: Language, text: &str) -> Vec<(Group, Story)> {
+/// Lists the questions that have the most of a search's words, for a search without hits. Rarer
+/// words weigh more, and a word weighs three times as much in a question as in a caption.
+pub(super) fn nearest(language: Language, text: &str) -> Vec<Story> {
     let index = Index::of(language);
     let mut scored = Vec::new();
     for indexed in index.groups.iter().filter(|indexed| indexed.group.topic().is_some()) {
-        scored.extend(indexed.entries.iter().map(|entry| (0, indexed.group, entry)));
+        scored.extend(indexed.entries.iter().map(|entry| (0, entry)));
     }
     let all = scored.len();
     for word in Query::of(language, text).words() {
-        let having = scored.iter().filter(|(.., entry)| word.is_in(&entry.sentences)).count();
+        let having = scored.iter().filter(|(_, entry)| word.is_in(&entry.sentences)).count();
         let weight = (2 * all / having.max(1)).ilog2();
-        for (score, _, entry) in &mut scored {
+        for (score, entry) in &mut scored {
             *score += 2 * weight * u32::from(word.is_in(&entry.question));
             *score += weight * u32::from(word.is_in(&entry.sentences));
         }
     }
-    scored.retain(|(score, ..)| *score > 0);
-    scored.sort_by_key(|(score, ..)| Reverse(*score));
-    let best = scored.into_iter().take(MAX_NEAREST);
-    best.map(|(_, group, entry)| (group, entry.story)).collect()
+    scored.retain(|(score, _)| *score > 0);
+    scored.sort_by_key(|(score, _)| Reverse(*score));
+    scored.into_iter().take(MAX_NEAREST).map(|(_, entry)| entry.story).collect()
 }
 
 /// Lists every word of a question or a term.

@@ -27,7 +27,7 @@ pub(crate) struct Score {
     pub(crate) seen: usize,
     /// The number of questions with a guess.
     pub(crate) guesses: usize,
-    /// The number of those whose latest guess was right.
+    /// The number of questions whose latest guess was right.
     pub(crate) right: usize,
 }
 
@@ -99,7 +99,6 @@ impl Progress {
         Some(record)
     }
 
-    /// Tells whether the exercise with this name was solved.
     pub(crate) fn is_solved(&self, name: &str) -> bool {
         self.records.iter().any(|record| record.strip_prefix(EXERCISE) == Some(name))
     }

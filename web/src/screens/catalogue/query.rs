@@ -1,4 +1,4 @@
-//! What was typed, and which texts it matches.
+//! A typed search, and its matching against texts.
 //!
 //! A text matches if each typed word begins one of its words, so hits appear while one types.
 //! Capitals, punctuation, filler words and the ending of a word make no difference. The letters
@@ -20,13 +20,13 @@ const FILLERS: Text =
          my, problem, vs, when, with",
     );
 
-/// Words that textbooks and outage reports have, each with the one that stories have for it.
+/// Words from textbooks and outage reports, each with the word that the stories use instead.
 const SYNONYMS: Text =
     // Translators: Pairs of single words in small letters, separated by commas: a word that people
     // search for, "=", and the word that your translation uses. List your language's own.
     text!("coordinator=leader, master=leader");
 
-/// Of a longer word only so many letters count: "idempotency" finds "idempotent".
+/// The number of a word's letters that are compared: "idempotency" finds "idempotent".
 const ROOT_LETTERS: usize = 7;
 /// One in so many characters of a wide word may match without a neighbour.
 const CHARACTERS_PER_SINGLE: usize = 3;
@@ -82,7 +82,7 @@ fn paired(word: &str, occurs: impl Fn(&str) -> bool) -> Vec<bool> {
     paired
 }
 
-/// The words of a text, in small letters, and of synonyms the usual one.
+/// The words of a text in lower case, with each synonym replaced by the stories' word.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Words(pub(super) Vec<String>);
 
@@ -148,14 +148,13 @@ impl Words {
     }
 }
 
-/// A search.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Query {
     /// The language of the page.
     pub(super) language: Language,
-    /// The words that say something, in the singular.
+    /// The words that are not fillers, in the singular.
     stems: Vec<String>,
-    /// All that was typed, as one word: "dead lock" is "deadlock", and "prevote" is "pre-vote".
+    /// The whole search as one word: "dead lock" is "deadlock", and "prevote" is "pre-vote".
     joined: String,
 }
 
@@ -171,7 +170,7 @@ impl Query {
         Self { language, stems, joined: words.0.concat() }
     }
 
-    /// Tells whether it is this term and nothing else.
+    /// Tells whether the search is this term and nothing else.
     pub(super) fn is(&self, term: &Words) -> bool {
         let is_spelled_so = !self.joined.is_empty() && stem(&self.joined) == stem(&term.0.concat());
         // Most terms fail the first test, which saves reading the fillers.
@@ -182,7 +181,7 @@ impl Query {
         is_spelled_so || !self.stems.is_empty() && has_same_stems()
     }
 
-    /// Tells whether it is this name and nothing else.
+    /// Tells whether the search is this name and nothing else.
     pub(super) fn is_name(&self, name: &str) -> bool {
         self.is(&Words::of(self.language, name))
     }
@@ -192,7 +191,7 @@ impl Query {
         term.has_all(&Words(self.stems.clone()))
     }
 
-    /// Tells whether a text has all that was typed.
+    /// Tells whether a text matches the whole search.
     pub(super) fn is_in(&self, text: &Words) -> bool {
         let begins = |start: &str| text.0.iter().any(|word| self.fits(start, word));
         let has = |stem: &String| match is_wide_word(stem) {
@@ -248,12 +247,12 @@ impl Query {
     }
 }
 
-/// A word without the s of an English plural.
+/// Strips the s of an English plural.
 fn stem(word: &str) -> &str {
     word.strip_suffix('s').filter(|stem| stem.len() > 3 && !stem.ends_with('s')).unwrap_or(word)
 }
 
-/// What the forms of a word begin with: "lock" of "locking", "duplika" of "duplikasi".
+/// Returns the prefix that a word's forms share: "lock" of "locking", "duplika" of "duplikasi".
 fn root(stem: &str) -> &str {
     let bare = stem.strip_suffix("ing").filter(|bare| bare.len() > 3).unwrap_or(stem);
     bare.get(..ROOT_LETTERS).unwrap_or(bare)

@@ -1,12 +1,12 @@
-//! Labs, topics and stories, in the order in which one learns.
+//! Labs, topics and stories, in teaching order.
 //!
-//! Questions are listed explicitly in the [registry](crate::screens::catalogue::register). The
-//! stories of planted bugs are derived from the gallery.
+//! The [registry](crate::screens::catalogue::register) lists the topics, and each story that asks a
+//! question names its own. The stories of planted bugs are derived from the gallery.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::screens::catalogue::register::{INCIDENTS, SHELVES};
+use crate::screens::catalogue::register::{INCIDENTS, LISTINGS, SHELVES};
 use crate::shared::words::stories::shows_bug;
 use crate::shared::words::{Text, text};
 
@@ -17,26 +17,36 @@ pub(super) struct Shelf {
     pub(super) topics: &'static [&'static Topic],
 }
 
-/// Stories about one thing.
+/// A group of stories on one subject.
 #[derive(Debug)]
 pub(super) struct Topic {
+    /// The name by which a story's file refers to the topic.
+    pub(super) key: &'static str,
     pub(super) name: Text,
     /// Other terms that find all its stories, separated by commas.
     pub(super) terms: Text,
-    /// Its stories, each with the terms that find it before the others.
-    pub(super) stories: &'static [(Story, Text)],
+}
+
+/// A story's entry in a topic.
+#[derive(Debug)]
+pub(super) struct Listing {
+    /// The topic's key.
+    pub(super) topic: &'static str,
+    pub(super) story: Story,
+    /// The search terms that rank this story above the topic's others.
+    pub(super) terms: Text,
 }
 
 /// The topic of a lab without a shelf: its stories are found by their own words.
-static NO_TERMS: Topic = Topic { name: Text::EMPTY, terms: Text::EMPTY, stories: &[] };
+static NO_TERMS: Topic = Topic { key: "", name: Text::EMPTY, terms: Text::EMPTY };
 
 /// A week of the course.
 #[derive(Debug)]
 pub(super) struct Week {
     pub(super) name: Text,
     pub(super) topics: &'static [&'static Topic],
-    /// Where each of the [books](crate::screens::catalogue::register::BOOKS) treats it; empty if
-    /// nowhere.
+    /// The chapters in each of the [books](crate::screens::catalogue::register::BOOKS); empty for a
+    /// book that has none on the subject.
     pub(super) chapters: [&'static str; 2],
 }
 
@@ -64,14 +74,18 @@ fn shelf(lab: Lab) -> Option<&'static Shelf> {
 }
 
 impl Topic {
+    fn stories(&self) -> impl Iterator<Item = Story> {
+        LISTINGS.iter().filter(|listing| listing.topic == self.key).map(|listing| listing.story)
+    }
+
     pub(super) fn has(&self, story: Story) -> bool {
-        self.stories.iter().any(|(other, _)| *other == story)
+        self.stories().any(|other| other == story)
     }
 }
 
 impl Week {
     pub(super) fn stories(&self) -> impl Iterator<Item = Story> {
-        self.topics.iter().flat_map(|topic| topic.stories).map(|(story, _)| *story)
+        self.topics.iter().flat_map(|topic| topic.stories())
     }
 }
 
@@ -103,26 +117,24 @@ impl Group {
             let belongs = |it: &Story| it.section().lab() == lab && shows_bug(*it) == are_bugs;
             return Story::ALL.into_iter().filter(belongs).collect();
         }
-        let placed = self.topic().into_iter().flat_map(|topic| topic.stories);
-        placed.map(|(story, _)| *story).collect()
+        self.topic().into_iter().flat_map(Topic::stories).collect()
     }
 
-    /// The terms that find all its stories.
+    /// Returns the terms that find all its stories.
     pub(super) fn terms(self) -> Text {
         // Translators: Search terms, separated by commas. Add or drop any.
         let of_bugs = text!("planted bugs, bugs, rules, broken rules", context = "search terms");
         self.topic().map_or(of_bugs, |topic| topic.terms)
     }
-
-    /// The terms that find one of its stories.
-    pub(super) fn terms_of(self, story: Story) -> Text {
-        let mut placed = self.topic().into_iter().flat_map(|topic| topic.stories);
-        placed.find(|(other, _)| *other == story).map_or(Text::EMPTY, |(_, terms)| *terms)
-    }
 }
 
-/// The story that one learns after this one. Questions lead on through all labs; incidents and the
-/// bugs of a lab end with their last.
+/// Returns a story's own search terms.
+pub(super) fn terms_of(story: Story) -> Text {
+    LISTINGS.iter().find(|listing| listing.story == story).map_or(Text::EMPTY, |it| it.terms)
+}
+
+/// Returns the next story in teaching order. Questions continue through all labs, but the real
+/// outages and each lab's bugs end with their last story.
 pub(super) fn after(story: Story) -> Option<Story> {
     let (topics, others): (Vec<_>, Vec<_>) =
         Group::all().partition(|group| matches!(group, Group::Topic(..)));

@@ -16,7 +16,7 @@ use crate::screens::catalogue::hits::{FORMER_HEADINGS, Hits};
 use crate::screens::catalogue::progress::{Progress, Score};
 use crate::screens::catalogue::query::{items, versions};
 use crate::screens::catalogue::register::{ABSENT, SHELVES, WEEKS};
-use crate::screens::catalogue::shelves::{Group, after, labs};
+use crate::screens::catalogue::shelves::{self, Group, after, labs};
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
@@ -57,7 +57,7 @@ fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
     for language in Language::all() {
         let pressed = |group| Hits::of(language, &language.group(group)).best.swap_remove(0).1;
         let listed = Group::all().flat_map(pressed);
-        assert_eq!(sorted(listed), sorted(Story::ALL), "see find/register/topics.rs");
+        assert_eq!(sorted(listed), sorted(Story::ALL), "see docs/adding-a-story.md");
     }
 }
 
@@ -236,7 +236,7 @@ fn a_phrase_of_one_s_own_leads_to_its_story() {
         ("pemegang lock mati", "lock-paused-client"),
     ] {
         let found = hits_of(text).best.into_iter().flat_map(|(_, stories)| stories);
-        let near = super::hits::nearest(bilingual(), text).into_iter().map(|(_, story)| story);
+        let near = super::hits::nearest(bilingual(), text);
         let offered: Vec<_> = found.chain(near).map(Story::name).take(4).collect();
         assert!(offered.contains(&name), "{text}: {offered:?}");
     }
@@ -448,7 +448,7 @@ fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
         }
     }
     for group in Group::all() {
-        let own = group.stories().into_iter().map(|story| group.terms_of(story));
+        let own = group.stories().into_iter().map(shelves::terms_of);
         for term in own.chain([group.terms()]).flat_map(|terms| items(bilingual(), terms)) {
             assert!(
                 Absent::named(bilingual(), term).is_none(),

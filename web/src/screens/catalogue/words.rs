@@ -1,4 +1,4 @@
-//! The texts of the story finder. Topics and their terms are in the registry.
+//! The texts of the catalogue. Topics and their terms are in the registry.
 
 use lockstep_core::lab::Lab;
 
@@ -9,7 +9,7 @@ use crate::shared::words::{Language, Text, plural, say, sentences, tr};
 use crate::tools::saved::link::is_local;
 
 impl Language {
-    /// The name of a group: the search that lists it.
+    /// Returns a group's name, which is also the search that lists it.
     pub(super) fn group(self, group: Group) -> String {
         match group {
             Group::Topic(_, topic) => self.translate(topic.name).to_owned(),
@@ -22,7 +22,7 @@ impl Language {
         }
     }
 
-    /// What stands above the stories of a group.
+    /// Returns the heading above a group's stories.
     pub(super) fn heading(self, group: Group) -> String {
         match group {
             Group::Topic(lab, topic) => self.topic_heading(lab, topic.name),
@@ -66,7 +66,7 @@ impl Language {
         plural!(self, bugs, "{bugs} planted bug", "{bugs} planted bugs")
     }
 
-    /// On paper: how the short links below the questions are used.
+    /// Explains, on paper, how to open the short links below the questions.
     pub(super) fn opened_at(self, address: &str) -> String {
         if is_local(address) {
             return say!(
@@ -127,7 +127,7 @@ impl Language {
         }
     }
 
-    /// How long a story is, and how often its reader is asked to guess.
+    /// Says how many steps and guesses a story has.
     pub(super) fn extent(self, steps: usize, guesses: usize) -> String {
         let steps = plural!(self, steps, "{steps} step", "{steps} steps");
         if guesses == 0 {

@@ -10,7 +10,7 @@
 //! - `stored`: a round as the text that outlasts a reload;
 //! - `update`: action handling;
 //! - `view`: the list of topics, a question, and the score;
-//! - `words`: the texts, in every language.
+//! - `words`: the texts.
 
 mod pool;
 mod question;
@@ -29,14 +29,12 @@ use crate::screens::practice::question::Question;
 use crate::screens::story::{self, Telling, Verdict};
 use crate::shared::run::Run;
 
-/// The number of questions in a round.
 const ROUND_LENGTH: usize = 10;
 /// The id of the heading that gets the focus when a view appears.
 const HEADING: &str = "practice-heading";
 /// The id of the button that leads to the next question.
 const NEXT: &str = "practice-next";
 
-/// The state of practice.
 #[derive(Debug)]
 pub struct Practice {
     pool: Pool,
@@ -60,7 +58,7 @@ struct Round {
     position: usize,
 }
 
-/// A story, told at a question or at its answer.
+/// A story's run, at a question or at its answer.
 #[derive(Debug)]
 pub(crate) struct Stage {
     pub(crate) run: Run,
@@ -93,7 +91,7 @@ pub enum Action {
     Watch(usize),
     /// Ends the round and shows the topics.
     Quit,
-    /// Goes on with the round that this tab has stored as this text, if any.
+    /// Resumes the round that this tab has stored as this text, if any.
     Recalled(String),
 }
 
@@ -113,8 +111,7 @@ pub enum Request {
 }
 
 impl Practice {
-    /// Starts practice with these questions.
-    pub(crate) fn new(practised: &[&[Practised]]) -> Self {
+    pub(crate) fn new(practised: &[Practised]) -> Self {
         Self { pool: Pool::new(practised), round: None, stage: None, watched: None }
     }
 

@@ -36,12 +36,12 @@ impl Topic {
 
 impl Pool {
     /// Collects the questions that the registry lists.
-    pub(super) fn new(practised: &[&[Practised]]) -> Self {
+    pub(super) fn new(practised: &[Practised]) -> Self {
         let linked = |question: &Practised| {
             let story = Story::ALL.into_iter().find(|story| story.name() == question.story)?;
             Some((ShortLink { story, step: question.number - 1 }, *question))
         };
-        let questions: Vec<_> = practised.iter().copied().flatten().filter_map(linked).collect();
+        let questions: Vec<_> = practised.iter().filter_map(linked).collect();
         let topic = |Subject { name, stories }| {
             let links = questions.iter().map(|(link, _)| *link);
             Topic { name, questions: links.filter(|link| stories.contains(&link.story)).collect() }

@@ -36,7 +36,7 @@ impl Question {
         }
     }
 
-    /// Returns the question itself.
+    /// Returns the question's text, without the setting.
     pub(super) fn words(&self, language: Language) -> String {
         let step = self.link.step;
         let caption = &self.steps[step];

@@ -113,14 +113,14 @@ fn reseeding_at_a_question_does_not_change_its_answer() {
             lucky.push(format!("{link}: {} {:?}", session.answer(query), tally.answers));
         }
     }
-    assert!(lucky.is_empty(), "remove these from PRACTISED: {lucky:#?}");
+    assert!(lucky.is_empty(), "remove these from their .about.jsonc: {lucky:#?}");
 }
 
 #[test]
 fn the_registry_lists_steps_that_ask_and_each_only_once() {
     let mut links = names(&all_questions());
     links.dedup();
-    assert_eq!(links.len(), PRACTISED.concat().len(), "a story is misspelt, or listed twice");
+    assert_eq!(links.len(), PRACTISED.len(), "a story is unknown, or a step is listed twice");
     for link in all_questions() {
         let answer = steps(link.story).swap_remove(link.step).ask.map(|question| question.answer);
         assert!(matches!(answer, Some(Answer::Run(_) | Answer::Written { .. })), "{link}");

@@ -7,7 +7,6 @@ use crate::screens::practice::{is_right, pool};
 use crate::screens::story::{self, Verdict};
 use crate::shared::run::Surroundings;
 
-/// Applies an action.
 pub(crate) fn update(
     practice: &mut Practice,
     progress: &mut Progress,

@@ -1,10 +1,10 @@
 //! The tour: stories of the gallery that show the whole system, part by part.
 //!
-//! They are told like any other. This adds the part at which a person was, and the ways from a part
-//! into the laboratory.
+//! They play like any other story. This module remembers the last part, and adds buttons that lead
+//! from a part into the laboratory.
 //!
-//! - `view`: the way in, the ways to the laboratory, and the claims of the last part;
-//! - `words`: what is said, in every language.
+//! - `view`: the link to the tour, those buttons, and the claims of the last part;
+//! - `words`: the texts.
 
 #[cfg(test)]
 mod tests;
@@ -18,26 +18,25 @@ use lockstep_core::scenario::gallery::TourPart;
 pub(crate) const FAILED_OR_RECOVERED: &str =
     "declares n. failed:|trusts n. again|menganggap n. (gagal|hidup)";
 
-/// Where a person is in the tour.
+/// The user's position in the tour.
 #[derive(Clone, Debug, Default)]
 pub struct Tour {
-    /// The number of the part that was told last, as the browser keeps it; empty if none was.
+    /// The number of the part that was shown last, as the browser stores it; empty if none was.
     pub last: String,
 }
 
-/// What a part opens in the laboratory.
+/// A tool of the laboratory that a part offers to open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
     /// The list of events, filtered for failures and recoveries.
     Events,
-    /// The metrics of the run.
     Metrics,
     /// The search for the planted bug.
     Quiz,
 }
 
 impl Action {
-    /// The one that a part offers, if any.
+    /// Returns the action that a part offers, if any.
     const fn of(part: TourPart) -> Option<Self> {
         match part {
             TourPart::Communication => Some(Self::Events),

@@ -1,4 +1,4 @@
-//! What a person does in the tour, without a browser.
+//! Tests of the tour, without a browser.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, TourPart, Unknown};

@@ -1,4 +1,4 @@
-//! What the tour adds to a story's page.
+//! The tour's additions to a story's page.
 
 use lockstep_core::scenario::gallery::{Story, TourPart};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
 
-/// The way into the tour from the first page.
+/// The link from the first page to the tour.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Entry {
     pub(crate) title: String,
@@ -17,14 +17,13 @@ pub(crate) struct Entry {
     pub(crate) story: Story,
 }
 
-/// Returns the way into the tour.
 pub(crate) fn entry(tour: &Tour, language: Language) -> Entry {
     let last = TourPart::of_number(&tour.last);
     let story = Story::of_tour(last.unwrap_or(TourPart::Introduction));
     Entry { title: language.tour_entry(last), story }
 }
 
-/// Below the picture: opens what this part is about in the laboratory.
+/// Draws the button below the picture that opens this part's subject in the laboratory.
 pub(crate) fn offer(telling: &Telling, page: &Page<Action>) -> Option<Html> {
     let action = Action::of(telling.story?.tour_part()?)?;
     Some(html! {
@@ -34,7 +33,7 @@ pub(crate) fn offer(telling: &Telling, page: &Page<Action>) -> Option<Html> {
     })
 }
 
-/// At the end of the last part: what is claimed of such systems. Each claim opens its part.
+/// Draws the common claims about such systems, at the end of the tour. Each opens its part.
 pub(crate) fn claims(
     telling: &Telling,
     run: &Run,

@@ -1,4 +1,4 @@
-//! The tour in words. The titles of its parts are with those of the lab's other stories.
+//! The texts of the tour. The title of each part stands beside its story.
 
 use lockstep_core::scenario::gallery::TourPart;
 
@@ -6,13 +6,13 @@ use crate::screens::tour::Action;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// A part by its number.
+    /// Names a part by its number.
     pub(super) fn tour_part(self, part: TourPart) -> String {
         let number = part.number().to_ascii_uppercase();
         say!(self, "part {number}")
     }
 
-    /// The way into the tour, for somebody who was at this part last.
+    /// Labels the link to the tour. `last` is the part that the user saw last.
     pub(super) fn tour_entry(self, last: Option<TourPart>) -> String {
         match last.map(|part| self.tour_part(part)) {
             // Translators: {part} is a phrase such as "part 3".
@@ -21,7 +21,7 @@ impl Language {
         }
     }
 
-    /// The way from a part into the laboratory.
+    /// Labels the button that leads from a part into the laboratory.
     pub(super) fn tour_offer(self, action: Action) -> &'static str {
         match action {
             Action::Events => tr!(self, "Show the events"),
@@ -30,7 +30,7 @@ impl Language {
         }
     }
 
-    /// The claim that a part puts to the test, and what its run shows.
+    /// Returns the claim that a part tests, and what its run shows.
     pub(super) fn tour_claim(self, part: TourPart) -> Option<[&'static str; 2]> {
         Some(match part {
             TourPart::Introduction => [

@@ -1,31 +1,8 @@
-//! The texts of the stories about logical clocks, and of their diagram.
-
-use lockstep_core::scenario::gallery::ClockStory;
+//! The texts of the space-time diagram in the stories about logical clocks.
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// Returns a story's title, its question, and what to look at and try in the laboratory.
-    pub(super) fn clock_story(self, story: ClockStory) -> [&'static str; 3] {
-        let [title, question] = match story {
-            ClockStory::Lamport => [
-                tr!(self, "Lamport clocks"),
-                tr!(self, "What does a Lamport clock say about the order of events?"),
-            ],
-            ClockStory::Vector => [
-                tr!(self, "Vector clocks"),
-                tr!(self, "How do vector clocks show that two events are concurrent?"),
-            ],
-        };
-        let guide = tr!(
-            self,
-            "The story's messages are those of two caches and their directory. Select an event and \
-             ask “Why?” to see its clocks. They are higher than in the story, because they count \
-             every event, not only sends and receipts.",
-        );
-        [title, question, guide]
-    }
-
     /// Explains the marks of the space-time diagram.
     pub(crate) fn diagram_key(self) -> &'static str {
         tr!(self, "Dot: an event, with the clock after it. Arrow: a message.")

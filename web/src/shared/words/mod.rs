@@ -11,7 +11,6 @@ pub(crate) mod clocks;
 pub(crate) mod disks;
 pub(crate) mod events;
 pub(crate) mod evidence;
-pub(crate) mod exams;
 pub(crate) mod file_problems;
 pub(crate) mod findings;
 pub(crate) mod incidents;

@@ -1,7 +1,6 @@
-//! The names of places, the choices that name a place, and the stories about places.
+//! The names of places, and the choices that name a place.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::scenario::gallery::PlaceStory;
 use lockstep_core::sim::place::{Place, PlaceAction};
 
 use crate::shared::words::{Language, capitalised, say, tr};
@@ -26,16 +25,10 @@ impl Language {
     pub(crate) fn at_place(self, place: Place, action: PlaceAction) -> String {
         let place = self.place(place);
         match action {
-            PlaceAction::CutOff => {
-                say!(self, "{place} is cut off.")
-            }
-            PlaceAction::Reconnect => {
-                say!(self, "{place} is reconnected.")
-            }
+            PlaceAction::CutOff => say!(self, "{place} is cut off."),
+            PlaceAction::Reconnect => say!(self, "{place} is reconnected."),
             PlaceAction::PowerOff => say!(self, "{place} loses power."),
-            PlaceAction::PowerOn => {
-                say!(self, "{place} has power again.")
-            }
+            PlaceAction::PowerOn => say!(self, "{place} has power again."),
         }
     }
 
@@ -45,46 +38,13 @@ impl Language {
         say!(self, "{node} moves to {place}.")
     }
 
-    /// Returns the title, the question and the guide of a story about places.
-    pub(crate) fn place_story(self, story: PlaceStory) -> [&'static str; 3] {
-        let [title, question] = match story {
-            PlaceStory::FarLeader => {
-                [tr!(self, "A faraway leader"), tr!(self, "How much does a faraway leader cost?")]
-            }
-            PlaceStory::FarFollowerFails => [
-                tr!(self, "The far follower fails"),
-                tr!(self, "Do writes slow down when the far follower fails?"),
-            ],
-            PlaceStory::NearFollowerFails => [
-                tr!(self, "The near follower fails"),
-                tr!(self, "Do writes slow down when the near follower fails?"),
-            ],
-            PlaceStory::FiveContinents => [
-                tr!(self, "Five continents"),
-                tr!(self, "Do one data centre's timeouts work on five continents?"),
-            ],
-        };
-        let guide = tr!(
-            self,
-            "Messages take half the round trip that Azure publishes for their two cities. Try \
-             another leader, or let another city fail.",
-        );
-        [title, question, guide]
-    }
-
     /// Returns the short label of an action on a place.
     pub(crate) fn place_action(self, action: PlaceAction) -> &'static str {
         match action {
             PlaceAction::CutOff => tr!(self, "cut off", context = "intervention"),
-            PlaceAction::Reconnect => {
-                tr!(self, "reconnect", context = "intervention")
-            }
-            PlaceAction::PowerOff => {
-                tr!(self, "power off", context = "intervention")
-            }
-            PlaceAction::PowerOn => {
-                tr!(self, "power on", context = "intervention")
-            }
+            PlaceAction::Reconnect => tr!(self, "reconnect", context = "intervention"),
+            PlaceAction::PowerOff => tr!(self, "power off", context = "intervention"),
+            PlaceAction::PowerOn => tr!(self, "power on", context = "intervention"),
         }
     }
 }

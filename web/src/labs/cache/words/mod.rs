@@ -10,7 +10,6 @@ pub(crate) mod run;
 pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stage;
-pub(crate) mod stories;
 pub(crate) mod transient;
 
 pub use crate::labs::cache::words::stage::cell_name;

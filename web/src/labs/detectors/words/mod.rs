@@ -8,4 +8,3 @@ pub(crate) mod queries;
 pub(crate) mod settings;
 pub(crate) mod situation;
 pub(crate) mod stage;
-pub(crate) mod stories;

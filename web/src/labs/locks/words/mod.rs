@@ -9,4 +9,3 @@ pub(crate) mod run;
 pub(crate) mod scripts;
 pub(crate) mod settings;
 pub(crate) mod situation;
-pub(crate) mod stories;

@@ -6,7 +6,5 @@ pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod rules;
 mod shop;
-mod stories;
 mod timing;
-mod tour;
 pub(crate) mod trade;

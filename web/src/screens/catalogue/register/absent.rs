@@ -3,12 +3,16 @@
 //! Remove a subject when a story covers it. A test fails if one of its terms is also a story's.
 
 use lockstep_core::scenario::gallery::{
-    BrokerStory, CacheStory, ClockStory, ExamStory, LockStory, Story,
+    BrokerStory, CacheStory, ClockStory, DeclaredStory, ExamStory, LockStory, Story,
 };
 
 use crate::screens::catalogue::absent::Absent;
-use crate::screens::catalogue::register::agreement::declared;
 use crate::shared::words::text;
+
+/// Returns a declared lab's story. A wrong name does not compile.
+const fn declared(name: &str) -> Story {
+    Story::Declared(DeclaredStory::named(name))
+}
 
 pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
     // Election and mutual exclusion.

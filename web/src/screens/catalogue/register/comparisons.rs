@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Lab;
 
-use crate::screens::catalogue::register::agreement::MULTI_PAXOS;
+use crate::screens::catalogue::register::topics::MULTI_PAXOS;
 use crate::screens::catalogue::shelves::Topic;
 use crate::shared::words::{Text, text};
 

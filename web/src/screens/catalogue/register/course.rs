@@ -1,12 +1,10 @@
-//! A course in distributed systems: its weeks, and what to read with each.
+//! A course in distributed systems: its weeks, each with its reading.
 
-use crate::screens::catalogue::register::agreement::*;
-use crate::screens::catalogue::register::replication::*;
 use crate::screens::catalogue::register::topics::*;
 use crate::screens::catalogue::shelves::Week;
 use crate::shared::words::text;
 
-/// The textbooks: a short name, and the whole one. Other editions number their chapters otherwise.
+/// The textbooks: a short name and the full title. Chapter numbers vary between editions.
 pub(in crate::screens::catalogue) const BOOKS: [(&str, &str); 2] = [
     ("van Steen", "van Steen & Tanenbaum, Distributed Systems, 4th edition"),
     ("Kleppmann", "Kleppmann, Designing Data-Intensive Applications, 1st edition"),

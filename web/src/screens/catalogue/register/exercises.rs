@@ -1,7 +1,5 @@
 //! The topic of each built-in exercise, which gives it its search terms and its week.
 
-use crate::screens::catalogue::register::agreement::*;
-use crate::screens::catalogue::register::replication::*;
 use crate::screens::catalogue::register::topics::*;
 use crate::screens::catalogue::shelves::Topic;
 

@@ -1,28 +1,25 @@
 //! The registry of searchable content: each lab's place in the catalogue, its topics, and the weeks
-//! of the course. A new story needs a line in `topics`, `agreement` or `replication`; a test fails
-//! if it has none.
+//! of the course. Stories bring their own entries: see docs/adding-a-story.md.
 
 mod absent;
-mod agreement;
 pub(super) mod challenges;
 pub(super) mod comparisons;
 mod course;
 mod exercises;
+mod listings;
 mod practice;
-mod replication;
 mod topics;
 
 use lockstep_core::lab::Lab;
 
 pub(super) use crate::screens::catalogue::register::absent::ABSENT;
-use crate::screens::catalogue::register::agreement::*;
 pub(super) use crate::screens::catalogue::register::course::{BOOKS, WEEKS};
 pub(super) use crate::screens::catalogue::register::exercises::topic_of_exercise;
+pub(super) use crate::screens::catalogue::register::listings::LISTINGS;
 pub(crate) use crate::screens::catalogue::register::practice::PRACTISED;
 pub(super) use crate::screens::catalogue::register::practice::{
     also_practised_under, is_practised_with_bugs,
 };
-use crate::screens::catalogue::register::replication::*;
 pub(super) use crate::screens::catalogue::register::topics::INCIDENTS;
 use crate::screens::catalogue::register::topics::*;
 use crate::screens::catalogue::shelves::Shelf;

@@ -1,4 +1,4 @@
-//! The list of all exercises, with the ways to practice and marking.
+//! The list of all exercises, with the links to practice and marking.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! What a search has found, with a preview of the chosen hit.
+//! The results of a search, with a preview of the chosen hit.
 
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::{Hits, Listed, count};
 use crate::screens::catalogue::query::Query;
 use crate::screens::catalogue::register::comparisons;
-use crate::screens::catalogue::shelves::Group;
+use crate::screens::catalogue::shelves::{self, Group};
 use crate::screens::catalogue::view::entry::{link, ticked, title};
 use crate::screens::catalogue::view::progress::mark;
 use crate::screens::catalogue::view::{Context, button, follow, logs, no_hits, own_code};
@@ -84,7 +84,7 @@ fn groups(context: &Context<'_>, listed: &Listed) -> Html {
     let section = |(group, stories): &(Group, Vec<Story>)| {
         let heading = language.heading(*group);
         let terms = group.topic().map_or("", |topic| language.translate(topic.terms));
-        let hit = |story: &Story| hit(context, *group, *story);
+        let hit = |story: &Story| hit(context, *story);
         html! {
             <section key={heading.clone()}>
                 <h3>{ marked(&heading, query) }{ " " }<small>{ marked(terms, query) }</small></h3>
@@ -96,11 +96,11 @@ fn groups(context: &Context<'_>, listed: &Listed) -> Html {
 }
 
 /// Draws a story's question and its terms. Its sentences are never shown: they tell the answer.
-pub(super) fn hit(context: &Context<'_>, group: Group, story: Story) -> Html {
+pub(super) fn hit(context: &Context<'_>, story: Story) -> Html {
     let Context { find, page, .. } = context;
     let (query, language) = (&find.hits.query, page.language);
     let is_chosen = find.chosen == Some(story);
-    // Not on entering: a list that changes under a resting pointer would choose by itself.
+    // With `pointerenter`, a list that changes under a resting pointer would choose a story.
     let onpointermove = (!is_chosen).then(|| page.on::<PointerEvent>(Action::Choose(story)));
     let link = html! {
         <a
@@ -115,13 +115,13 @@ pub(super) fn hit(context: &Context<'_>, group: Group, story: Story) -> Html {
                 { marked(&language.story_question(story), query) }
                 { mark(&find.progress, story, language) }
             </b>
-            <small>{ marked(language.translate(group.terms_of(story)), query) }</small>
+            <small>{ marked(language.translate(shelves::terms_of(story)), query) }</small>
         </a>
     };
     ticked(context, Entry::Story(story), link)
 }
 
-/// A text in which the words that were searched for are marked.
+/// Draws a text, and highlights the words that were searched for.
 fn marked(text: &str, query: &Query) -> Html {
     let part = |(part, is_marked): (String, bool)| match is_marked {
         true => html! { <mark>{ part }</mark> },

@@ -20,7 +20,6 @@ const READING_LINE_PX: f64 = 80.0;
 /// A sheet of paper with lines.
 const SHEET: &str = "M4 2h8l4 4v12H4zm1.6 1.6v12.8h8.8V7H11V3.6zM7 9.5h6V11H7zm0 3h6V14H7z";
 
-/// The properties of [`Index`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) page: Page<Action>,
@@ -69,7 +68,7 @@ pub(super) fn Index(Props { page, tour }: &Props) -> Html {
     }
 }
 
-/// Draws the ways that lead out of the catalogue.
+/// Draws the links that lead out of the catalogue.
 fn other_ways(page: &Page<Action>, tour: &tour::view::Entry) -> Html {
     let button = |picture, text: &str, action| {
         let onclick = page.on::<MouseEvent>(action);

@@ -1,4 +1,4 @@
-//! The way to the view of one's own logs, among the hits of a search.
+//! The link to the view of one's own logs, among the hits of a search.
 
 use yew::prelude::*;
 

@@ -1,13 +1,11 @@
 //! The answer to a search without results: the subject is absent, or other searches may help.
 
-use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
 use crate::screens::catalogue::Action;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::hints::hints;
 use crate::screens::catalogue::hits::nearest;
-use crate::screens::catalogue::shelves::Group;
 use crate::screens::catalogue::view::hits::hit;
 use crate::screens::catalogue::view::{Context, item, to_search, to_view};
 use crate::screens::screen::Screen;
@@ -17,10 +15,10 @@ use crate::shared::words::tr;
 pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
     let Context { find, page, .. } = context;
     let (answer, stories) = match find.hits.absent {
-        Some(subject) => (absent(subject, page), grouped(subject.nearest)),
+        Some(subject) => (absent(subject, page), subject.nearest.to_vec()),
         None => (no_match(text, page), nearest(page.language, text)),
     };
-    let near = |(group, story)| hit(context, group, story);
+    let near = |story| hit(context, story);
     let browse = tr!(page.language, "Browse all stories");
     html! {
         <div class="no-hits">
@@ -32,12 +30,6 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
             { to_view(page, "button", Screen::Catalogue, browse.into()) }
         </div>
     }
-}
-
-/// Pairs each story with its group.
-fn grouped(stories: &[Story]) -> Vec<(Group, Story)> {
-    let group = |story: &Story| Group::all().find(|group| group.stories().contains(story));
-    stories.iter().filter_map(|story| Some((group(story)?, *story))).collect()
 }
 
 fn absent(subject: &Absent, page: &Page<Action>) -> Html {

@@ -12,7 +12,7 @@ use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
-/// Draws them, if a search finds them.
+/// Draws both links, if a search finds them.
 pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
     let here = tr!(
         page.language,

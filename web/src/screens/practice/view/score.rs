@@ -1,4 +1,4 @@
-//! The end of a round: the score, the ways on, and each question with its run.
+//! The end of a round: the score, the buttons to continue, and each question with its run.
 
 use yew::prelude::*;
 

@@ -1,0 +1,29 @@
+//! The questions of practice, and the topics that they count for.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::{ExamStory, Story};
+
+use crate::screens::catalogue::practised::Practised;
+use crate::screens::catalogue::register::topics::{ELECTION, EXAMS, REPLICATION, SPLIT_BRAIN};
+use crate::screens::catalogue::shelves::Topic;
+use crate::shared::words::text;
+
+/// The questions that the stories' `.about.jsonc` files list.
+pub(crate) static PRACTISED: &[Practised] =
+    &include!(concat!(env!("OUT_DIR"), "/story_practice.rs"));
+
+/// Returns the topic under which a story is practised, besides the one that lists it. These
+/// entries give Raft's larger topics enough questions for a round.
+pub(in crate::screens::catalogue) fn also_practised_under(story: Story) -> Option<&'static Topic> {
+    match story {
+        Story::Exam(ExamStory::AcrossTheWorld | ExamStory::VoteLost) => Some(&ELECTION),
+        Story::Exam(ExamStory::EarlyStepDown) => None,
+        _ if EXAMS.has(story) => Some(&REPLICATION),
+        _ => SPLIT_BRAIN.has(story).then_some(&ELECTION),
+    }
+}
+
+/// Tells whether a lab's topic includes its planted bugs, without which it cannot fill a round.
+pub(in crate::screens::catalogue) fn is_practised_with_bugs(lab: Lab) -> bool {
+    lab == Lab::Quorums
+}
