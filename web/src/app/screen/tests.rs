@@ -215,12 +215,12 @@ fn the_same_keys_undo_and_redo_a_whole_gesture_wherever_a_script_is_edited() {
 
 #[test]
 fn typing_in_one_field_is_one_step_of_undo_in_both_editors() {
-    let of_story = |text| Action::Author(story_editor::Action::Type(Field::Title, text));
+    let of_story: fn(String) -> Action =
+        |text| Action::Author(story_editor::Action::Type(Field::Title, text));
     let of_exercise = |text| {
         Action::ExerciseEditor(exercise_editor::Action::Write(exercise_editor::Text::Title, text))
     };
-    let editors: [(_, fn(String) -> Action); 2] =
-        [(Screen::StoryEditor, of_story), (Screen::ExerciseEditor, of_exercise)];
+    let editors = [(Screen::StoryEditor, of_story), (Screen::ExerciseEditor, of_exercise)];
     for (screen, write) in editors {
         let mut model = on(&screen);
         let before = model.scenario().title;

@@ -132,7 +132,7 @@ fn chain_of(page: &Page<Action>, run: &Run, chain: &Chain) -> Html {
     html! {
         <>
             <p class="nothing">
-                { chain.is_cut.then(|| goes_further) }
+                { chain.is_cut.then_some(goes_further) }
             </p>
             <ol class="chain">{ for chain.links.iter().map(item) }</ol>
         </>
