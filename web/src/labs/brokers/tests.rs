@@ -1,4 +1,4 @@
-//! What the page shows of a queue, without a browser.
+//! Tests of the queue lab's page.
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::brokers::protocol::message::Order;

@@ -1,4 +1,4 @@
-//! What a person can look at in the cache lab, without a browser.
+//! Tests of the cache lab's page.
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::Lab;

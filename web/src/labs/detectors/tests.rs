@@ -1,4 +1,4 @@
-//! What the page shows of failure detectors, without a browser.
+//! Tests of the failure detectors' page.
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::detectors::protocol::message::Order;

@@ -1,4 +1,4 @@
-//! What the page shows of the two generals, without a browser.
+//! Tests of the two generals' page.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::raft::participant::Timer;
@@ -26,7 +26,7 @@ fn at(time_us: u64) -> Model {
     model
 }
 
-/// What each general has, and still needs.
+/// Returns each general's knowledge, and the confirmation that he still needs.
 fn known(model: &Model) -> [[String; 2]; 2] {
     let known = |general: usize| {
         let known = Language::ENGLISH.generals_known(&own(&model.run.scene.view)[general]);

@@ -1,4 +1,4 @@
-//! What a person can do to a run of the lock lab, without a browser.
+//! Tests of the lock lab's interventions.
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::LabConfig;

@@ -1,4 +1,4 @@
-//! What the page shows of the whole system, without a browser.
+//! Tests of the whole system's page.
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::numbered::AnyBug;

@@ -1,4 +1,4 @@
-//! What hands do to a run, without a browser: on the whole page.
+//! Tests of interventions through the whole page.
 
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::participant::Timer;

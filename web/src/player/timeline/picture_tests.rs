@@ -1,4 +1,4 @@
-//! What a picture must be: every message a line, folded, broken and standing out as it should.
+//! Tests of the timeline's picture: a line for every message, its folds, breaks and highlights.
 
 use crate::player::timeline::picture::*;
 use lockstep_core::lab::LabConfig;
