@@ -134,8 +134,10 @@ pub enum Open {
     Story(Story),
     /// The open run, under the current engine's rules.
     TodaysRules,
-    /// A lab's first run.
+    /// A lab's first run. In the exercise editor, a new draft in that lab.
     Lab(Lab),
+    /// A lab's first run, on any screen.
+    FirstRun(Lab),
     /// A link, with or without `#`.
     Link(String),
     /// A navigation by the browser: the history entry's state, and the address's fragment.

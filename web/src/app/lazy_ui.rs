@@ -186,7 +186,7 @@ fn opened_lab(model: &Model, action: &Action) -> Option<Lab> {
     match action {
         Action::Open(open) => match open {
             Open::Story(story) => Some(story.section().lab()),
-            Open::Lab(lab) => Some(*lab),
+            Open::Lab(lab) | Open::FirstRun(lab) => Some(*lab),
             Open::Link(link) | Open::Visit(None, link) | Open::Read(Ok(link)) => in_link(link),
             Open::Visit(Some(state), _) => in_link(&Held::of_text(state)?.place.link),
             Open::Chosen(files, _) => code_editor::program_in(files).map(|_| code_editor::LAB),

@@ -80,7 +80,7 @@ fn replay(model: &mut Model, at: Moment) -> Vec<Effect> {
 /// Starts the search for a planted bug in `lab`.
 pub(crate) fn find_bug(model: &mut Model, lab: Lab) -> Vec<Effect> {
     let mut effects = super::story::visit_laboratory(model);
-    for action in [Any::Open(Open::Lab(lab)), Any::Quiz(quiz::Action::Begin)] {
+    for action in [Any::Open(Open::FirstRun(lab)), Any::Quiz(quiz::Action::Begin)] {
         effects.extend(update::update(model, action));
     }
     effects

@@ -133,6 +133,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     map::update::forget_write(run);
     model.trail.is_behind = true;
     if is_attempt {
+        run.focus = before.focus;
         // The timeline shows the whole attempt.
         run.session.seek(Goal::Moment(Moment::after(run.until_us)));
         run.session.work(MAX_JUDGED_STEPS);
@@ -145,6 +146,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
             labs::page(run.scene.lab).show_layer(run, before.scene.layout.lab);
         }
         model.notice = None;
+        model.speech.forget();
         features::story::begin(model, script.cursor.is_some());
         arrive(model);
     }

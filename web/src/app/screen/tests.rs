@@ -168,6 +168,15 @@ fn only_a_screen_without_work_in_progress_starts_a_bug_hunt() {
     );
 }
 
+/// While the lab's chunk loads, the draft behind the list of exercises comes back on screen.
+#[test]
+fn a_bug_hunt_that_has_waited_for_its_lab_starts_over_a_draft() {
+    let mut model = on(&Screen::ExerciseEditor);
+    let waiting = [Action::Open(Open::FirstRun(Lab::Locks)), Action::Quiz(quiz::Action::Begin)];
+    assert!(act(&mut model, waiting).contains(&Effect::DrawBug));
+    assert_eq!((&model.screen, model.run.scene.lab), (&Screen::Laboratory, Lab::Locks));
+}
+
 #[test]
 fn a_covering_screen_keeps_the_run_and_its_name_in_the_history() {
     for (fragment, name) in [("find", "questions"), ("find=x", "search"), ("marking", "marking")] {

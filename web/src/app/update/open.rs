@@ -54,7 +54,7 @@ impl Opening {
 
 pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
     // A lab opens on its picture, which the charts would hide.
-    model.per_run.metrics.is_open &= !matches!(open, Open::Lab(_));
+    model.per_run.metrics.is_open &= !matches!(open, Open::Lab(_) | Open::FirstRun(_));
     match open {
         Open::Welcome => {
             let first = Story::ALL[0];
@@ -71,7 +71,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         Open::Lab(lab) if model.screen == Screen::ExerciseEditor => {
             features::exercise_editor::begin_in(model, lab)
         }
-        Open::Lab(lab) => {
+        Open::Lab(lab) | Open::FirstRun(lab) => {
             let (scenario, origin) = first_run(lab);
             install(model, &scenario, origin)
         }
@@ -230,6 +230,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     // Saving the new run must not overwrite the one that was saved under this name.
     model.saved.name.clear();
     let (_, before) = replace_run(model, scenario, origin);
+    model.speech.forget();
     // The side panel shows a bug hunt's task.
     model.shows_details |= model.per_run.quiz.is_some() && !model.has_sheet();
     // An exercise keeps its engine on purpose, so that a protocol fix does not change its task.
@@ -297,7 +298,6 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
     if let Some(writing) = &mut model.writing {
         writing.forget_run();
     }
-    model.speech.forget();
     model.labs.sweep = Sweep::default();
     (replace(&mut model.run, run), replace(&mut model.per_run, per_run))
 }

@@ -177,6 +177,29 @@ fn an_unknown_name_shows_the_list_and_says_so() {
 }
 
 #[test]
+fn a_move_keeps_the_view_of_the_picture_and_is_announced() {
+    let mut model = started();
+    model.run.focus.log_table = Some(true);
+    isolate_leader(&mut model);
+    crate::app::update::tests::settle(&mut model);
+    assert_eq!(model.run.focus.log_table, Some(true));
+    assert!(model.speech.text.contains("Cut links"), "{}", model.speech.text);
+}
+
+#[test]
+fn undo_and_redo_take_a_move_back_and_make_it_again() {
+    let mut model = started();
+    let before = model.run.session.choices().to_vec();
+    isolate_leader(&mut model);
+    let after = model.run.session.choices().to_vec();
+    assert_ne!(before, after);
+    send(&mut model, Action::Undo);
+    assert_eq!(model.run.session.choices(), before);
+    send(&mut model, Action::Redo);
+    assert_eq!(model.run.session.choices(), after);
+}
+
+#[test]
 fn the_list_starts_the_search_for_a_planted_bug_in_its_lab() {
     let mut model = page();
     act(&mut model, [Any::Find(catalogue::Action::Show(Screen::Exercises))]);
