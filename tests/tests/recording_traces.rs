@@ -142,9 +142,9 @@ fn an_exported_story_reads_back_with_its_lanes_arrows_and_verdicts() {
     for (index, story) in Story::ALL.into_iter().enumerate() {
         // Only Raft has all checks of a trace. The other labs are sampled.
         let is_sampled = index % 4 == 0 || lockstep_tests::sample::is_long_sample();
-        // A trace has one cluster, so the leaders of two Raft groups would read as rivals.
+        // The leaders of two Raft groups must not read as rivals.
         let has_groups = story.scenario().config.groups() > 1;
-        if story.section().lab() == lockstep_core::lab::Lab::Raft || is_sampled && !has_groups {
+        if story.section().lab() == lockstep_core::lab::Lab::Raft || is_sampled || has_groups {
             let scenario = story.scenario();
             let mut session = scenario.open();
             session.seek(Goal::Moment(Moment::after(scenario.until_us)));

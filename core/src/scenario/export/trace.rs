@@ -71,8 +71,10 @@ impl Writer {
         lines.extend(first.iter().filter_map(|event| event_line(event, names)));
         self.nodes.resize_with(names.count().into(), Written::default);
         let lanes = session.lanes_of(reader.branch(), 0);
+        // A trace has one cluster. With their terms, the leaders of two groups would read as rivals.
+        let is_one_cluster = session.config().groups() <= 1;
         for (((node, name), written), lane) in names.nodes().zip(&mut self.nodes).zip(&lanes) {
-            let server = reader.run().world.node(node).process.server();
+            let server = reader.run().world.node(node).process.server().filter(|_| is_one_cluster);
             let state =
                 state_after(lane, reader.steps()).map(|it| (it, server.map(Server::current_term)));
             if let Some((look, term)) = state.filter(|_| state != written.state) {
