@@ -36,7 +36,7 @@ const LABS: [Option<Lab>; FILES.len()] = {
     }
     let mut named = Story::NAMED.as_slice();
     while let [story, rest @ ..] = named {
-        labs[position(story.name())] = None;
+        labs[position(story.listed_name())] = None;
         named = rest;
     }
     labs
