@@ -1,6 +1,7 @@
 //! The pool of questions, and rounds played through the whole page.
 
 use lockstep_core::analysis::futures::Tally;
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Answer;
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::sim::run::Goal;
@@ -164,7 +165,7 @@ fn planted_bugs_are_asked_about_only_in_their_own_topic_in_quorums_and_in_everyt
 fn the_quorums_topic_asks_only_about_its_own_lab() {
     let topics = Pool::new(PRACTISED).topics;
     let topic = topics.iter().find(|it| it.name.english() == "Quorums").expect("it fills a round");
-    assert!(topic.questions.iter().all(|link| link.story.name().starts_with("quorums-")));
+    assert!(topic.questions.iter().all(|link| link.story.section().lab() == Lab::Quorums));
 }
 
 #[test]
