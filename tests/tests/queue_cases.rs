@@ -35,6 +35,7 @@ cases! {
     what_a_disk_did_not_have_is_lost_whatever_is_set_later: "sync-set-while-a-broker-is-down",
     a_new_owner_goes_by_the_last_delivery: "delivered-again-before-it-moves",
     a_rejection_counts_for_its_own_delivery: "one-number-for-two-deliveries",
+    the_copies_of_one_put_have_no_order: "copy-of-a-put-goes-first",
 }
 
 fn read(text: &str) -> Scenario {

@@ -32,7 +32,9 @@ pub(super) struct Manual {
     held: Vec<MessageId>,
     /// The time at which the mode last ended, if it has.
     ended_us: Option<u64>,
-    /// The expiry of the last timer that was started again then.
+    /// The earliest end of the mode at which a timer was started again that may still be running.
+    late_since_us: u64,
+    /// The expiry of the last timer that was started again.
     late_until_us: u64,
 }
 
@@ -193,6 +195,9 @@ impl<P: Process> World<P> {
 
     /// Starts the overdue timers again, and lets those of running nodes expire.
     fn release_timers(&mut self) {
+        if self.now_us > self.late_until_us() {
+            self.manual.late_since_us = self.now_us;
+        }
         self.manual.ended_us = Some(self.now_us);
         self.manual.late_until_us = self.late_until_us().max(self.now_us);
         for (id, node) in (0..).map(NodeId).zip(&self.nodes) {
@@ -204,8 +209,10 @@ impl<P: Process> World<P> {
 
     /// Follows the timers of `node` that were started again, after its clock has moved them.
     pub(super) fn follow_late_timers(&mut self, node: NodeId) {
+        let Some(ended_us) = self.manual.ended_us else { return };
+        let restarts_us = self.manual.late_since_us..=ended_us;
         let running = P::Timer::ALL.iter().filter_map(|timer| self.timer(node, *timer));
-        let late = running.filter(|slot| Some(slot.set_us) == self.manual.ended_us);
+        let late = running.filter(|slot| restarts_us.contains(&slot.set_us));
         self.manual.late_until_us = late.map(|it| it.due_us).fold(self.late_until_us(), u64::max);
     }
 }

@@ -201,7 +201,8 @@ impl BrokerMonitor {
             message.is_promised && known.is_none_or(|record| record.state == State::Waiting)
         };
         let first = {
-            let before = self.put_order.range(begin..(key, id)).map(|(_, one)| *one);
+            // The copies of one retried put have no order among them.
+            let before = self.put_order.range(begin..(key, id.with_copy(0))).map(|(_, one)| *one);
             let before = before.filter(|one| one.copy() == 0);
             let mut before = before.filter_map(|one| Some((one, self.messages.get(&one)?)));
             before.find(|(one, message)| waits(message, *one)).map(|(_, message)| message)
