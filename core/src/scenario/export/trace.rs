@@ -71,7 +71,7 @@ impl Writer {
         lines.extend(first.iter().filter_map(|event| event_line(event, names)));
         self.nodes.resize_with(names.count().into(), Written::default);
         let lanes = session.lanes_of(reader.branch(), 0);
-        // A trace has one cluster. With their terms, the leaders of two groups would read as rivals.
+        // A trace has one cluster. With terms, the leaders of two groups would read as rivals.
         let is_one_cluster = session.config().groups() <= 1;
         for (((node, name), written), lane) in names.nodes().zip(&mut self.nodes).zip(&lanes) {
             let server = reader.run().world.node(node).process.server().filter(|_| is_one_cluster);
