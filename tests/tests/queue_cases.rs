@@ -36,6 +36,7 @@ cases! {
     a_new_owner_goes_by_the_last_delivery: "delivered-again-before-it-moves",
     a_rejection_counts_for_its_own_delivery: "one-number-for-two-deliveries",
     the_copies_of_one_put_have_no_order: "copy-of-a-put-goes-first",
+    a_retry_under_an_outdated_ring_voids_the_order_of_puts: "retry-under-an-old-ring",
 }
 
 fn read(text: &str) -> Scenario {

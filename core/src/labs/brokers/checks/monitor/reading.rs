@@ -102,7 +102,10 @@ impl BrokerMonitor {
         if !self.messages.contains_key(&id) {
             self.learn(id, record, now);
         }
+        let is_astray = is_taken && self.is_astray(record);
         if let Some(message) = self.messages.get_mut(&id) {
+            // A second broker has accepted the retried put, and its earlier turn will count.
+            message.went_astray |= is_astray && record.turn < message.turn;
             message.disks = message.disks.with(node);
             message.was_stored = true;
         }
@@ -112,14 +115,19 @@ impl BrokerMonitor {
         self.reopen(id);
     }
 
+    /// Tells whether a broker has just accepted `record` under a ring that was replaced while the
+    /// broker was up.
+    fn is_astray(&self, record: &Record) -> bool {
+        let up_since = self.disks[record.by.index()].up_since;
+        (up_since..self.newest_epoch()).contains(&record.turn.epoch)
+    }
+
     /// Starts tracking a message.
     pub(super) fn learn(&mut self, id: Id, record: &Record, now: Now) {
         let now_us = now.moment.time_us;
         let Early { works, is_acked } = self.early.remove(&id).unwrap_or_default();
         let mut new = Message::new(record, now_us);
-        let taken_in = record.turn.epoch;
-        let up_since = self.disks[record.by.index()].up_since;
-        new.went_astray = (up_since..self.newest_epoch()).contains(&taken_in);
+        new.went_astray = self.is_astray(record);
         self.messages.insert(id, Message { works, is_acked, ..new });
         self.add_waiting(id);
         self.check_load(record.by, record, id, now);
