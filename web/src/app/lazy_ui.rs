@@ -11,7 +11,6 @@ use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
-use lockstep_core::sim::run::Goal;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
@@ -34,7 +33,6 @@ use crate::shared::words::{Language, sentences};
 use crate::tools::new_run;
 use crate::tools::saved;
 use crate::tools::saved::trail::Held;
-use crate::tools::search::{Finding, Search};
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
@@ -66,8 +64,8 @@ pub trait LazyUi: Debug + Sync {
     /// Continues a search for one frame.
     fn work(&self, model: &mut Model) -> Vec<Effect>;
 
-    /// Returns how far playing may go towards a time, and the breakpoint that stops it there.
-    fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>);
+    /// Advances a playing run by one frame, up to a breakpoint or the end of an operation.
+    fn advance(&self, model: &mut Model, now_ms: f64);
 
     /// Lets every feature follow the model, after an action.
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect>;
@@ -256,8 +254,8 @@ impl LazyUi for WholeLazyUi {
         features::search::work(model)
     }
 
-    fn goal(&self, run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Option<Finding>) {
-        crate::tools::search::update::goal(run, search, to_us)
+    fn advance(&self, model: &mut Model, now_ms: f64) {
+        features::operation::advance(model, now_ms);
     }
 
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect> {

@@ -9,6 +9,7 @@ use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::{Cursor, Problem, Scenario};
 use lockstep_core::sim::choice::Ignored;
 
+use crate::app::features::operation;
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
@@ -128,6 +129,8 @@ pub struct PerRun {
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
+    /// The playback of the operations that the user has started.
+    pub operations: Option<operation::Playing>,
     pub film: Film,
     pub search: Search,
 }
@@ -148,6 +151,7 @@ impl PerRun {
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
+            operations: None,
             film: Film::default(),
             search: Search::default(),
         }

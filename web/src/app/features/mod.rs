@@ -21,6 +21,7 @@ pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;
 pub(crate) mod new_run;
+pub(crate) mod operation;
 pub(crate) mod paper;
 pub(crate) mod practice;
 pub(crate) mod quiz;

@@ -58,8 +58,13 @@ fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
         story::update::follow(telling, run);
         return Vec::new();
     }
+    features::operation::play(model, choices);
     // A run that is led by hand shows its moves, and the notice would cover its next tap.
-    if branched && !run.session.is_manual() { say(model, Notice::Branched) } else { Vec::new() }
+    if branched && !model.run.session.is_manual() {
+        say(model, Notice::Branched)
+    } else {
+        Vec::new()
+    }
 }
 
 /// Applies undo, redo, or a change of a move's mark.

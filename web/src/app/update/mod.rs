@@ -111,6 +111,7 @@ fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec
 /// reads one slice, and gets another frame if there is more.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
     screen::keep_up(model);
+    features::operation::keep_up(model);
     effects.extend(features::exercise::keep_up(model));
     arrange_picture(model);
     let mut goes_on = features::search::keep_up(model);

@@ -9,7 +9,7 @@ use crate::app::parts::lazy_ui;
 use crate::app::update::say;
 use crate::player::playback::update as playback;
 use crate::screens::story::{Telling, update as story};
-use crate::shared::run::{Play, Run};
+use crate::shared::run::Play;
 use crate::tools::search::Finding;
 
 /// Advances the run by one animation frame.
@@ -21,15 +21,12 @@ pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     {
         story::advance(telling, &mut model.run, now_ms);
     } else if model.run.player.playing {
-        let (run, search, notice) = (&mut model.run, &mut model.per_run.search, &mut model.notice);
-        playback::advance(run, now_ms, |run: &mut Run, to_us| {
-            let Some(lazy_ui) = lazy_ui() else { return Goal::Moment(Moment::after(to_us)) };
-            let (goal, stopped) = lazy_ui.goal(run, search, to_us);
-            if let Some(stopped) = stopped {
-                *notice = Some(Notice::Search(stopped));
-            }
-            goal
-        });
+        match lazy_ui() {
+            Some(lazy_ui) => lazy_ui.advance(model, now_ms),
+            None => playback::advance(&mut model.run, now_ms, |_, to_us| {
+                Goal::Moment(Moment::after(to_us))
+            }),
+        }
     }
 }
 

@@ -56,10 +56,8 @@ pub(crate) fn go_on(run: &mut Run, now_ms: f64) {
 /// Plays the run for one animation frame, by the real time that has passed. `goal` limits how far
 /// the cursor may move towards a given time.
 pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u64) -> Goal) {
+    let passed_ms = passed_ms(run, now_ms);
     let player = &mut run.player;
-    let passed_ms = player.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
-    player.last_frame_ms = Some(now_ms);
-    let passed_ms = passed_ms.clamp(0.0, LONGEST_FRAME_MS);
     let passed_us = passed_ms * player.speed.microseconds_a_millisecond() + player.remainder_us;
     let whole_us = microseconds(passed_us.floor());
     player.remainder_us = passed_us - real(whole_us);
@@ -70,8 +68,19 @@ pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u6
     if to_us == end_us {
         run.player.playing = false;
     }
-    if to_us > from_us {
-        let goal = goal(run, to_us);
+    let goal = (to_us > from_us).then(|| goal(run, to_us));
+    play_to(run, now_ms, goal);
+}
+
+/// Begins a frame, and returns the real time that it accounts for.
+pub(crate) fn passed_ms(run: &mut Run, now_ms: f64) -> f64 {
+    let last_ms = run.player.last_frame_ms.replace(now_ms);
+    last_ms.map_or(0.0, |last_ms| now_ms - last_ms).clamp(0.0, LONGEST_FRAME_MS)
+}
+
+/// Ends a frame of playback: moves the cursor towards `goal`, and draws.
+pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
+    if let Some(goal) = goal {
         run.session.seek(goal);
         run.session.work(PLAYED_STEPS);
     }
@@ -124,7 +133,7 @@ fn start(run: &mut Run) -> Result<(), Reason> {
     Ok(())
 }
 
-fn stop(run: &mut Run) {
+pub(crate) fn stop(run: &mut Run) {
     run.player.playing = false;
     if !run.session.is_travelling() {
         run.refresh();
