@@ -12,7 +12,9 @@ pub(super) const SENTENCES: &[Entry] = &[
     ),
     event(
         "version_issued",
-        text!("{node} gives {value} the version {version}, and sends it to all replicas."),
+        text!(
+            "{node} stamps the value {value} with version {version}, and sends it to all replicas."
+        ),
     ),
     event(
         "put_resumed",

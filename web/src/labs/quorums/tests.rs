@@ -15,6 +15,7 @@ use crate::labs::quorums::{geometry, notes};
 use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::{Form, Room};
 use crate::shared::words::Language;
+use crate::tools::by_hand;
 use crate::tools::new_run::{self, NewRun};
 
 fn board(story: &str, time_ms: u64) -> Board {
@@ -135,4 +136,16 @@ fn hints_without_a_fallback_get_a_note() {
     );
     let page = Rendered::of(&model).texts(".notice").concat();
     assert!(page.contains("a fallback needs more servers than replicas"), "{page}");
+}
+
+#[test]
+fn by_hand_the_timer_of_anti_entropy_is_called_so() {
+    let mut model = page();
+    open_file(
+        &mut model,
+        "{lockstep: 1, lab: 'quorums', config: {features: {anti_entropy: '1s'}}}",
+    );
+    act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
+    let alarms = Rendered::of(&model).texts(".tray .alarm").concat();
+    assert!(alarms.contains("anti-entropy") && !alarms.contains("Heartbeat"), "{alarms}");
 }

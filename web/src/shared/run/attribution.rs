@@ -183,7 +183,14 @@ fn object(language: Language, names: Names, choice: &Choice) -> String {
         | Choice::Pause(node)
         | Choice::Resume(node)
         | Choice::Fire { node, .. }
-        | Choice::Operate { node, .. } => names.name(*node).to_string(),
+        | Choice::Operate { node, .. } => {
+            let name = names.name(*node).to_string();
+            if name.ends_with(|last: char| last.is_ascii_digit()) {
+                return name;
+            }
+            // Translators: {name} is the untranslated name of a node, such as "coordinator".
+            say!(language, "the {name}")
+        }
         Choice::Cut { from, to, both_ways } | Choice::Heal { from, to, both_ways } => {
             let arrow = if *both_ways { "↔" } else { "→" };
             format!("{} {arrow} {}", names.name(*from), names.name(*to))

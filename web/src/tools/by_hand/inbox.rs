@@ -1,7 +1,7 @@
 //! The inbox of each node: its waiting messages and its running timers.
 
 use lockstep_core::lab::view::{Countdown, MessageView, RoleView};
-use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::order::arrange;
@@ -27,6 +27,7 @@ pub(super) struct Alarm {
     pub(super) is_twin: bool,
     /// Whether its node is a candidate, whose heartbeat timer repeats the vote requests.
     pub(super) is_candidate: bool,
+    pub(super) lab: Lab,
     /// The node's own name for the timer, if any.
     pub(super) name: Option<&'static str>,
     due_us: u64,
@@ -115,6 +116,7 @@ fn alarms(run: &Run, node: NodeId) -> Vec<Alarm> {
             timer,
             is_twin,
             is_candidate,
+            lab: run.scene.lab,
             name: run.session.timer_name(node, timer),
             due_us,
         }

@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::participant::Timer;
 
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{Language, say, tr, words};
 use crate::tools::by_hand::inbox::Alarm;
 
 /// Returns the text on a timer's button.
@@ -20,7 +20,10 @@ pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
         Timer::Heartbeat if alarm.is_candidate && layer == 0 => {
             tr!(language, "Ask again", context = "for votes")
         }
-        Timer::Heartbeat => tr!(language, "Heartbeat"),
+        // A lab without heartbeats may use this timer for other periodic work.
+        Timer::Heartbeat => {
+            words(alarm.lab).timer(language, timer).unwrap_or(tr!(language, "Heartbeat"))
+        }
         Timer::Retry => tr!(language, "Retry", context = "fire a timer"),
         Timer::Load => tr!(language, "Next request"),
         Timer::Duty => tr!(language, "Leader task"),

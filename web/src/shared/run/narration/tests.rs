@@ -1,6 +1,6 @@
 //! The sentence and the rule of a step, through the whole page.
 
-use lockstep_core::lab::Choice;
+use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::TimerKind;
 
@@ -77,6 +77,16 @@ fn a_round_of_steps_is_told_by_its_most_telling_one() {
     act(&mut model, [Switch, Tap(timeout), DeliverAll, DeliverAll].map(Action::ByHand));
     let told = model.run.last_step(ENGLISH).expect("a round has steps").sentence;
     assert!(told.starts_with("n1 becomes the leader"), "{told}");
+}
+
+#[test]
+fn a_node_that_is_named_by_its_role_gets_an_article() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Lab(Lab::Commit))]);
+    let coordinator = model.run.session.names().id(NodeName::Coordinator);
+    act(&mut model, [Action::Select(coordinator.map(Selection::Node)), Command::Crash.into()]);
+    let said = model.run.last_step(ENGLISH).map(|it| it.sentence);
+    assert_eq!(said.as_deref(), Some("You crashed the coordinator."));
 }
 
 #[test]
