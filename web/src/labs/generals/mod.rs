@@ -1,7 +1,8 @@
 //! The page's part of the two generals lab.
 
+mod chain;
 pub mod form;
-mod lost;
+mod layout;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod view;
@@ -13,14 +14,15 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+use crate::labs::generals::chain::Trace;
+use crate::labs::generals::layout::Valley;
 use crate::labs::{Action, LabPage, Shown};
 use crate::player::interventions::{Command, Deed, fire, selected_node};
-use crate::shared::geometry::{Area, Form, LOWEST, LabStage, Lane, Layout, Point, Room};
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -38,15 +40,19 @@ pub struct GeneralsPage;
 /// The generals lab's entry in the registry.
 pub static GENERALS: GeneralsPage = GeneralsPage;
 
-/// The width and height of a general's card.
-const CARD: (f64, f64) = (230.0, 100.0);
-/// Half the width of the widest message, with a gap.
-const HALF_MESSAGE: f64 = 72.0;
-/// The number of steps searched for a lost message. A run has about a dozen.
+/// The number of steps searched for messages. A run has about a dozen.
 const STEPS_SEARCHED: u64 = 100;
 
 fn own(view: &LabView) -> &[GeneralView] {
     view.generals().expect("it is a lab of generals")
+}
+
+/// Counts the generals who have attacked, once the outcome is settled. A general who is down when
+/// the other one decides does not attack.
+fn attackers(generals: &[GeneralView]) -> Option<usize> {
+    let is_over = generals.iter().any(|general| general.attacked.is_some())
+        && generals.iter().all(|general| general.attacked.is_some() || !general.up);
+    is_over.then(|| generals.iter().filter(|general| general.attacked == Some(true)).count())
 }
 
 impl LabStage for GeneralsPage {
@@ -54,23 +60,12 @@ impl LabStage for GeneralsPage {
         Lab::Generals
     }
 
-    /// Places the generals left and right, or one above the other on a phone.
     fn layout(&self, _: &Session, room: Room) -> Layout {
-        let (width, height) = match room.form {
-            Form::Wide => room.filled_by_few(780.0, LOWEST),
-            Form::Narrow => (366.0, 380.0),
-        };
-        let places = match room.form {
-            Form::Wide => [(128.0, height * 0.55), (width - 128.0, height * 0.55)],
-            Form::Narrow => [(width / 2.0, 100.0), (width / 2.0, height - 52.0)],
-        };
-        let others = places.map(|(x, y)| Area::around(Point::new(x, y), CARD).card()).into();
-        let frame = Layout::frame(2, room.form);
-        Layout { width, height, others, speakers: Some(1), lab: Lab::Generals, ..frame }
+        layout::layout(room, false)
     }
 
-    fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        Layout { told: true, ..self.layout(session, room) }
+    fn told_layout(&self, _: &Session, room: Room) -> Layout {
+        layout::layout(room, true)
     }
 
     fn lately(&self) -> u64 {
@@ -78,14 +73,12 @@ impl LabStage for GeneralsPage {
     }
 
     fn lately_seen(&self, lately: &[Event]) -> Option<Own> {
-        lost::last_in(lately).map(Own::new)
+        Trace::of(lately).map(Own::new)
     }
 
-    /// Shortens a horizontal way, so that a message's label covers neither card.
-    fn way(&self, layout: &Layout, message: &MessageView) -> Option<Lane> {
-        let link = layout.link(message.id.from.index(), message.id.to.index());
-        let share = HALF_MESSAGE / link.from.distance(link.to);
-        (layout.form == Form::Wide).then(|| Lane::straight(link.at(share), link.at(1.0 - share)))
+    /// Leads the link through the valley, at the height at which messages are carried.
+    fn lane(&self, layout: &Layout, from: usize, _: usize, _: f64) -> Option<Lane> {
+        Some(Valley::of(layout).lane(from))
     }
 }
 
@@ -108,18 +101,12 @@ impl LabPage for GeneralsPage {
         }
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::hour(shown, page.language)
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        view::backdrop(shown)
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let generals = own(&shown.run.scene.view).iter();
-        html! {
-            <>
-                <g>{ for generals.map(|general| view::card(shown, page, general)) }</g>
-                <g>{ for lost::mark(shown.run, page.language) }</g>
-            </>
-        }
+        view::cast(shown, page)
     }
 
     fn says(
@@ -128,8 +115,7 @@ impl LabPage for GeneralsPage {
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
-        let Some(OwnMessageView::Number(number)) = message.own else { return None };
-        Some(shown.language.generals_message(number).into())
+        Some(shown.language.generals_message(chain::number(message)).into())
     }
 
     /// Offers no filter, because the only messages are the plan and its confirmations.

@@ -89,7 +89,8 @@ pub(crate) fn pressed(
     }
 }
 
-fn letter_width(letter: char) -> f64 {
+/// Estimates the width of a letter at font size 12.
+pub(crate) fn letter_width(letter: char) -> f64 {
     match letter {
         _ if is_wide(letter) => 2.0 * LETTER,
         _ if " .,:;()fijlrt".contains(letter) => 0.6 * LETTER,

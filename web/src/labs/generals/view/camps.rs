@@ -1,0 +1,97 @@
+//! The generals' camps and armies.
+
+use lockstep_core::check::LaneState;
+use lockstep_core::labs::generals::GeneralView;
+use yew::prelude::*;
+
+use crate::labs::figure::{gliding, node};
+use crate::labs::generals::layout::Valley;
+use crate::labs::generals::view::{SIDES, large, state};
+use crate::labs::generals::{attackers, own};
+use crate::labs::{Action, Shown};
+use crate::player::stage::drawn::{letter_width, pressed, word};
+use crate::player::stage::message::translate;
+use crate::shared::geometry::Point;
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::state_class;
+use crate::shared::words::number::tenths;
+
+const TENT: &str = "M-37 0l7-22L0-44l30 22 7 22H11L0-27-11 0z";
+const FLAG: &str = "M0-43v-15l14 4-14 4";
+/// Three soldiers with spears, who face to the right.
+const SOLDIERS: &str = "M-22 0v-11a5 5 0 0 1 10 0V0zM-6 0v-11a5 5 0 0 1 10 0V0z\
+    M10 0v-11a5 5 0 0 1 10 0V0zM-17-17a4 4 0 1 1 .1 0M-1-17a4 4 0 1 1 .1 0M15-17a4 4 0 1 1 .1 0";
+const SPEARS: &str = "M-11-5l4-27M5-5l4-27M21-5l4-27";
+
+/// Returns the transform that turns a figure towards the valley, and fits it to the picture.
+fn facing(valley: Valley, general: usize) -> String {
+    let scale = if valley.is_wide { "1" } else { ".68" };
+    format!("scale({}{scale} {scale})", if general == 0 { "" } else { "-" })
+}
+
+/// Draws a general's tent, and below it his name, his state and the messages that he has or needs.
+pub(super) fn camp(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    valley: Valley,
+    general: &GeneralView,
+) -> Html {
+    let (index, language, state) = (general.node.index(), shown.language, state(general));
+    let card = shown.run.scene.layout.card(index);
+    let [has, needs] = language.generals_known(general);
+    // The picture makes no prediction: it would answer a story's question, or reveal a bug.
+    let status = match state {
+        LaneState::Waiting => language.generals_needs(general),
+        _ => language.lane_state(state).to_owned(),
+    };
+    let (label, value) = if state == LaneState::StayingBack { needs } else { has };
+    let tent = if valley.is_wide { valley.side - 118.0 } else { 27.0 };
+    let tent = translate(Point::new(valley.inset(index, tent), valley.plateau));
+    let top =
+        if valley.is_wide { f64::midpoint(valley.plateau, card.bottom()) - 28.0 } else { card.top };
+    let at = |drop: f64| Point::new(valley.inset(index, 12.0), top + drop);
+    let room = card.width - 12.0;
+    let fact = language.with_label(label, &value);
+    let fact =
+        pressed("camp-fact", at(52.0), &fact, room, |text| text.chars().map(letter_width).sum());
+    let [x, y, width, height] = [card.left, card.top, card.width, card.height].map(tenths);
+    let content = html! {
+        <>
+            <rect class="body" {x} {y} {width} {height} rx="10" />
+            <g transform={tent + &facing(valley, index)}>
+                <circle class="hit" cy="-24" r="36" />
+                <path class="tent" d={TENT} />
+                <path class="banner" d={FLAG} />
+            </g>
+            { word("camp-name", at(16.0), &language.generals_name(general.name)) }
+            { large("camp-state", at(35.0), &status, room) }
+            { fact }
+        </>
+    };
+    let class = classes!("camp", SIDES[index], state_class(state));
+    node(shown, page, general.node, (class, Point::new(0.0, 0.0)), content)
+}
+
+/// Draws a general's army: beside his tent, or at the castle once he attacks. An army that has
+/// attacked alone is struck out.
+pub(super) fn army(shown: &Shown<'_>, valley: Valley, general: &GeneralView) -> Html {
+    let index = general.node.index();
+    let attacks = general.attacked == Some(true);
+    let is_defeated = attacks && attackers(own(&shown.run.scene.view)) == Some(1);
+    let (to_rim, to_castle) = if valley.is_wide { (44.0, 60.0) } else { (17.0, 48.0) };
+    let at = match attacks {
+        true => valley.ground(valley.inset(index, valley.middle() - to_castle)),
+        false => Point::new(valley.inset(index, valley.side - to_rim), valley.plateau),
+    };
+    let content = html! {
+        <g transform={facing(valley, index)}>
+            <path class="soldiers" d={SOLDIERS} />
+            <path class="spears" d={SPEARS} />
+            if is_defeated {
+                <path class="struck" d="M-15-29 15 1M-15 1l30-30" />
+            }
+        </g>
+    };
+    let class = classes!("army", SIDES[index], is_defeated.then_some("defeated"));
+    gliding(index, class, Point::new(at.x, at.y + 1.0), content)
+}
