@@ -7,6 +7,7 @@ use lockstep_core::scenario::gallery::ShortLink;
 use super::*;
 use crate::app::update::tests::{page, settle};
 use crate::app::update::update;
+use crate::app::view::rendered::Rendered;
 use crate::labs::first_story;
 
 fn visit(link: &str) -> Action {
@@ -107,4 +108,30 @@ fn a_question_about_futures_waits_for_the_lazy_ui() {
     let step = story.scenario().notes().iter().position(asks).unwrap();
     let model = told(&ShortLink { story, step }.to_string());
     assert_eq!(awaited(&model, &Action::Story(story::Action::Next)), [Part::LazyUi]);
+}
+
+/// Returns the distinct texts of the times that are drawn at a step of a story.
+fn times(story: &str, step: u8) -> Vec<String> {
+    let mut texts =
+        Rendered::of(&told(&format!("story={story}&step={step}"))).texts(".timing text");
+    texts.dedup();
+    texts.iter().map(|text| text.trim().to_owned()).collect()
+}
+
+#[test]
+fn a_story_about_timeouts_draws_them_beside_the_delays() {
+    let world = ["round trip 300–400 ms", "timeout 150–300 ms", "150–200 ms"];
+    assert_eq!(times("q5-across-the-world", 1), world);
+    assert_eq!(times("tuned-crash", 1), ["round trip 10–30 ms", "timeout 150–300 ms", "5–15 ms"]);
+    assert_ne!(times("tuned-crash", 2)[1], "timeout 150–300 ms");
+}
+
+#[test]
+fn a_step_that_names_a_duration_draws_the_time_without_a_leader() {
+    assert_eq!(times("tuned-crash", 3)[2], "no leader 41 ms");
+    assert_eq!(times("tuned-crash", 4)[2], "no leader 80 ms");
+    assert_eq!(times("leader-crash", 2), ["timeout 150–300 ms", "no leader 229 ms"]);
+    assert!(times("leader-crash", 1).is_empty());
+    assert!(times("maintenance", 4).is_empty(), "the outage ended before the previous step");
+    assert!((1..=4).all(|step| times("first-election", step).is_empty()));
 }

@@ -1,5 +1,5 @@
 //! The parts of the stage that the viewer chunk draws: faults of links, partitions, liars, the log
-//! table and detailed labels.
+//! table, detailed labels and the times that a story is about.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::player::stage::divide::{Partition, partition};
 use crate::player::stage::faults::Faults;
 use crate::player::stage::links::pairs;
 use crate::player::stage::view::Details;
-use crate::player::stage::{disks, labels, liars, log_table};
+use crate::player::stage::{disks, labels, liars, log_table, timing};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 
@@ -39,9 +39,10 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let drawn = partition.as_ref().map(|it| it.draw(layout, page.language));
     let (border, partition_label) = drawn.unwrap_or_default();
     let disks = disks::tags(run, page.language);
+    let times = timing::times(run, page.language).unwrap_or_default();
     Details {
         divide: partition.as_ref().and_then(Partition::line),
-        faults: html! { <>{ liars::links(run) }{ faults }</> },
+        faults: html! { <>{ liars::links(run) }{ faults }{ times }</> },
         liars: html! { <>{ liars::marks(run, page.language) }{ disks }</> },
         border,
         partition: partition_label,

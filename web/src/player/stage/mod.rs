@@ -17,5 +17,6 @@ pub(crate) mod message;
 pub(crate) mod resting;
 pub(crate) mod server;
 pub(crate) mod space_time;
+mod timing;
 pub(crate) mod view;
 pub(crate) mod words;
