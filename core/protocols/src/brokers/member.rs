@@ -288,7 +288,13 @@ impl Broker {
         if uses_wall_clock(kernel) {
             return kernel.now_us();
         }
-        self.began_us + (kernel.steady_now_us() - self.began_steady_us)
+        self.clock_us(kernel.steady_now_us())
+    }
+
+    /// Converts a reading of the node's steady clock to the broker's clock, in microseconds.
+    #[must_use]
+    pub const fn clock_us(&self, steady_us: u64) -> u64 {
+        self.began_us + steady_us.saturating_sub(self.began_steady_us)
     }
 
     /// Returns the brokers that a message belongs to.
@@ -303,7 +309,9 @@ impl Broker {
         self.places(record.content.key, record.shift)
     }
 
-    pub(super) fn owns(&self, record: &Record) -> bool {
+    /// Tells whether this broker is to deliver a message, by the ring that it knows.
+    #[must_use]
+    pub fn owns(&self, record: &Record) -> bool {
         self.places_of(record).owner == self.setup.node
     }
 

@@ -47,7 +47,9 @@ impl Queue {
         record.content.draft.group.as_ref().filter(|_| ordered)
     }
 
-    fn turn(&self, id: Id, record: &Record) -> Turn {
+    /// Returns a message's position in the order of delivery.
+    #[must_use]
+    pub fn turn(&self, id: Id, record: &Record) -> Turn {
         self.moved.get(&id).copied().unwrap_or(record.turn)
     }
 
@@ -116,6 +118,18 @@ impl Queue {
     /// Returns the messages that are ready, in the order in which they are to be delivered.
     pub fn ready(&self) -> impl Iterator<Item = Id> {
         self.ready.iter().map(|(_, id)| *id)
+    }
+
+    /// Returns the hidden messages, in the order in which they become visible.
+    pub fn hidden(&self) -> impl Iterator<Item = Id> {
+        self.hidden.iter().map(|(_, id)| *id)
+    }
+
+    /// Returns the first message of an ordered group. The others wait for it.
+    #[must_use]
+    pub fn first_of_group(&self, record: &Record) -> Option<Id> {
+        let members = self.groups.get(record.content.draft.group.as_ref()?)?;
+        members.first().map(|(_, id)| *id)
     }
 
     /// Hides a message until `until_us`.

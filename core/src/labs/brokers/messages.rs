@@ -40,6 +40,9 @@ pub struct PacketView {
     /// The number of messages in the packet, if it is a batch.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub carries: Option<u64>,
+    /// The delivery's number, from 1, if the packet delivers a message.
+    #[serde(skip)]
+    pub delivery: Option<u32>,
 }
 
 /// Returns the view of `packet`.
@@ -51,6 +54,11 @@ pub(crate) fn packet_view(packet: &Packet, names: Names) -> PacketView {
             Packet::Copy { replicas, .. } => Some(replicas.len() as u64),
             Packet::Copied { held, .. } => Some(held.len() as u64),
             _ => None,
+        },
+        delivery: if let Packet::Deliver { delivery, .. } = packet {
+            Some(*delivery)
+        } else {
+            None
         },
     }
 }

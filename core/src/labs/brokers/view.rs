@@ -369,6 +369,11 @@ fn broker_view(
     let hears = |other: &NodeId| {
         world.node(*other).runs() && world.link(*other, node).up && world.link(node, *other).up
     };
+    let now_us = if world.surroundings().rules.has(OldRule::JumpsFollowed) {
+        seat.clock.shows_us(world.now_us())
+    } else {
+        broker.clock_us(seat.clock.steady_us(world.now_us()))
+    };
     BrokerView {
         node,
         name,
@@ -382,7 +387,7 @@ fn broker_view(
         ready: broker.queue().ready_count() as u64,
         out: broker.queue().in_flight_count() as u64,
         syncing: seat.disk.is_behind(),
-        contents: contents(broker, monitor, table, names),
+        contents: contents(broker, now_us, monitor, table, names),
     }
 }
 

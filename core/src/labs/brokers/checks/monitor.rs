@@ -134,6 +134,8 @@ pub struct BrokerMonitor {
     undone: SharedSet<(u64, Id)>,
     /// The messages that most recently became done or dead letters.
     finished: Vec<Id>,
+    /// The messages that have become dead letters.
+    dead_letters: SharedSet<Id>,
     /// With a delayed `sync`, the states that brokers know and no disk has yet.
     ahead: SharedMap<Id, State>,
     lately: Lately,
@@ -211,6 +213,7 @@ impl Default for BrokerMonitor {
             loads: [0; MAX_BROKERS],
             undone: SharedSet::default(),
             finished: Vec::new(),
+            dead_letters: SharedSet::default(),
             ahead: SharedMap::default(),
             lately: Lately::default(),
             early: SharedMap::default(),
@@ -297,6 +300,11 @@ impl BrokerMonitor {
     /// Returns the last messages that were done, or became dead letters, newest first.
     pub fn finished(&self) -> impl Iterator<Item = (Id, &Message)> {
         self.finished.iter().rev().filter_map(|id| Some((*id, self.messages.get(id)?)))
+    }
+
+    /// Returns the messages that have become dead letters.
+    pub(crate) fn dead_letters(&self) -> impl Iterator<Item = Id> {
+        self.dead_letters.iter().copied()
     }
 
     /// Returns a message, however long ago it was finished.

@@ -298,6 +298,9 @@ impl BrokerMonitor {
         message.state = state;
         self.totals.dead += u64::from(state == State::Dead);
         self.totals.done += u64::from(state == State::Done);
+        if state == State::Dead {
+            self.dead_letters.insert(id);
+        }
         if was_waiting {
             self.remove_waiting(id);
             if self.finished.len() == MAX_FINISHED {
