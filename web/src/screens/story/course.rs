@@ -35,6 +35,11 @@ const LETTER: i64 = 9;
 /// The width that the expand button takes at the end of the row of labels, in pixels.
 const PULL: i64 = 14;
 
+/// The classes of a client's request, of a crash or restart, and of one labelled at its left.
+const REQUEST: &str = "done request";
+const OUTAGE: &str = "done outage";
+const FLIPPED: &str = "done outage flipped";
+
 /// Returns a short label for an intervention, or `None` if none is available.
 pub(crate) type SayChoice<'a> = &'a dyn Fn(&Choice) -> Option<String>;
 
@@ -166,10 +171,11 @@ pub(crate) fn line(
     let word = |phase: Phase| {
         let Phase { at_us, text, class, .. } = phase;
         let x = percent(place(at_us));
+        let dx = if class == FLIPPED { "-4" } else { "4" };
         html! {
             <g key={format!("{at_us}{text}")} {class}>
                 <line x1={x.clone()} x2={x.clone()} y1="3" y2={height.clone()} />
-                <text {x} dx="4" y="14">{ text }</text>
+                <text {x} {dx} y="14">{ text }</text>
             </g>
         }
     };
@@ -217,7 +223,7 @@ struct Phase {
 }
 
 /// Returns the labels that fit on the timeline: elections, interventions, committed writes and the
-/// pending question.
+/// pending question. A request gives way to a crash or a restart, unless it is a committed write.
 fn phases(
     run: &Run,
     language: Language,
@@ -255,6 +261,8 @@ fn phases(
         // An "m" is about twice as wide as other letters.
         LETTER * i64::try_from(columns(text) + text.matches('m').count()).unwrap_or(0) + 6
     };
+    let outages = all.iter().zip(&places).filter(|(phase, _)| phase.class == OUTAGE);
+    let outages: Vec<i64> = outages.map(|(_, at)| *at).collect();
     let (mut free_from, mut nth) = (0, 0);
     all.retain_mut(|phase| {
         nth += 1;
@@ -264,8 +272,12 @@ fn phases(
         if let Some(longer) = longer.filter(|longer| at + length(longer) <= next) {
             phase.text = longer;
         }
-        let end = at + length(&phase.text);
-        let fits = at >= free_from && end <= right;
+        let (mut start, mut end) = (at, at + length(&phase.text));
+        if phase.class == OUTAGE && end > right {
+            (start, end, phase.class) = (2 * at - end, at, FLIPPED);
+        }
+        let yields = phase.class == REQUEST && outages.iter().any(|it| (at..end).contains(it));
+        let fits = start >= free_from && end <= right && !yields;
         if fits {
             free_from = end;
         }
@@ -298,7 +310,12 @@ fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item
             && matches!(choice, Choice::Operate { node, .. }
             if run.session.operations_begun(*node, at.time_us).any(|one| is_answered_write(&one)));
         let came_to = is_committed.then(|| tr!(language, "committed").to_owned());
-        Some(Phase { at_us: at.time_us, text, came_to, class: "done" })
+        let class = match choice {
+            Choice::Operate { .. } if !is_committed => REQUEST,
+            Choice::Crash(_) | Choice::Restart(_) => OUTAGE,
+            _ => "done",
+        };
+        Some(Phase { at_us: at.time_us, text, came_to, class })
     })
 }
 
