@@ -179,6 +179,7 @@ fn drawn(
         menu,
         width,
         says: &|message| lab.says(shown, message, lit),
+        shape: &|message| lab.shape(message),
         is_dim: &|message| lab.is_dim(shown.run, message, lit),
     };
     let page = page.of(Action::Interventions);

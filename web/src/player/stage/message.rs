@@ -21,6 +21,18 @@ use crate::shared::ui::kinds::look;
 use crate::shared::words::columns;
 use crate::shared::words::number::{fraction, real, tenths};
 
+/// A lab's function that draws a message with its label and width, in place of the pill. The
+/// outline has the class `pill-body`, and the label the class `says`.
+#[derive(Clone, Copy, Debug)]
+pub struct Shape(pub(crate) fn(MessageKind, &str, f64) -> Html);
+
+impl PartialEq for Shape {
+    /// Treats all shapes as equal, because a message keeps its shape.
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) id: MessageId,
@@ -41,6 +53,7 @@ pub(crate) struct Props {
     pub(crate) lit: bool,
     /// Its label, if it has one.
     pub(crate) says: Option<AttrValue>,
+    pub(crate) shape: Option<Shape>,
     /// The label's offset to the right, which keeps it within the drawing.
     pub(crate) shift: f64,
     /// The offset downwards, which keeps it clear of other messages on its link.
@@ -73,7 +86,7 @@ pub(crate) fn MessageMark(props: &Props) -> Html {
         MessageKind::Entries => {
             page.language.with_clause(&format!("+{} {what}", props.entries), &props.name)
         }
-        _ if props.says.is_some() => {
+        _ if props.says.is_some() && props.shape.is_none() => {
             page.language.with_clause(&props.says.as_deref().unwrap_or_default(), &props.name)
         }
         _ => page.language.with_clause(&what, &props.name),
@@ -216,6 +229,10 @@ fn body(props: &Props) -> Html {
         return html! { <><circle class="hit" r="13" />{ shape }</> };
     };
     let width = label_width(says);
+    if let Some(Shape(draw)) = props.shape {
+        let at = translate(Point::new(props.shift, props.lift));
+        return html! { <g transform={at}>{ draw(props.kind, says, width) }</g> };
+    }
     let left = props.shift - width / 2.0;
     html! {
         <g transform={(props.lift != 0.0).then(|| translate(Point::new(0.0, props.lift)))}>

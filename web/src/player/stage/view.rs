@@ -13,8 +13,8 @@ use crate::player::stage::client::ClientCard;
 use crate::player::stage::drawn::width;
 use crate::player::stage::links::{Links, line, pairs};
 use crate::player::stage::message::{
-    Chip, MessageMark, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate, under,
-    way, within,
+    Chip, MessageMark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate,
+    under, way, within,
 };
 use crate::player::stage::server::ServerMark;
 use crate::player::stage::{client, crowd, server};
@@ -67,6 +67,8 @@ pub(crate) struct Additions<'a> {
     pub(crate) width: Option<String>,
     /// Returns a message's label.
     pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
+    /// Returns the lab's own shape for a message that has a label.
+    pub(crate) shape: &'a dyn Fn(&MessageView) -> Option<Shape>,
     /// Returns whether a message is dimmed because another transaction is highlighted.
     pub(crate) is_dim: &'a dyn Fn(&MessageView) -> bool,
 }
@@ -247,6 +249,7 @@ impl Stage<'_> {
                     lit={run.focus.lit == Some(message.id)}
                     shift={shift(says.as_deref(), at, &scene.layout)}
                     {says}
+                    shape={(own.shape)(message)}
                     {lift}
                     dim={(own.is_dim)(message)}
                     page={page.clone()}
