@@ -2,6 +2,7 @@
 
 pub mod form;
 pub mod geometry;
+mod progress;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -22,7 +23,8 @@ use yew::prelude::*;
 use crate::labs::brokers::form::PutForm;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
-use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::player::stage::message::Shape;
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -58,7 +60,14 @@ fn about(message: &MessageView) -> Option<&str> {
     packet.message.as_deref()
 }
 
-/// Tells whether consumers start with a credit of more messages than one row of tiles holds.
+/// Returns the queue message that a put or a delivery carries, and the number of the delivery.
+fn enveloped(message: &MessageView) -> Option<(&str, u32)> {
+    let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+    let delivery = packet.delivery.or((packet.says == "put").then_some(0))?;
+    Some((packet.message.as_deref()?, delivery))
+}
+
+/// Tells whether consumers start with a credit of more messages than one row of a tray holds.
 fn prefetches(session: &Session) -> bool {
     session.config().brokers().is_some_and(|queue| queue.features.credit > 2)
 }
@@ -75,6 +84,10 @@ impl LabStage for BrokersPage {
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
         Layout::of_prefetching_queue(session.names(), room, true, prefetches(session))
     }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        layout.queue()?.lane(layout, [from, to], beside)
+    }
 }
 
 impl LabPage for BrokersPage {
@@ -88,7 +101,7 @@ impl LabPage for BrokersPage {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "Numbers: messages. Dashed: copy. ✓: done. Bar: time left to ack.")
+        tr!(language, "Dashed: awaits ack. Grey: copy. ✓: done.")
     }
 
     fn group(&self, language: Language, group: Group) -> (&'static str, MessageKind) {
@@ -102,20 +115,33 @@ impl LabPage for BrokersPage {
         (language.queue_group(group), emblem)
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::ring(shown, page.language, own(&shown.run.scene.view))
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
+        view::backdrop(shown, own(&shown.run.scene.view))
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         view::cast(shown, page, own(&shown.run.scene.view))
     }
 
+    /// Labels a put or a delivery with its message alone, which stands on its envelope.
     fn says(
         &self,
         shown: &Shown<'_>,
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
+        let Some((name, delivery)) = enveloped(message) else {
+            return self.list_text(shown, message);
+        };
+        let name = view::short(shown.run.session.names(), name);
+        Some(shown.language.queue_try(&name, delivery).into())
+    }
+
+    fn shape(&self, message: &MessageView) -> Option<Shape> {
+        enveloped(message).map(|_| Shape(view::shapes::flying))
+    }
+
+    fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
         let names = shown.run.session.names();
         let short = |name: &String| view::short(names, name);
@@ -179,6 +205,11 @@ impl LabPage for BrokersPage {
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
         Some(verbs::of(run, language, node))
+    }
+
+    fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {
+        let view = own(view);
+        view.producers.iter().any(|it| it.node == node && progress::is_sending(view, it))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

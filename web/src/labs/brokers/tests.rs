@@ -11,9 +11,10 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
+use crate::labs::LabPage;
 use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::{named, own};
+use crate::labs::brokers::{BROKERS, named, own};
 use crate::player::interventions::{Action as Act, Command, Deed, Tool};
 use crate::shared::run::{Reason, Selection};
 use crate::shared::words::Language;
@@ -52,6 +53,13 @@ fn the_headline_follows_a_message_until_it_is_done() {
     assert_eq!(told(&at(900_000)), "No messages waiting");
     let again = at(680_000);
     assert_eq!(told(&again), "c2 holds p1-1: delivery 2");
+}
+
+#[test]
+fn a_send_is_under_way_until_its_message_is_acknowledged_or_can_get_no_further() {
+    let is_under_way = |model: Model| BROKERS.is_under_way(&model.run.scene.view, P1);
+    let seen = [90_000, 101_000, 170_000, 185_000, 400_000, 900_000].map(at).map(is_under_way);
+    assert_eq!(seen, [false, true, true, false, true, false], "at 185 ms no consumer runs");
 }
 
 #[test]

@@ -1,38 +1,43 @@
-//! The queue lab: what it has on the stage besides messages on their way, and its pages of the side
-//! panel.
+//! The queue lab's picture of lines, and its pages of the side panel.
 //!
-//! - `ring`: which part of the circle belongs to whom, and where messages lie on it;
-//! - `cards`: brokers with what they store, consumers with what they have, and all others;
-//! - `stored`: a broker's messages, in memory and on disk;
-//! - `chips`: messages as small tiles;
-//! - `table`: the messages, and the one that is followed;
-//! - `figures`: how well it goes, and what is promised and what not;
-//! - `inspect`: a node from the inside;
-//! - `put`: what a producer is to put.
+//! - `picture`: the parts that all nodes share, the keeper and the ledger;
+//! - `broker`, `clients`: the other nodes;
+//! - `items`, `line`: a broker's messages as envelopes, and their places;
+//! - `routes`: the arrows between the nodes, and the key;
+//! - `shapes`: envelopes and timers;
+//! - `table`: the list of messages, and the followed one;
+//! - `figures`: the metrics, and the glossary;
+//! - `inspect`: the inspector of a node;
+//! - `put`: the form for a producer's message.
 
-pub(crate) mod cards;
-pub(crate) mod chips;
+mod broker;
+mod clients;
 pub(crate) mod figures;
 pub(crate) mod inspect;
+mod items;
+mod line;
+mod picture;
 pub(crate) mod put;
-pub(crate) mod ring;
-pub(crate) mod stored;
+mod routes;
+pub(crate) mod shapes;
 pub(crate) mod table;
+#[cfg(test)]
+mod tests;
 
 use lockstep_core::lab::Names;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-pub(super) use crate::labs::brokers::view::cards::cast;
 pub(super) use crate::labs::brokers::view::figures::{all_figures, figures, promises};
 pub(super) use crate::labs::brokers::view::inspect::of_node;
+pub(super) use crate::labs::brokers::view::picture::cast;
 pub(super) use crate::labs::brokers::view::put::bar as put_bar;
-pub(super) use crate::labs::brokers::view::ring::ring;
+pub(super) use crate::labs::brokers::view::routes::backdrop;
 pub(super) use crate::labs::brokers::view::table::{followed, messages};
 
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::view::chips::tile;
+use crate::labs::brokers::view::shapes::{Look, envelope};
 use crate::shared::ui::Page;
 use crate::shared::words::{Text, text, tr};
 
@@ -43,25 +48,28 @@ pub(super) fn short(names: Names, name: &str) -> String {
     number.map_or(name, |(_, number)| number).to_owned()
 }
 
-/// What the tiles mean.
+/// Draws the legend of the envelopes.
 pub(super) fn legend(page: &Page<Action>) -> Html {
-    let item = |(class, word): (&'static str, Text)| {
+    let item = |(look, word): (Look, Text)| {
         let text = page.language.translate(word);
         html! {
-            <li key={class}>
-                <svg class="mark" viewBox="0 0 22 16" aria-hidden="true">
-                    { tile(class, if class == "done" { "✓" } else { "1" }, 22.0) }
+            <li key={look.class()}>
+                <svg class="mark" viewBox="-12 -9 24 18" aria-hidden="true">
+                    <g class={classes!("envelope", look.class())}>
+                        { envelope("", (22.0, 16.0), false) }
+                    </g>
                 </svg>
                 { text }
             </li>
         }
     };
     let items = [
-        ("own", text!("waiting here")),
-        ("out", text!("with a consumer")),
-        ("copy", text!("copy", context = "noun")),
-        ("dead", text!("dead letter")),
-        ("done", text!("done")),
+        (Look::Waiting, text!("waiting here")),
+        (Look::Ghost, text!("delivered, not acknowledged")),
+        (Look::Held, text!("with a consumer")),
+        (Look::Copy, text!("copy", context = "noun")),
+        (Look::Dead, text!("dead letter")),
+        (Look::Done, text!("done")),
     ];
     html! {
         <ul class="legend queue-legend" aria-label={tr!(page.language, "Legend")}>
@@ -70,7 +78,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
     }
 }
 
-/// What points at a message, or at none: all that belongs to it stands out meanwhile.
+/// Returns the handler that highlights a message, or none.
 fn point(page: &Page<Action>, message: Option<Transaction>) -> Callback<PointerEvent> {
     page.on(Action::from(Deal::Point(message)))
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::situation::QueueSituation;
-use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, MessageState, ProducerView};
+use lockstep_core::labs::brokers::view::{BrokerView, MessageState, ProducerView};
 
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, plural, say, tr};
@@ -91,32 +91,20 @@ impl Language {
         }
     }
 
-    /// Describes a broker's state in a few letters. `newest` is the version of the newest ring.
-    pub(in crate::labs::brokers) fn queue_broker(self, broker: &BrokerView, newest: u32) -> String {
-        match broker {
+    /// Describes a broker's state, if it is unusual. `newest` is the version of the newest ring.
+    pub(in crate::labs::brokers) fn queue_broker(
+        self,
+        broker: &BrokerView,
+        newest: u32,
+    ) -> Option<String> {
+        Some(match broker {
             BrokerView { member: false, .. } => tr!(self, "not in ring").to_owned(),
             BrokerView { settled: false, .. } => tr!(self, "taking over").to_owned(),
             BrokerView { epoch, .. } if (1..newest).contains(epoch) => {
                 say!(self, "still on v{epoch}")
             }
-            BrokerView { syncing: true, .. } => tr!(self, "writing").to_owned(),
-            BrokerView { out: out @ 1.., .. } => {
-                plural!(self, *out, "awaits ack", "awaits acks")
-            }
-            BrokerView { out: 0, .. } => String::new(),
-        }
-    }
-
-    /// Describes a consumer's state in a word or two.
-    pub(in crate::labs::brokers) fn queue_consumer(self, consumer: &ConsumerView) -> String {
-        match consumer {
-            ConsumerView { there: false, .. } => {
-                tr!(self, "not connected", context = "a consumer").to_owned()
-            }
-            ConsumerView { works: 0, since_us: Some(_), .. } => tr!(self, "working").to_owned(),
-            ConsumerView { works: 0, .. } => tr!(self, "idle", context = "without work").to_owned(),
-            ConsumerView { works, .. } => say!(self, "{works} processed"),
-        }
+            _ => return None,
+        })
     }
 
     /// Says that a consumer's acknowledgement of a message is not confirmed yet.
@@ -124,9 +112,9 @@ impl Language {
         say!(self, "ack {message}: no reply yet")
     }
 
-    /// Adds the number of the delivery to a message's name.
-    pub(in crate::labs::brokers) fn queue_try(self, message: &str, tries: u64) -> String {
-        say!(self, "{message}, try {tries}")
+    /// Adds the number of the delivery to a message's name, from the second delivery on.
+    pub(in crate::labs::brokers) fn queue_try(self, message: &str, tries: u32) -> String {
+        if tries > 1 { say!(self, "{message}, try {tries}") } else { message.to_owned() }
     }
 
     /// Says how many messages a producer has sent, or which try this is if it is retrying.

@@ -1,0 +1,177 @@
+//! Tests of the picture of the lines.
+
+use lockstep_core::lab::Names;
+use lockstep_core::sim::transaction::Transaction;
+
+use crate::app::model::Model;
+use crate::app::update::tests::{open_file, page, seek};
+use crate::app::view::rendered::Rendered;
+use crate::labs::brokers::view::items::{Item, Row, Stock};
+use crate::labs::brokers::view::line::Line;
+use crate::labs::brokers::view::shapes::Look;
+use crate::labs::brokers::{named, own};
+use crate::shared::geometry::area::assert_apart;
+use crate::shared::geometry::{Area, Form, Layout, Room};
+use crate::shared::words::Language;
+
+fn opened(text: &str, time_us: u64) -> Model {
+    let mut model = page();
+    open_file(&mut model, text);
+    seek(&mut model, time_us);
+    model
+}
+
+/// Renders one of the lab's stories at a time in milliseconds.
+fn story(name: &str, time_ms: u64) -> Rendered {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/labs/brokers/stories");
+    let text = std::fs::read_to_string(format!("{folder}/{name}.json")).expect("it exists");
+    Rendered::of(&opened(&text, time_ms * 1_000))
+}
+
+/// Joins the texts of the stage's elements that match a selector.
+fn read(page: &Rendered, selector: &str) -> String {
+    page.texts(&format!(".stage {selector}")).concat().trim_end().to_owned()
+}
+
+fn names(servers: u8, clients: u8, producers: u8, ledger: bool) -> Names {
+    Names { servers, clients, producers, keeper: true, ledger, ..Names::default() }
+}
+
+#[test]
+fn a_delivered_message_stays_as_a_ghost_whose_timeout_drains() {
+    let at = |time_ms| story("queue-bug-never-reclaimed", time_ms);
+    let (working, crashed, expired) = (at(150), at(250), at(350));
+    assert_eq!(read(&working, "[data-line=n1] .is-ghost"), "1 c1: 155 ms");
+    assert_eq!(read(&working, "[data-tray=c1] .is-held"), "1");
+    assert_eq!(read(&crashed, "[data-line=n1] .is-ghost"), "1 c1: 55 ms");
+    assert_eq!(read(&crashed, "[data-node=c1]"), "consumer crashed  had 1 c1");
+    assert_eq!(read(&expired, "[data-line=n1] .is-overdue"), "1 timed out");
+    assert_eq!(read(&story("queue-bug-timers-lost", 600), ".is-overdue"), "1 no timer");
+}
+
+#[test]
+fn a_crash_erases_floating_envelopes_and_keeps_those_on_disk() {
+    let before = story("queue-acknowledged-gone", 1_400);
+    assert_eq!(read(&before, ".in-memory"), "2 2");
+    assert_eq!(read(&before, "[data-line] .envelope:not(.in-memory)"), "1 1");
+    let asked = story("queue-acknowledged-gone", 1_700);
+    assert_eq!(read(&asked, "[data-line] .envelope"), "1 1");
+    let after = story("queue-acknowledged-gone", 2_500);
+    assert_eq!(read(&after, "[data-line=n1] .is-waiting"), "1");
+    assert_eq!(read(&after, "[data-line=n2] .is-copy"), "1");
+    assert_eq!(read(&after, ".is-lost"), "2 lost");
+}
+
+#[test]
+fn each_broker_shows_its_own_record_of_a_message() {
+    let page = story("queue-bug-ack-not-copied", 180);
+    assert_eq!(read(&page, "[data-line=n1] .is-done"), "✓1");
+    assert_eq!(read(&page, "[data-line=n2] .is-copy"), "1");
+    let stranded = story("queue-owner-down", 3_800);
+    assert_eq!(read(&stranded, "[data-line=n1] .is-waiting"), "1", "n1 knows no newer ring");
+}
+
+#[test]
+fn a_group_waits_for_its_first_message_until_that_is_a_dead_letter() {
+    let blocked = story("queue-head-of-line", 190);
+    assert_eq!(read(&blocked, "[data-line] .is-waiting"), "2 waits for 1 3");
+    assert_eq!(read(&story("queue-head-of-line", 1_250), "[data-line] .is-dead"), "1");
+}
+
+#[test]
+fn a_delivery_flies_as_an_envelope_with_its_try() {
+    let page = story("queue-every-hour", 608);
+    assert_eq!(read(&page, ".message .is-held"), "1, try 2");
+}
+
+#[test]
+fn a_dead_letter_stays_however_many_messages_follow_it() {
+    let text = r#"{ "lockstep": 1, "lab": "queue", "until": "9s",
+        "config": { "brokers": 1, "work": "10ms", "features": { "most_deliveries": 1 } },
+        "choices": [ { "at": "10ms", "client": "p1", "put": "bad", "fails": 9 },
+            { "at": "10ms", "client": "p1", "put": "job", "times": 40 } ] }"#;
+    assert_eq!(read(&Rendered::of(&opened(text, 9_000_000)), "[data-line] .envelope"), "1");
+}
+
+#[test]
+fn a_thousand_messages_are_all_counted_in_few_envelopes() {
+    let text = r#"{ "lockstep": 1, "lab": "queue", "until": "60s", "config": { "consumers": 0 },
+        "choices": [ { "at": "10ms", "client": "p1", "put": "job", "times": 1000 },
+            { "at": "59.9s", "crash": "n2" } ] }"#;
+    let model = opened(text, 60_000_000);
+    assert_eq!(own(&model.run.scene.view).metrics.waiting, 1_000);
+    let page = Rendered::of(&model);
+    for look in [".is-waiting", ".is-copy"] {
+        let texts = page.texts(&format!("[data-line] {look}"));
+        let count = |text: &String| {
+            text.trim().strip_prefix('+').map_or(1, |count| count.parse().expect("a count"))
+        };
+        assert_eq!(texts.iter().map(count).sum::<u64>(), 1_000, "{texts:?}");
+        assert!(texts.len() < 50, "{texts:?}");
+    }
+}
+
+/// Makes a row of `count` messages. Ghosts and lost messages have notes.
+fn row(look: Look, floats: bool, count: u64) -> Row {
+    let note = matches!(look, Look::Ghost | Look::Lost).then(String::new);
+    let item = |nth| Item {
+        floats,
+        note: note.clone(),
+        ..Item::new(names(1, 0, 1, false), &format!("p1-{nth}"), look)
+    };
+    Row::new(look, (1..=count.min(20)).map(item).collect(), count)
+}
+
+#[test]
+fn the_middle_of_a_row_folds_but_never_the_highlighted_message() {
+    let folded = |count, slots, lit: Option<Transaction>| {
+        let items = row(Look::Waiting, false, count).folded(slots, lit);
+        items.into_iter().map(|item| item.text).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(folded(4, 4, None), "1 2 3 4");
+    assert_eq!(folded(10, 4, None), "1 2 +7 10");
+    assert_eq!(folded(10, 4, named(names(1, 0, 1, false), "p1-6")), "1 2 +7 6");
+    assert_eq!(folded(335, 4, None), "1 2 3 +332");
+    assert_eq!(folded(10, 1, None), "+10");
+}
+
+#[test]
+fn no_two_nodes_overlap_and_none_leaves_the_stage() {
+    let clients = [(0, 0, false), (2, 1, true), (3, 3, true), (4, 2, false), (8, 8, true)];
+    for (servers, room) in (1..=8).flat_map(|one| Room::samples().map(move |room| (one, room))) {
+        for ((clients, producers, ledger), prefetches) in
+            clients.into_iter().flat_map(|it| [(it, false), (it, true)])
+        {
+            let names = names(servers, clients, producers, ledger);
+            let layout = Layout::of_prefetching_queue(names, room, false, prefetches);
+            let mut areas = layout.drawn();
+            areas.extend(layout.queue().and_then(|places| places.key));
+            let what = format!("{names:?} {room:?} {prefetches}");
+            assert_apart(&areas, (layout.width, layout.height), &what);
+        }
+    }
+}
+
+#[test]
+fn envelopes_and_their_words_stay_apart_within_a_full_line() {
+    for (servers, room) in (1..=8).flat_map(|one| Room::samples().map(move |room| (one, room))) {
+        for (ghosts, floating, lost) in [(0, 0, 0), (10, 0, 0), (10, 300, 0), (0, 300, 9)] {
+            let card = Layout::of_queue(names(servers, 2, 1, false), room, true).card(0);
+            let mut line = Line::new(Area { left: 0.0, top: 0.0, ..card }, room.form == Form::Wide);
+            let stock = Stock {
+                ghosts: row(Look::Ghost, false, ghosts),
+                waiting: row(Look::Waiting, false, 300),
+                floating: row(Look::Waiting, true, floating),
+                lost: row(Look::Lost, false, lost),
+                copies: row(Look::Copy, false, 300),
+                dead: row(Look::Dead, false, 30),
+                done: row(Look::Done, false, 3),
+            };
+            line.fill(Language::ENGLISH, stock, None);
+            let placed = line.placed.iter().flat_map(|it| [Some(it.area), it.note]).flatten();
+            let areas: Vec<_> = placed.chain(line.words.iter().map(|word| word.2)).collect();
+            let what = format!("{servers} brokers, {room:?}, {ghosts} {floating} {lost}");
+            assert_apart(&areas, (card.width, card.height), &what);
+        }
+    }
+}
