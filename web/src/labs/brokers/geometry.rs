@@ -42,8 +42,8 @@ const KEY_HEIGHT: f64 = 24.0;
 const MAX_FULL: u8 = 3;
 /// The height of a consumer's role and its two lines of status.
 const CONSUMER_TEXT: f64 = 3.0 * TEXT + 2.0;
-/// The least width of a room in which a single line is enlarged, in pixels.
-const SPARSE_ROOM_PX: u32 = 1_000;
+/// On a phone: the width that each of two lines gives up for the link between them.
+const HALF_LINK: f64 = 40.0;
 /// The distance between a route and the lane of its replies.
 const REPLY_OFFSET: f64 = 9.0;
 
@@ -133,9 +133,10 @@ impl Layout {
             .max(TEXT + f64::from(clients) * 32.0 + below)
             .max(SWITCH + TEXT + f64::from(producers) * 28.0 + SERVICE + 4.0);
         let is_sparse = servers == 1 && clients.max(producers) <= 2 && !prefetches;
-        let (width, height) = match room.size_px {
-            Some([SPARSE_ROOM_PX.., 400..]) if is_sparse => room.filled_by_few(840.0, 290.0),
-            _ => room.filled(480.0 + consumer_width, least_height.max(LOWEST)),
+        let is_large = room.size_px.is_some_and(|[width, height]| width >= 1_000 && height >= 400);
+        let (width, height) = match is_sparse && is_large {
+            true => room.filled_by_few(840.0, 290.0),
+            false => room.filled(480.0 + consumer_width, least_height.max(LOWEST)),
         };
         let left = (width * 0.19).clamp(150.0, 200.0);
         let right = width - consumer_width - 1.0;
@@ -204,7 +205,11 @@ impl Layout {
             1..=MAX_FULL => 26.0,
             _ => 42.0,
         };
-        let brokers = rows(row(top, consumers_top - flight - top), servers, 8, 270.0);
+        let mut brokers = rows(row(top, consumers_top - flight - top), servers, 8, 270.0);
+        if let [left, right] = &mut brokers[..] {
+            left.width -= HALF_LINK;
+            (right.left, right.width) = (right.left + HALF_LINK, left.width);
+        }
         let widest = if prefetches { frame.width } else { 190.0 };
         // The badge of a question needs room at the left.
         let inset = if is_small { 0.0 } else { 9.0 };
@@ -271,6 +276,7 @@ impl QueuePlaces {
                 (aside(entry(client.beside)), entry(other), 70.0)
             }
             _ if low >= self.brokers => return None,
+            _ if !is_wide && (high, self.brokers) == (1, 2) => return None,
             (_, Some(client)) if is_consumer(high) => (exit(one), entry(client.beside), 0.0),
             (_, Some(client)) if is_wide || !client.is_small => {
                 (exit(client.disc), entry(one), 0.0)

@@ -13,6 +13,8 @@ use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::words::{plural, tr};
 
 const DISK_ICON: &str = "M-6-4.5a6 2.5 0 0 0 12 0a6 2.5 0 0 0-12 0v9a6 2.5 0 0 0 12 0v-9";
+/// The space before a broker's name, which leaves the corner to the badge of a question.
+const INSET: f64 = 14.0;
 /// The width of a broker's name, with the space after it.
 const NAME_WIDTH: f64 = 27.0;
 
@@ -29,9 +31,9 @@ impl Picture<'_> {
         let state = outage.or_else(|| language.queue_broker(broker, self.view.ring.epoch));
         let tone = if state.is_some() { "is-alarm" } else { "" };
         let state = state.unwrap_or_else(|| tr!(language, "broker").to_owned());
-        let (inset, width) = if line.is_wide { (9.0, HEAD_WIDTH) } else { (5.0, card.width) };
+        let width = if line.is_wide { HEAD_WIDTH } else { card.width };
         let top = card.top + if line.is_thin && line.is_wide { 2.0 } else { 5.0 };
-        let head = Area::new(card.left + inset, top, width - inset - 3.0, TEXT);
+        let head = Area::new(card.left + INSET, top, width - INSET - 4.0, TEXT);
         let beside = Area { left: head.left + NAME_WIDTH, width: head.width - NAME_WIDTH, ..head };
         let word = |(nth, (class, text, area)): (usize, &(&'static str, &str, Area))| {
             let is_right = line.is_wide || *class == "word-memory";
