@@ -140,12 +140,12 @@ impl Layout {
         };
         let left = (width * 0.19).clamp(150.0, 200.0);
         let right = width - consumer_width - 1.0;
-        let flight = ((width - 480.0) * 0.22).clamp(50.0, 130.0);
+        let flight = ((width - 480.0) * 0.29).clamp(50.0, 112.0);
         let end = if clients > 0 || ledger { right - flight } else { width - 24.0 };
 
         let has_key = clients > 0 && height - f64::from(servers) * 98.0 >= KEY_HEIGHT;
-        let lines_height = height - if has_key { KEY_HEIGHT + 8.0 } else { 4.0 };
-        let lines = Area::new(left, 3.0, end - left, lines_height);
+        let lines_height = height - if has_key { KEY_HEIGHT + 9.0 } else { 7.0 };
+        let lines = Area::new(left, 6.0, end - left, lines_height);
         let gap = (lines.height / f64::from(servers) * 0.1).clamp(4.0, 14.0);
         let brokers = column(lines, servers, if servers == 1 { 160.0 } else { 132.0 }, gap);
         let key_top = brokers.last().map_or(0.0, |last| last.bottom() + 6.0);

@@ -61,7 +61,7 @@ impl Picture<'_> {
             </>
         };
         let class = classes!("broker", (!broker.member).then_some("is-outside"));
-        let corner = Point::new(card.left + card.width - 5.0, card.top - 1.0);
+        let corner = Point::new(card.left + card.width - 16.0, card.top - 3.0);
         html! {
             <g key={broker.node.0} data-line={broker.name.to_string()}>
                 { self.node((broker.node, broker.up, broker.paused), class, corner, content) }

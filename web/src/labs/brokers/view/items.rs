@@ -169,7 +169,8 @@ impl Stock {
         let in_memory = contents.memory_only.saturating_sub(floating_ghosts);
         let floating = row(look, in_memory, &|item| item.floats);
         // The counts of a short list are exact, while a message that is being stored is in none.
-        let is_whole = broker.stored <= contents.messages.iter().filter(is_waiting).count() as u64;
+        let listed = contents.messages.iter().filter(|message| message.state == State::Waiting);
+        let is_whole = broker.stored <= listed.count() as u64;
         let mut rest = |look, count| row(look, count, &|item| item.look == look);
         Self {
             ghosts,
@@ -181,8 +182,4 @@ impl Stock {
             done: rest(Look::Done, 0),
         }
     }
-}
-
-fn is_waiting(message: &&StoredMessage) -> bool {
-    message.state == State::Waiting
 }
