@@ -9,7 +9,7 @@ use lockstep_core::sim::transaction::Transaction;
 use crate::labs::brokers::geometry::TEXT;
 use crate::labs::brokers::view::items::{Item, Row, Stock};
 use crate::labs::brokers::view::shapes::{Look, text_width};
-use crate::shared::geometry::{Area, Point};
+use crate::shared::geometry::Area;
 use crate::shared::words::number::{real, whole};
 use crate::shared::words::{Language, tr};
 
@@ -101,23 +101,34 @@ impl Line {
             true => self.lane.width - HEAD_WIDTH - GAP,
             false => self.lane.height - GAP,
         };
+        let names_memory = !self.is_thin && floating.count > 0 && lost.count == 0;
+        if names_memory && !self.is_wide {
+            length -= TEXT + 2.0;
+        }
+        // A thin line has the disk's stacks at its back. A wide one says its copies in words.
+        let mut stacks = Vec::new();
         if self.is_thin {
-            // The card of a wide line has the number of copies in words.
-            let rows = if self.is_wide { vec![dead] } else { vec![copies, dead] };
-            for item in rows.into_iter().flat_map(|row| row.folded(1, None)) {
-                length -= self.pitch(false);
-                self.put(item, length, false);
+            if !self.is_wide {
+                stacks = copies.folded(1, None);
             }
+            stacks.append(&mut dead.folded(1, None));
         } else {
             self.fill_disk(language, [dead, done, copies], lit);
-            if floating.count > 0 && !self.is_wide {
-                length -= TEXT + 2.0;
-            } else if floating.count > 0 && lost.count > 0 {
-                length -= MEMORY_WIDTH - self.size.0;
-            }
         }
-        let items = self.folded([ghosts, lost, floating, waiting], length, lit);
-        self.fill_lane(language, items);
+        let rows = [ghosts, lost, floating, waiting];
+        self.shrink(length, stacks.len() + rows.iter().filter(|row| row.count > 0).count());
+        for item in stacks {
+            length -= self.pitch(false);
+            self.put(item, length, false);
+        }
+        let items = self.folded(rows, length, lit);
+        self.fill_lane(language, items, names_memory);
+    }
+
+    /// Makes envelopes smaller if `count` of them do not fit into `length`.
+    fn shrink(&mut self, length: f64, count: usize) {
+        let excess = (self.pitch(false) - length / real(count.max(1) as u64)).max(0.0);
+        *(if self.is_wide { &mut self.size.0 } else { &mut self.size.1 }) -= excess;
     }
 
     /// Folds the rows of the lane, of which the first has the ghosts, to fit into `length`.
@@ -126,36 +137,38 @@ impl Line {
         let (plain, noted) = (self.pitch(false), self.pitch(!self.is_thin));
         let counts = rest.each_ref().map(|row| row.count);
         let notes = rest.iter().filter(|row| row.items.iter().any(|it| it.note.is_some())).count();
-        let length = length - real(notes as u64) * (noted - plain);
+        let used = |items: &[Item]| -> f64 {
+            items.iter().map(|item| if item.note.is_some() { noted } else { plain }).sum()
+        };
+        let rest_length = length - real(notes as u64) * (noted - plain);
         let others = real(counts.iter().filter(|count| **count > 0).count() as u64);
-        let slots = fitting(length - others * plain, noted).min(MAX_GHOSTS);
+        let slots = fitting(rest_length - others * plain, noted).min(MAX_GHOSTS);
         let mut items = ghosts.folded(slots, lit);
-        let used: f64 = items.iter().map(|it| if it.note.is_some() { noted } else { plain }).sum();
-        let mut free = fitting(length - used, plain);
+        let mut free = fitting(rest_length - used(&items), plain);
         for (nth, row) in rest.into_iter().enumerate() {
             let slots = share(&mut free, row.count, &counts[nth + 1..]);
             let mut folded = row.folded(slots, lit);
-            // One note per row tells enough.
-            for item in folded.iter_mut().filter(|item| item.note.is_some()).skip(1) {
+            // One note per row tells enough, and floating envelopes leave no room for any.
+            let kept = usize::from(!folded.iter().any(|item| item.floats));
+            for item in folded.iter_mut().filter(|item| item.note.is_some()).skip(kept) {
                 (item.note, item.left) = (None, None);
             }
             items.append(&mut folded);
+        }
+        if used(&items) > length {
+            for item in &mut items {
+                item.note = None;
+            }
         }
         arrange(&mut items, Item::order);
         items
     }
 
-    fn fill_lane(&mut self, language: Language, items: Vec<Item>) {
+    fn fill_lane(&mut self, language: Language, items: Vec<Item>, names_memory: bool) {
         let (mut along, mut memory) = (0.0, None);
         for item in items {
-            // Lost messages come last, and leave room for the words above the floating ones.
-            if let Some(words) = memory.filter(|_| item.look == Look::Lost) {
-                let front = Point::new(self.lane.left + self.lane.width, self.lane.bottom());
-                let Area { left, top, .. } = words;
-                along = f64::max(along, if self.is_wide { front.x - left } else { front.y - top });
-            }
             let has_note = item.note.is_some() && !self.is_thin;
-            let is_in_memory = item.floats && item.look != Look::Ghost && !self.is_thin;
+            let is_in_memory = names_memory && item.floats && item.look != Look::Ghost;
             let area = self.put(item, along, has_note);
             along += self.pitch(has_note);
             // The words stand below the first floating envelope, or above the last on a phone.
