@@ -17,6 +17,7 @@ pub mod metrics;
 mod monitor;
 mod part;
 mod party;
+pub mod placement;
 pub mod situation;
 pub mod stories;
 pub mod view;

@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::contents::{Contents, contents};
 use super::fields::id_name;
 use super::metrics::{Metrics, metrics};
+use super::placement::{PlacementView, placement_view};
 use super::situation::{QueueSituation, situation};
 use crate::lab::machine::Machine;
 use crate::lab::{Names, NodeName};
@@ -26,7 +27,7 @@ use crate::sim::process::NodeId;
 use crate::sim::world::{self, World};
 
 /// The maximum number of unfinished messages that are listed, oldest first.
-const MAX_LISTED: usize = 100;
+pub(super) const MAX_LISTED: usize = 100;
 /// The maximum number of ring points that are shown individually.
 const MAX_POINTS: usize = 512;
 
@@ -37,6 +38,9 @@ pub struct QueueView {
     pub situation: QueueSituation,
     /// The ring.
     pub ring: RingView,
+    /// The placement of messages, and the last change of the members.
+    #[serde(skip)]
+    pub placement: PlacementView,
     /// The brokers, in order.
     pub brokers: Vec<BrokerView>,
     /// The consumers, in order.
@@ -300,9 +304,11 @@ pub(super) fn queue_view(
         let (messages, effects) = own.ledger()?.totals();
         Some(LedgerView { node, up: seat.up, paused: seat.paused, messages, effects })
     });
+    let stores: Vec<&Broker> = nodes().filter_map(|(_, node)| node.broker()).collect();
     let mut view = QueueView {
         situation: QueueSituation::default(),
         ring: ring_view(table, names),
+        placement: placement_view((monitor, table), keeper, &stores, names),
         brokers: brokers.collect(),
         consumers: consumers.collect(),
         producers: producers.collect(),
@@ -316,7 +322,6 @@ pub(super) fn queue_view(
         messages: Vec::new(),
         metrics: metrics(world, monitor),
     };
-    let stores: Vec<&Broker> = nodes().filter_map(|(_, node)| node.broker()).collect();
     let listed = monitor.undone().take(MAX_LISTED).chain(monitor.finished());
     view.messages = listed
         .map(|(id, message)| message_item((id, message), (table, names), &view.consumers, &stores))
@@ -348,14 +353,20 @@ fn named(nodes: NodeSet, names: Names) -> Vec<NodeName> {
     nodes.iter().map(|node| names.name(node)).collect()
 }
 
+/// Lists the points of a table, or none if there are too many.
+pub(super) fn listed_points(table: &Table, names: Names) -> Vec<(u64, NodeName)> {
+    if table.points().nth(MAX_POINTS).is_some() {
+        return Vec::new();
+    }
+    table.points().map(|(point, node)| (point, names.name(node))).collect()
+}
+
 fn ring_view(table: &Table, names: Names) -> RingView {
-    let points: Vec<_> = table.points().take(MAX_POINTS + 1).collect();
-    let points = if points.len() > MAX_POINTS { Vec::new() } else { points };
     RingView {
         epoch: table.ring().epoch,
         placement: table.ring().placement.name(),
         shares: table.shares().map(|(node, share)| (names.name(node), share)).collect(),
-        points: points.into_iter().map(|(point, node)| (point, names.name(node))).collect(),
+        points: listed_points(table, names),
     }
 }
 

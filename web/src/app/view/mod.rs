@@ -56,7 +56,11 @@ pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
 
 /// Explains the letters and numbers in a story's picture.
 pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'static str {
-    if Diagram::of(run).is_some() { language.diagram_key() } else { lab.signs(language) }
+    match Diagram::of(run) {
+        Some(_) => language.diagram_key(),
+        None if lab.has_signs(run) => lab.signs(language),
+        None => "",
+    }
 }
 
 /// Returns the text for this moment: the story's sentence, a caption, or the situation.

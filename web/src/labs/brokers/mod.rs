@@ -3,6 +3,7 @@
 pub mod form;
 pub mod geometry;
 mod progress;
+pub(crate) mod ring;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -85,8 +86,16 @@ impl LabStage for BrokersPage {
         Layout::of_prefetching_queue(session.names(), room, true, prefetches(session))
     }
 
+    fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
+        match shown {
+            _ if ring::is_shown(shown) => ring::layout(session.names(), room, shown.told),
+            Layout { told: true, .. } => self.told_layout(session, room),
+            _ => self.layout(session, room),
+        }
+    }
+
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
-        layout.queue()?.lane(layout, [from, to], beside)
+        ring::lane(layout, from, to).or_else(|| layout.queue()?.lane(layout, [from, to], beside))
     }
 }
 
@@ -96,8 +105,20 @@ impl LabPage for BrokersPage {
         (language.queue_headline(view), language.queue_remark(view))
     }
 
-    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
-        view::legend(page)
+    fn legend(&self, run: &Run, page: &Page<Action>) -> Html {
+        if ring::is_shown(&run.scene.layout) { Html::default() } else { view::legend(page) }
+    }
+
+    fn show_step(&self, run: &mut Run, step: usize) {
+        ring::show_step(run, step);
+    }
+
+    fn arrange(&self, run: &mut Run) {
+        ring::arrange(run);
+    }
+
+    fn has_signs(&self, run: &Run) -> bool {
+        !ring::is_shown(&run.scene.layout)
     }
 
     fn signs(&self, language: Language) -> &'static str {
@@ -120,7 +141,9 @@ impl LabPage for BrokersPage {
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::cast(shown, page, own(&shown.run.scene.view))
+        let lines = || view::cast(shown, page, own(&shown.run.scene.view));
+        let picture = ring::picture(shown, page).unwrap_or_else(lines);
+        html! { <><g>{ ring::switch(shown, page) }</g><g>{ picture }</g></> }
     }
 
     /// Labels a put or a delivery with its message alone, which stands on its envelope.
@@ -130,6 +153,10 @@ impl LabPage for BrokersPage {
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
+        // Between the ring's rows, a label would cover the messages.
+        if ring::is_shown(&shown.run.scene.layout) {
+            return None;
+        }
         let Some((name, delivery)) = enveloped(message) else {
             return self.list_text(shown, message);
         };
@@ -204,11 +231,16 @@ impl LabPage for BrokersPage {
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
-        Some(verbs::of(run, language, node))
+        let mut verbs = verbs::of(run, language, node);
+        verbs.extend(ring::verb(run, language, node));
+        Some(verbs)
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {
         let view = own(view);
+        if node == view.keeper.node {
+            return ring::is_rebalancing(view);
+        }
         view.producers.iter().any(|it| it.node == node && progress::is_sending(view, it))
     }
 

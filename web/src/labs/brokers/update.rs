@@ -25,6 +25,8 @@ pub enum Deal {
     Ask(NodeId, Order),
     /// Destroys a broker's disk.
     Destroy(NodeId),
+    /// Shows the ring, or the lines.
+    ShowRing(bool),
 }
 
 pub(crate) fn deal(changed: &mut Changed<'_>, deal: Deal) -> Vec<Request> {
@@ -36,6 +38,7 @@ pub(crate) fn deal(changed: &mut Changed<'_>, deal: Deal) -> Vec<Request> {
             return vec![Request::Inspect];
         }
         Deal::Point(message) => focus.pointed = message,
+        Deal::ShowRing(is_shown) => focus.is_detailed = Some(is_shown),
         Deal::Type(form) => *changed.tool = Tool::of_lab(form.producer, form),
         Deal::Ask(node, order) => {
             return vec![Request::Make(Choice::Operate { node, operation: order.into() })];

@@ -6,6 +6,7 @@
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, Session};
 
+use crate::labs::brokers::ring;
 use crate::labs::system::layers;
 use crate::labs::system::layers::ROWS;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
@@ -186,7 +187,7 @@ pub(super) fn alone(
     let layout = match lab {
         Lab::Raft if told => Layout::told(names.servers, 0, room, Logs::Empty),
         Lab::Raft => Layout::new(names.servers, 0, room),
-        Lab::Brokers => Layout::of_queue(
+        Lab::Brokers if !shown.is_some_and(ring::is_shown) => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },
             room,
             told,

@@ -14,11 +14,13 @@ mod disks;
 mod fault_free;
 mod message;
 mod monitor;
+mod rebalance;
 
 use strum::VariantArray;
 
 pub use message::Message;
 pub use monitor::{BrokerMonitor, Moved, Totals};
+pub(crate) use rebalance::Rebalance;
 
 use crate::check::Kind;
 use crate::sim::enums::{variant_name, variants};

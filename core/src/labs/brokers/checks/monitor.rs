@@ -32,6 +32,7 @@ use crate::labs::brokers::checks::backlog::{Backlog, Tracked};
 use crate::labs::brokers::checks::disks::Disk;
 use crate::labs::brokers::checks::fault_free::{AllUp, FaultFree, disturbance};
 use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::checks::rebalance::Rebalance;
 use crate::labs::brokers::protocol::consumer::Outcome;
 use crate::labs::brokers::protocol::member::Promise;
 use crate::labs::brokers::protocol::message::Packet;
@@ -197,6 +198,8 @@ pub struct BrokerMonitor {
     /// period.
     delivered: [Option<Turn>; MAX_BROKERS],
     moved: Moved,
+    /// The last change of the members, unless the points or the placement have changed since.
+    rebalance: Option<Rc<Rebalance>>,
     totals: Totals,
     findings: Findings<BrokerCheck>,
 }
@@ -250,6 +253,7 @@ impl Default for BrokerMonitor {
             surveyed: None,
             delivered: [None; MAX_BROKERS],
             moved: Moved::default(),
+            rebalance: None,
             totals: Totals::default(),
             findings: Findings::default(),
         }
@@ -278,6 +282,11 @@ impl BrokerMonitor {
     #[must_use]
     pub const fn moved(&self) -> Moved {
         self.moved
+    }
+
+    /// Returns the effect of the last change of the members.
+    pub(crate) fn rebalance(&self) -> Option<&Rebalance> {
+        self.rebalance.as_deref()
     }
 
     /// Returns the counters of the run so far.
@@ -526,13 +535,15 @@ impl BrokerMonitor {
         self.was_bounded |= ring.placement == Placement::Bounded;
         let table = Table::new(ring, 0);
         if let Some(before) = self.rings.last() {
-            let (mut moved, mut all) = (0, 0);
-            for (_, message) in self.undone() {
-                let owner = |table: &Table| table.places(message.content.key, message.shift).owner;
-                all += 1;
-                moved += u64::from(owner(before) != owner(&table));
+            let messages = self.undone().map(|(_, message)| message);
+            let rebalance = Rebalance::of((before, &table), messages, now.moment.time_us);
+            self.moved = Moved { epoch: ring.epoch, moved: rebalance.moved(), all: rebalance.all };
+            let old = before.ring();
+            if (old.placement, old.points) != (ring.placement, ring.points) {
+                self.rebalance = None;
+            } else if old.members != ring.members {
+                self.rebalance = Some(Rc::new(rebalance));
             }
-            self.moved = Moved { epoch: ring.epoch, moved, all };
             if self.moves_others(before, &table) {
                 if ring.placement == Placement::Ring {
                     let place = (Some(ring.epoch.into()), None);

@@ -1,0 +1,160 @@
+//! The controls of the ring's picture, and the switch that both pictures have.
+
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::setting::Setting;
+use lockstep_core::labs::brokers::protocol::setup::HEARTBEAT_US;
+use lockstep_core::labs::brokers::view::BrokerView;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use super::geometry::{BUTTON, switch_area};
+use super::{Picture, is_shown};
+use crate::labs::brokers::own;
+use crate::labs::brokers::update::Deal;
+use crate::labs::{Action, Shown};
+use crate::player::interventions::{self, Verb};
+use crate::player::stage::drawn::{fitted_bold, word};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::run::{self, Play, Run};
+use crate::shared::ui::Page;
+use crate::shared::words::Language;
+use crate::shared::words::number::tenths;
+
+/// The numbers of points per broker that are offered.
+const POINTS: [u64; 4] = [1, 4, 16, 256];
+/// The greatest height of a button's visible part. A finger's target is higher.
+const MAX_HEIGHT: f64 = 30.0;
+
+/// Draws the outline of a button, or of a group of buttons.
+fn outline(class: &'static str, area: Area) -> Html {
+    let size = (area.width, (area.height - 2.0).min(MAX_HEIGHT));
+    let Area { left, top, width, height } = Area::around(area.centre(), size);
+    let [x, y, width, height] = [left, top, width, height].map(tenths);
+    html! { <rect {class} {x} {y} {width} {height} rx="7" /> }
+}
+
+/// Draws a button. `pressed` is the state of one that is an option among others.
+fn button(
+    page: &Page<Action>,
+    area: Area,
+    (text, label): (&str, Option<String>),
+    pressed: Option<bool>,
+    action: Action,
+) -> Html {
+    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
+    let at = Point::new(area.middle(), area.centre().y + 4.3);
+    html! {
+        <g
+            class="ring-button"
+            role="button"
+            tabindex="0"
+            aria-label={label}
+            aria-pressed={pressed.map(|it| it.to_string())}
+            onclick={page.on::<MouseEvent>(action.clone())}
+            onkeydown={page.on_key(action)}
+        >
+            <rect class="hit" {x} {y} {width} {height} />
+            { outline("face", area) }
+            { fitted_bold("", at, text, area.width - 5.0) }
+        </g>
+    }
+}
+
+/// Draws the switch between the lines and the ring. A single broker has no ring.
+pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -> Html {
+    let layout = &shown.run.scene.layout;
+    if shown.run.session.names().servers < 2 && !is_shown(layout) {
+        return Html::default();
+    }
+    let area = switch_area(layout.form);
+    let [label, lines, ring] = page.language.picture_switch();
+    let option = |text, is_ring: bool| {
+        let (area, pressed) = (area.column(is_ring.into(), 2), is_ring == is_shown(layout));
+        button(page, area, (text, None), Some(pressed), Deal::ShowRing(is_ring).into())
+    };
+    html! {
+        <g class="picture-switch screen-only" role="group" aria-label={label}>
+            { outline("options", area) }
+            { option(lines, false) }
+            { option(ring, true) }
+        </g>
+    }
+}
+
+/// Returns the request that makes a broker leave the ring or join it. The last member cannot leave,
+/// and a broker that the keeper misses must come back by itself.
+fn membership(view: &QueueView, language: Language, broker: &BrokerView) -> Option<Verb> {
+    let (order, is_possible) = if broker.member {
+        (Order::Remove(broker.node), view.ring.shares.len() > 1)
+    } else {
+        (Order::Add(broker.node), !view.keeper.missing.contains(&broker.name))
+    };
+    is_possible.then(|| Verb::new(language.ring_membership(broker.member), view.keeper.node, order))
+}
+
+/// Returns the verb that a broker's menu has while the ring is shown.
+pub(in crate::labs::brokers) fn verb(run: &Run, language: Language, node: NodeId) -> Option<Verb> {
+    let view = own(&run.scene.view);
+    let broker = view.brokers.get(node.index()).filter(|_| is_shown(&run.scene.layout))?;
+    membership(view, language, broker)
+}
+
+impl Picture<'_> {
+    /// Draws the button that removes a broker from the ring or adds it.
+    pub(super) fn membership_button(&self, broker: &BrokerView) -> Option<Html> {
+        let (language, places) = (self.page.language, self.places);
+        let Verb { label: text, call, .. } =
+            membership(self.view, language, broker).filter(|_| self.has_buttons())?;
+        let x = places.rows.left + places.rows.width - BUTTON / 2.0;
+        let area =
+            Area::around(Point::new(x, places.disc(broker.node.0).y), (BUTTON, places.pitch));
+        let label = language.with_label(&broker.name, &text);
+        let action = Action::Interventions(interventions::Action::Call(call));
+        let class = classes!("ring-change", "screen-only", (!broker.member).then_some("joins"));
+        let button = button(self.page, area, (&text, Some(label)), None, action);
+        Some(html! { <g {class}>{ button }</g> })
+    }
+
+    /// Draws the heading of the rows, with the choice of the number of points per broker.
+    pub(super) fn points_control(&self) -> Html {
+        let (language, heading) = (self.page.language, self.places.heading);
+        let setting = AnySetting::Broker(Setting::Points);
+        let now = self.shown.run.session.setting(setting);
+        let wide = if self.places.is_narrow { 168.0 } else { 148.0 };
+        let area = Area { left: heading.left + heading.width - wide, width: wide, ..heading };
+        // The keeper applies a setting at its next heartbeat, so the run moves on past that.
+        let (dispatch, run) = (self.page.dispatch.clone(), self.page.run.clone());
+        let is_manual = self.shown.run.scene.view.manual;
+        let dispatch = Callback::from(move |action| {
+            dispatch.emit(action);
+            if !is_manual {
+                run.emit(run::Action::Play(Play::SeekBy(2 * HEARTBEAT_US.cast_signed())));
+            }
+        });
+        let page = Page { dispatch, ..self.page.clone() };
+        let option = |(points, nth): (u64, u8)| {
+            let action = Action::Interventions(interventions::Action::Set(setting, points));
+            let pressed = Some(now == Some(points));
+            button(&page, area.column(nth, 4), (&points.to_string(), None), pressed, action)
+        };
+        let (baseline, [title, label]) = (heading.centre().y + 4.3, language.ring_heading());
+        html! {
+            <g>
+                <g>
+                    if !self.places.is_narrow {
+                        { word("heading", Point::new(heading.left, baseline), title) }
+                    }
+                </g>
+                if self.has_buttons() && self.has_circle() {
+                    <g class="ring-change screen-only" role="group" aria-label={label}>
+                        { word("before", Point::new(area.left - 8.0, baseline), label) }
+                        { outline("options", area) }
+                        <g>{ for POINTS.into_iter().zip(0..).map(option) }</g>
+                    </g>
+                }
+            </g>
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! The queue lab's second picture: the hash ring, and the messages that move when it changes.
+//!
+//! - `choice`: whether the lines or the ring are shown;
+//! - `geometry`, `circle`: the layout, and places on a circle;
+//! - `envelope`: a message's state and shape;
+//! - `arcs`, `orbit`: the ring with its points, and the messages around it;
+//! - `rows`, `shelves`: the nodes, and each broker's messages;
+//! - `summary`: the number of messages that move, and the comparison with modulo;
+//! - `controls`: the switch between the pictures, and the buttons.
+
+mod arcs;
+mod choice;
+mod circle;
+mod controls;
+mod envelope;
+mod geometry;
+mod orbit;
+mod rows;
+mod shelves;
+mod summary;
+#[cfg(test)]
+mod tests;
+mod words;
+
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::placement::MembershipChange;
+use lockstep_core::labs::brokers::protocol::ring::Placement;
+use lockstep_core::labs::brokers::view::BrokerView;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+pub(super) use self::choice::{arrange, show_step};
+pub(super) use self::controls::{switch, verb};
+pub(super) use self::geometry::{lane, layout};
+
+use self::envelope::Envelope;
+use self::geometry::RingPlaces;
+use crate::labs::brokers::own;
+use crate::labs::{Action, Shown};
+use crate::shared::geometry::Layout;
+use crate::shared::run::Selection;
+use crate::shared::ui::Page;
+
+/// Tells whether a layout is that of the ring.
+pub(crate) fn is_shown(layout: &Layout) -> bool {
+    geometry::places(layout).is_some()
+}
+
+/// Tells whether a new ring is still spreading, or messages are still being handed over. A broker
+/// that does not run, or that waits for such a broker, does not count.
+pub(super) fn is_rebalancing(view: &QueueView) -> bool {
+    let is_behind = |broker: &BrokerView| {
+        let is_able = broker.up && !broker.paused && broker.member && broker.awaits.is_empty();
+        is_able && (broker.epoch < view.ring.epoch || !broker.settled)
+    };
+    view.placement.is_changing || view.brokers.iter().any(is_behind)
+}
+
+/// The inputs of the picture's parts.
+struct Picture<'a> {
+    shown: &'a Shown<'a>,
+    page: &'a Page<Action>,
+    view: &'a QueueView,
+    places: &'a RingPlaces,
+    /// The last change of the members.
+    change: Option<&'a MembershipChange>,
+    /// The broker whose arcs are highlighted: the selected one, or the one that a story is about.
+    subject: Option<NodeId>,
+    /// The listed unfinished messages, oldest first.
+    envelopes: Vec<Envelope<'a>>,
+}
+
+impl Picture<'_> {
+    /// Tells whether messages are placed on a circle, which they are not by modulo or jump hash.
+    const fn has_circle(&self) -> bool {
+        matches!(self.view.placement.algorithm, Placement::Ring | Placement::Bounded)
+    }
+
+    /// Tells whether the picture offers to change the ring. It does not at a story's question.
+    fn has_buttons(&self) -> bool {
+        self.places.has_buttons && self.shown.step.is_none_or(|step| step.ask.is_none())
+    }
+}
+
+/// Draws the ring, if the layout is for it.
+pub(super) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
+    let run = shown.run;
+    let (places, view) = (geometry::places(&run.scene.layout)?, own(&run.scene.view));
+    let change = view.placement.change.as_ref();
+    let subject = match run.selection {
+        Some(Selection::Node(node)) if node.index() < view.brokers.len() => Some(node),
+        _ => choice::subject(run).filter(|_| change.is_none()),
+    };
+    let subject = subject.filter(|node| view.brokers.get(node.index()).is_some_and(|it| it.member));
+    let envelopes = envelope::list(shown, view);
+    let picture = Picture { shown, page, view, places, change, subject, envelopes };
+    Some(html! {
+        <g class="hash-ring">
+            <g>
+                if picture.has_circle() {
+                    { picture.arcs() }
+                    { picture.orbit() }
+                }
+            </g>
+            { picture.summary() }
+            { picture.points_control() }
+            { picture.rows() }
+            { picture.shelves() }
+            { picture.comparison() }
+        </g>
+    })
+}
