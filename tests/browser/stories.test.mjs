@@ -196,3 +196,21 @@ test("on a projector, a failed check is the caption and its planted bug is named
     await assertAccessible(page);
     await shoot(page, "projector-failure");
   }));
+
+test("the queue's ring is switched by keyboard, and its buttons change the members @quick", () =>
+  withPage(projector, async (page) => {
+    await open(page, { told: true, fragment: "#story=queue-next-clockwise&step=2" });
+    const button = (name) => page.locator(".stage").getByRole("button", { name, exact: true });
+    await button("Lines").press("Enter");
+    await page.locator(".hash-ring").waitFor({ state: "detached" });
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await button("n3: Join").waitFor();
+    await assertAccessible(page);
+
+    await button("n2: Leave").click();
+    await seek(page, 1.8);
+    assert.match(await page.locator(".ring-summary").textContent(), /7 of 40.*n2 has left/);
+    await button("16").click();
+    await page.locator(".ring-points").waitFor({ state: "attached" });
+  }));

@@ -134,7 +134,7 @@ fn the_words_of_syllabus_and_outage_find_their_story_first() {
         ),
         ("at most once; masalah produsen konsumen", "queue-acknowledged-gone"),
         ("dead letter; DLQ; pesan beracun", "queue-poison"),
-        ("consistent hashing; sharding", "queue-one-leaves"),
+        ("consistent hashing; sharding", "queue-next-clockwise"),
         ("heartbeat; timeout; failure detector; deteksi kegagalan", "detector-dead-slow-cut"),
         ("phi; φ accrual; cassandra", "detector-three-eights"),
         ("gossip; gosip; SWIM", "detector-one-way"),
