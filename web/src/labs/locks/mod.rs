@@ -2,6 +2,7 @@
 
 pub mod form;
 pub mod geometry;
+pub(crate) mod keys;
 pub(crate) mod new_run;
 mod route;
 pub(crate) mod said;

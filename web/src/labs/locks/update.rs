@@ -1,6 +1,7 @@
 //! The lock lab's actions: editing, running and stopping a client's script.
 
 use lockstep_core::lab::Choice;
+use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::sim::process::NodeId;
 
@@ -18,9 +19,13 @@ pub enum Ordered {
     RunAfter,
     /// Abandons the client's current script.
     Stop(NodeId),
+    /// Chooses the mode of the next lock.
+    Mode(Mode),
+    /// Lets the run go on until the victim of the deadlock is aborted.
+    Abort,
 }
 
-pub(crate) fn ordered(run: &Run, tool: &mut Tool, ordered: Ordered) -> Vec<Request> {
+pub(crate) fn ordered(run: &mut Run, tool: &mut Tool, ordered: Ordered) -> Vec<Request> {
     match ordered {
         Ordered::Typed(mut form) => {
             form.text = form.text.chars().take(LONGEST_SCRIPT).collect();
@@ -32,6 +37,11 @@ pub(crate) fn ordered(run: &Run, tool: &mut Tool, ordered: Ordered) -> Vec<Reque
             *tool = Tool::None;
             vec![order(client, Order::Stop)]
         }
+        Ordered::Mode(mode) => {
+            run.focus.locks_shared = mode == Mode::Shared;
+            Vec::new()
+        }
+        Ordered::Abort => Vec::new(),
     }
 }
 

@@ -23,6 +23,8 @@ pub struct Focus {
     pub pointed: Option<Transaction>,
     /// Whether a lab with two tables shows the second.
     pub second_table: bool,
+    /// Whether a tap in the lock lab asks for a shared lock, and not an exclusive one.
+    pub locks_shared: bool,
     /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
     pub log_table: Option<bool>,
     /// Whether the reader wants a lab's detailed picture in place of its simple one. `None` until
