@@ -61,7 +61,7 @@ impl Kind {
             Self::Digest => text!("sixteen hexadecimal digits"),
             Self::Date => "a date such as \"2020-11-02\"",
             Self::WebPage => "the address of a page, such as \"https://example.org/report\"",
-            Self::Order => text!("one of run, stop"),
+            Self::Order => text!("one of run, stop, extend"),
             Self::Access => text!("one of read, write, cas, own, evict, flush, invalidate"),
             Self::Task => text!("one of put, leave, join, add, remove"),
             Self::Line => "a line such as \"x\"",

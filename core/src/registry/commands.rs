@@ -214,6 +214,7 @@ impl fmt::Display for Ask {
             Self::Store(operation) => write!(formatter, "{operation}"),
             Self::Lock(lock::payload::Order::Run(script)) => write!(formatter, "{script}"),
             Self::Lock(lock::payload::Order::Stop) => formatter.write_str("stop"),
+            Self::Lock(lock::payload::Order::Extend(steps)) => write!(formatter, "extend {steps}"),
             Self::Cache(operation) => write!(formatter, "{operation}"),
             Self::Broker(order) => write!(formatter, "{order}"),
             Self::Detector(order) => write!(formatter, "{order}"),

@@ -44,7 +44,9 @@ impl LabConfig {
                 ("evict", "x"),
                 ("flush", "x"),
             ],
-            Lab::Locks => &[("run", "lock orders x; work 100ms"), ("stop", "")],
+            Lab::Locks => {
+                &[("run", "lock orders x; work 100ms"), ("stop", ""), ("extend", "lock orders x")]
+            }
             Lab::System => &[("run", "lock book x; ask price book; write below 10; ask send")],
             Lab::Brokers => &[("put", "job"), ("leave", ""), ("join", "")],
             _ => &[],
@@ -91,6 +93,7 @@ impl Ask {
             (Lab::Cache, ..) => access(verb, &words)?.into(),
             (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
             (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
+            (Lab::Locks, "extend", _) => LockOrder::Extend(arguments.parse().ok()?).into(),
             (Lab::Brokers, "put", [_, ..]) => {
                 QueueOrder::Put(Draft { body: words.join(" "), ..Draft::default() }, 1).into()
             }

@@ -18,7 +18,8 @@
 //! A transaction completes when its script ends. It is *abandoned* if a lock is refused or times
 //! out, or if the user stops it. It is *retried* if it is aborted or loses its locks. The delay
 //! before a retry is random and its bound doubles with each attempt, so that the same clients are
-//! unlikely to collide again. In every case the client first releases all its locks.
+//! unlikely to collide again. In every case the client first releases all its locks. A transaction
+//! that the user extends step by step is *open*, and neither ends by itself nor is retried.
 //!
 //! With several tables, the resources are assigned to them round-robin, and the client has a
 //! session with each. Its state for one table is called a [`link`].
@@ -31,6 +32,7 @@
 mod calls;
 pub mod link;
 mod load;
+mod open;
 pub mod record;
 pub mod selling;
 mod steps;
@@ -134,7 +136,7 @@ pub struct Question {
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum Doing {
-    /// The client runs no script.
+    /// The client runs no script, or its open transaction has no step left.
     Idle,
     /// The client waits for a table's answer.
     Asking,
@@ -337,6 +339,7 @@ impl Client {
             Phase::Calling(_) => Doing::Asking,
             Phase::Accessing(accessing) if accessing.access.writes.is_some() => Doing::Writing,
             Phase::Accessing(_) => Doing::Reading,
+            Phase::Working if current.is_idle() => Doing::Idle,
             Phase::Working => Doing::Working,
             Phase::BackingOff => Doing::BackingOff,
             Phase::Resting => Doing::Resting,
@@ -401,7 +404,8 @@ impl Client {
         self.bugs.set(bug, planted);
     }
 
-    /// Handles a user's instruction. Returns `false` if the queue of scripts is full.
+    /// Handles a user's instruction. Returns `false` if the queue of scripts is full, or if the
+    /// transaction cannot be extended.
     pub(super) fn order<S: Locks>(
         &mut self,
         order: Order,
@@ -412,8 +416,10 @@ impl Client {
             Order::Run(script) if self.current.is_none() => self.run(script, context),
             Order::Run(script) if self.waiting.len() < MAX_WAITING => {
                 self.waiting.push_back(script);
+                self.end_after_last_step(context);
             }
             Order::Run(_) => return false,
+            Order::Extend(steps) => return self.extend(steps, context),
         }
         true
     }

@@ -16,6 +16,9 @@ pub enum Order {
     Run(Script),
     /// Abandons the running script: releases all locks and does not repeat it.
     Stop,
+    /// Runs these steps in the current transaction, or in a new one, and leaves it open: it keeps
+    /// its locks after the last step. They replace the rest of an ordinary script.
+    Extend(Script),
 }
 
 /// A read or write request to the vault, with a fencing token.
@@ -124,6 +127,10 @@ impl Encode for Order {
                 script.encode(digest);
             }
             Self::Stop => digest.word(2),
+            Self::Extend(steps) => {
+                digest.word(3);
+                steps.encode(digest);
+            }
         }
     }
 }

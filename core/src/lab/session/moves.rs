@@ -160,7 +160,15 @@ impl Session {
     }
 
     fn play(&mut self, choice: Choice, first: usize) {
-        self.history.play(choice, self.history.run().applied() > first);
+        let joins = self.history.run().applied() > first;
+        // A move may deliver the reply to one of its own messages, which a disk write can delay.
+        if let Choice::Deliver(id) = choice
+            && joins
+            && !self.world().flights().any(|flight| flight.id == id)
+        {
+            self.history.finish_move();
+        }
+        self.history.play(choice, joins);
     }
 
     /// Lets a client of the store give up the operation that it waits for.

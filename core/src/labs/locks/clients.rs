@@ -35,6 +35,9 @@ pub struct LockerView {
     pub transaction: u64,
     /// The number of the current attempt at that transaction.
     pub attempt: u64,
+    /// Whether that transaction is open: the user extends it step by step.
+    #[serde(skip)]
+    pub is_open: bool,
     /// The locks that the client believes it holds.
     pub holds: Vec<BeliefView>,
     /// The lock that the client waits for, if any.
@@ -146,6 +149,7 @@ pub(super) fn locker_view(
         step: current.map_or(0, |current| current.place().into()),
         transaction: current.map_or(0, Transaction::number),
         attempt: current.map_or(0, Transaction::attempt),
+        is_open: current.is_some_and(Transaction::is_open),
         holds: holds.collect(),
         waits: client.awaits().map(|awaited| WaitView {
             resource: awaited.resource.to_string(),

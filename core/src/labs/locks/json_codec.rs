@@ -51,6 +51,7 @@ impl JsonCodec for LockCodec {
         let (name, value) = match ask {
             Ask::Lock(Order::Run(script)) => ("run", script.to_string().into()),
             Ask::Lock(Order::Stop) => ("stop", true.into()),
+            Ask::Lock(Order::Extend(steps)) => ("extend", steps.to_string().into()),
             _ => return Map::new(),
         };
         [(name.to_owned(), value)].into_iter().collect()
@@ -106,10 +107,11 @@ fn script(reader: &Reader<'_>) -> Result<Script, Problem> {
     text.parse().map_err(|error| reader.problem(Wrong::BadScript(error)))
 }
 
-/// Parses an instruction to a client: `"run": "…"` or `"stop": true`.
+/// Parses an instruction to a client: `"run": "…"`, `"stop": true` or `"extend": "…"`.
 fn order(fields: &Fields<'_>) -> Result<Order, Problem> {
-    match fields.only(&["run", "stop"], Kind::Order)? {
+    match fields.only(&["run", "stop", "extend"], Kind::Order)? {
         ("run", run) => script(&run).map(Order::Run),
+        ("extend", steps) => script(&steps).map(Order::Extend),
         (_, stop) if stop.boolean()? => Ok(Order::Stop),
         (_, stop) => Err(stop.not_a(Kind::Order)),
     }

@@ -24,6 +24,7 @@ mod part;
 pub mod situation;
 mod standing;
 pub mod stories;
+mod victim;
 pub mod view;
 
 #[doc(inline)]

@@ -123,7 +123,7 @@ impl Setup for LocksSetup {
 
     fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
         match ask {
-            Ask::Lock(Order::Run(script)) => !script.is_order(),
+            Ask::Lock(Order::Run(script) | Order::Extend(script)) => !script.is_order(),
             other => matches!(other, Ask::Lock(_)),
         }
     }

@@ -180,7 +180,8 @@ fn is_fresh(client: &LockerView, victim: &VictimView, now_us: u64) -> bool {
         (mishap.transaction, mishap.attempt) == (victim.transaction, victim.attempt)
             && now_us.saturating_sub(mishap.at_us) < FRESH_US
     });
-    client.up && (same && !client.script.is_empty() || just_told)
+    // A user who has opened the next transaction has seen the abort.
+    client.up && (same && !client.script.is_empty() || just_told && !client.is_open)
 }
 
 fn aborted(view: &LocksView, now_us: u64) -> Option<Going> {

@@ -11,6 +11,7 @@ use super::metrics::{Metrics, metrics};
 use super::situation::{LockSituation, situation};
 use super::standing::standing;
 pub use super::standing::{LeaseView, StandingView};
+use super::victim::next_victim;
 use crate::lab::cluster::server::ServerView;
 use crate::lab::cluster::situation::{Situation, situation as raft_situation};
 use crate::lab::machine::{Command, Machine};
@@ -48,6 +49,9 @@ pub struct LocksView {
     pub edges: Vec<EdgeView>,
     /// The clients on a wait-for cycle, each waiting for the next. Empty if there is no cycle.
     pub cycle: Vec<NodeName>,
+    /// The client on that cycle that the leader's next search will choose as its victim.
+    #[serde(skip)]
+    pub next_victim: Option<NodeName>,
     /// The clients, in order.
     pub clients: Vec<LockerView>,
     /// The servers' record of each client, in the same order.
@@ -293,6 +297,7 @@ pub fn locks_view(
         resources: resources(&tables, vault, &clients, names),
         edges: edges.iter().map(edge_view).collect(),
         cycle: cycle.iter().map(|(_, edge)| owner(edge.from)).collect(),
+        next_victim: next_victim(&tables, &cycle).map(owner),
         standings: clients.iter().map(|client| standing(world, &tables, client)).collect(),
         clients,
         collector: collector_view(world, names),

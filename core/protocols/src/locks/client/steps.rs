@@ -33,10 +33,20 @@ impl Client {
 
     /// Starts `script` as a new transaction.
     pub(super) fn run<S: Locks>(&mut self, script: Script, context: &mut LockContext<'_, S>) {
+        self.start_transaction(script, false, context);
+    }
+
+    /// Starts `script` as a new transaction, which may be open.
+    pub(super) fn start_transaction<S: Locks>(
+        &mut self,
+        script: Script,
+        is_open: bool,
+        context: &mut LockContext<'_, S>,
+    ) {
         assert!(self.current.is_none(), "a client does one thing at a time");
         context.cancel_timer(Timer::Load);
         self.transactions += 1;
-        self.current = Some(Transaction::new(script, self.transactions));
+        self.current.insert(Transaction::new(script, self.transactions)).is_open = is_open;
         self.begin(context);
     }
 
@@ -59,10 +69,14 @@ impl Client {
     }
 
     /// Starts the current step, or finishes the transaction if no step is left.
-    fn advance<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
+    pub(super) fn advance<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         let Some(current) = &mut self.current else { return };
         current.step_us = context.now_us();
         let Some(step) = current.step().cloned() else {
+            // An open transaction keeps its locks, and waits for the user without a timer.
+            if current.is_open && !self.holds.is_empty() {
+                return self.set_phase(Phase::Working);
+            }
             return self.finish(Ending::Done, context);
         };
         let patience = |within_us: Option<u64>| within_us.map_or(Patience::Endless, Patience::For);
@@ -302,7 +316,9 @@ impl Client {
     pub(super) fn finish<S: Locks>(&mut self, ending: Ending, context: &mut LockContext<'_, S>) {
         let current = self.current.as_mut().expect("what ends is under way");
         assert!(current.ending.is_none(), "it ends once");
-        current.ending = Some(ending);
+        // An open transaction is never retried.
+        let gives_up = current.is_open && ending == Ending::Again;
+        current.ending = Some(if gives_up { Ending::GivenUp } else { ending });
         self.holds.clear();
         self.release_next_group(context);
     }

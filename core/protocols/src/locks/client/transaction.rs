@@ -7,7 +7,7 @@ use lockstep_kernel::process::NodeId;
 
 use crate::locks::command::{Ask, Cause, Command, Refusal};
 use crate::locks::payload::{Access, Verdict};
-use crate::locks::script::{Script, Step};
+use crate::locks::script::{MAX_STEPS, Script, Step};
 use crate::locks::{Resource, Token};
 
 /// The reason why a step failed.
@@ -102,7 +102,8 @@ pub enum Phase {
     Calling(Calling),
     /// The client waits for the vault's answer.
     Accessing(Accessing),
-    /// The client works, or waits for the shop's checkout to run an `ask` step.
+    /// The client works, waits for the shop's checkout to run an `ask` step, or waits for the user
+    /// to extend an open transaction.
     Working,
     /// The client waits before it retries the transaction.
     BackingOff,
@@ -132,6 +133,8 @@ pub struct Transaction {
     pub(super) ending: Option<Ending>,
     /// Whether the user has stopped the script, so that it does not repeat.
     pub(super) stopped: bool,
+    /// Whether the user has extended the transaction, so that it outlasts its last step.
+    pub(super) is_open: bool,
     /// The start of the current step on the client's clock, in microseconds.
     pub(super) step_us: u64,
     /// The time worked in this attempt, in microseconds.
@@ -151,6 +154,7 @@ impl Transaction {
             phase: Phase::Resting,
             ending: None,
             stopped: false,
+            is_open: false,
             step_us: 0,
             spent_us: 0,
             known: LiteMap::new(),
@@ -226,6 +230,27 @@ impl Transaction {
             Phase::Calling(_) | Phase::Accessing(_) | Phase::Working => true,
             Phase::BackingOff | Phase::Resting => false,
         }
+    }
+
+    /// Tells whether the transaction is open: the user extends it step by step.
+    #[must_use]
+    pub const fn is_open(&self) -> bool {
+        self.is_open
+    }
+
+    /// Tells whether the transaction has run all its steps, and waits for more.
+    pub(super) fn is_idle(&self) -> bool {
+        matches!(self.phase, Phase::Working) && self.step().is_none()
+    }
+
+    /// Appends steps, and opens the transaction. An ordinary script loses the steps that have not
+    /// begun. Returns `false`, and changes nothing, if the result is no valid script.
+    pub(super) fn extend(&mut self, more: &Script) -> bool {
+        let kept = if self.is_open { MAX_STEPS } else { usize::from(self.place) + 1 };
+        let steps = self.script.steps().iter().take(kept).chain(more.steps());
+        let Ok(script) = Script::new(steps.cloned().collect()) else { return false };
+        (self.script, self.is_open) = (script, true);
+        true
     }
 
     /// Returns the pause between transactions, or `None` if the script does not repeat.

@@ -2,6 +2,7 @@
 //! outputs.
 
 mod endings;
+mod open;
 mod steps;
 mod talk;
 
