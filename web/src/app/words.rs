@@ -9,6 +9,7 @@ use crate::shared::words::{Language, append_sentence, say, sentences, text, tr};
 
 /// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
 pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
+    let headline = headline.trim_end_matches(['.', '。']);
     // Translators: This makes a sentence of a headline. Only the full stop needs translating.
     let mut text = say!(language, "{headline}.");
     append_sentence(&mut text, remark);

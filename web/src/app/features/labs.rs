@@ -5,7 +5,7 @@ use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
 use crate::app::effect::Effect;
-use crate::app::features::{interventions, story};
+use crate::app::features::{interventions, operation, script, story};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
 use crate::labs;
@@ -87,6 +87,11 @@ pub(crate) fn remember(model: &mut Model) -> Vec<Effect> {
 fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec<Effect> {
     let one = |request| match request {
         Request::Make(choice) => interventions::make(model, choice),
+        Request::Move(choices) => script::make_move(model, choices),
+        Request::Play(node) => {
+            operation::play_at(model, vec![node]);
+            Vec::new()
+        }
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),
         Request::Inspect => {
             model.tab = Tab::Inspect;

@@ -52,17 +52,22 @@ pub(crate) fn keep_up(model: &mut Model) {
 
 /// Plays the operations that a move has started, together with those that are playing.
 pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
+    let asked = choices.iter().filter_map(|choice| match choice {
+        Choice::Operate { node, .. } => Some(*node),
+        _ => None,
+    });
+    play_at(model, asked.collect());
+}
+
+/// Plays the operations of these nodes, together with those that are playing.
+pub(crate) fn play_at(model: &mut Model, mut nodes: Vec<NodeId>) {
     let (run, earlier) = (&mut model.run, model.per_run.operations.take());
     // Ordinary playback goes on, and by hand each step needs a tap.
     let is_free = run.player.playing && earlier.is_none();
     if is_free || model.screen != Screen::Laboratory || run.session.is_manual() {
         return;
     }
-    let mut nodes = earlier.map(|playing| playing.nodes).unwrap_or_default();
-    nodes.extend(choices.iter().filter_map(|choice| match choice {
-        Choice::Operate { node, .. } => Some(*node),
-        _ => None,
-    }));
+    nodes.extend(earlier.map(|playing| playing.nodes).unwrap_or_default());
     if nodes.is_empty() {
         return;
     }

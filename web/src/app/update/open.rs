@@ -18,8 +18,8 @@ use crate::app::parts::lazy_ui;
 use crate::app::screen;
 use crate::app::update::visit::visit;
 use crate::app::update::{playing, say};
-use crate::labs::first_run;
 use crate::labs::sweep::Sweep;
+use crate::labs::{first_run, skip_start};
 use crate::player::interventions::Interventions;
 use crate::player::playback::update as playback;
 use crate::screens::code_editor;
@@ -72,7 +72,8 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             features::exercise_editor::begin_in(model, lab)
         }
         Open::Lab(lab) | Open::FirstRun(lab) => {
-            let (scenario, origin) = first_run(lab);
+            let (mut scenario, origin) = first_run(lab);
+            skip_start(&mut scenario);
             install(model, &scenario, origin)
         }
         Open::Link(link) => {

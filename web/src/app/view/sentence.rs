@@ -47,7 +47,8 @@ impl Sentence {
         }
         // By hand, the situation is the result of a round that has left nothing to deliver.
         let is_settled = view.manual && view.messages.is_empty();
-        match step.filter(|step| run.rests_at_step() && !(step.is_bare && is_settled)) {
+        let tells_step = run.rests_at_step() && !lab_page(model).is_head_urgent(run);
+        match step.filter(|step| tells_step && !(step.is_bare && is_settled)) {
             Some(Narrated { sentence, rule, .. }) => Self {
                 headline: sentence,
                 is_failure: false,

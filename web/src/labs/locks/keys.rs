@@ -15,8 +15,8 @@ use lockstep_core::labs::locks::view::LockerView;
 use crate::labs::Action;
 use crate::labs::locks::own;
 use crate::labs::locks::update::Ordered;
-use crate::player::interventions::{self, verb::Call};
 use crate::shared::run::Run;
+use crate::shared::run::embed::{Control, shows};
 use crate::shared::words::{Language, say};
 
 /// A client's relation to a resource, as the client sees it.
@@ -30,6 +30,18 @@ pub(crate) enum KeyState {
     Held,
 }
 
+impl KeyState {
+    pub(super) fn of(client: &LockerView, resource: &str) -> Self {
+        if client.waits.as_ref().is_some_and(|wait| wait.resource == resource) {
+            Self::Awaited
+        } else if client.holds.iter().any(|held| held.resource == resource) {
+            Self::Held
+        } else {
+            Self::Free
+        }
+    }
+}
+
 /// A client's key for one resource.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Key {
@@ -41,23 +53,14 @@ pub(crate) struct Key {
 impl Key {
     /// Returns the key of `client` for `resource`.
     pub(crate) fn of(run: &Run, client: &LockerView, resource: &str) -> Self {
-        let state = if client.waits.as_ref().is_some_and(|wait| wait.resource == resource) {
-            KeyState::Awaited
-        } else if client.holds.iter().any(|held| held.resource == resource) {
-            KeyState::Held
-        } else {
-            KeyState::Free
-        };
+        let state = KeyState::of(client, resource);
         let step = match state {
             _ if !are_offered(run) || !can_extend(own(&run.scene.view), client) => None,
             KeyState::Free => Some(lock(run, resource)),
             KeyState::Awaited => None,
             KeyState::Held => Some(Step::Release { resource: resource.into() }),
         };
-        let action = step.and_then(extension).map(|order| {
-            let call = Call { node: client.node, server: None, ask: order.into() };
-            Action::Interventions(interventions::Action::Call(call))
-        });
+        let action = step.and_then(extension).map(|order| Ordered::Key(client.node, order).into());
         Self { state, action }
     }
 
@@ -74,7 +77,7 @@ impl Key {
 
 /// Tells whether the picture has controls. Stories, exercises and the whole system have none.
 pub(crate) fn are_offered(run: &Run) -> bool {
-    run.scene.lab == Lab::Locks && !run.is_told()
+    run.scene.lab == Lab::Locks && !run.is_told() && shows(run.window.embed, Control::Act)
 }
 
 /// Returns the mode in which the next tap locks.
@@ -91,7 +94,7 @@ pub(crate) const fn switch(mode: Mode) -> Action {
 /// `victim` selects it. Returns `None` without a cycle, and if no victim is known or needed.
 pub(crate) fn victim(view: &LocksView) -> Option<(NodeName, bool)> {
     let Going::Deadlock { victim, by_rule, .. } = view.situation.going else { return None };
-    Some((victim?, by_rule))
+    victim.map(|victim| (victim, by_rule)).or(view.next_victim.map(|victim| (victim, true)))
 }
 
 /// Returns the action of Abort, if the button is offered. It only lets the run go on until the
@@ -108,7 +111,7 @@ pub(super) fn can_extend(view: &LocksView, client: &LockerView) -> bool {
 }
 
 /// Tells whether a table has a client in one of its queues.
-fn is_queued(view: &LocksView, client: NodeName) -> bool {
+pub(super) fn is_queued(view: &LocksView, client: NodeName) -> bool {
     view.resources.iter().any(|it| it.queue.iter().any(|waiter| waiter.client == client))
 }
 
@@ -119,5 +122,5 @@ pub(super) fn lock(run: &Run, resource: &str) -> Step {
 
 /// Returns the order that extends a client's transaction by `step`.
 pub(super) fn extension(step: Step) -> Option<Order> {
-    Script::new(vec![step]).ok().map(Order::Run)
+    Script::new(vec![step]).ok().map(Order::Extend)
 }

@@ -2,8 +2,11 @@
 
 pub mod form;
 pub mod geometry;
+#[cfg(test)]
+mod key_tests;
 pub(crate) mod keys;
 pub(crate) mod new_run;
+mod playing;
 mod route;
 pub(crate) mod said;
 #[cfg(test)]
@@ -15,9 +18,11 @@ pub mod words;
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::ServerView;
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, Session};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
 use crate::labs::locks::form::ScriptForm;
@@ -129,6 +134,26 @@ impl LabPage for LocksPage {
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
         Some(verbs::of(run, language, node))
+    }
+
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(LabConfig { clients: 4, ..LabConfig::usual(Lab::Locks) })
+    }
+
+    fn start(&self, scenario: &Scenario) -> Option<Moment> {
+        playing::first_leader(scenario)
+    }
+
+    fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {
+        playing::is_under_way(own(view), node)
+    }
+
+    fn stop(&self) -> Option<fn(&Event) -> bool> {
+        Some(playing::finds_cycle)
+    }
+
+    fn is_head_urgent(&self, run: &Run) -> bool {
+        playing::is_at_deadlock(run)
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

@@ -1,4 +1,5 @@
-//! The lock lab's actions: editing, running and stopping a client's script.
+//! The lock lab's actions: editing, running and stopping a client's script, and taps on the
+//! picture's controls.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::protocol::mode::Mode;
@@ -7,10 +8,11 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::Request;
 use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm};
+use crate::labs::locks::{keys, own, playing};
 use crate::player::interventions::Tool;
 use crate::shared::run::{Reason, Run};
 
-/// An action on a client's script.
+/// An action on a client's script, or a tap on a control of the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ordered {
     /// Edits the script.
@@ -19,6 +21,8 @@ pub enum Ordered {
     RunAfter,
     /// Abandons the client's current script.
     Stop(NodeId),
+    /// Gives a client the order of one of its keys.
+    Key(NodeId, Order),
     /// Chooses the mode of the next lock.
     Mode(Mode),
     /// Lets the run go on until the victim of the deadlock is aborted.
@@ -41,8 +45,31 @@ pub(crate) fn ordered(run: &mut Run, tool: &mut Tool, ordered: Ordered) -> Vec<R
             run.focus.locks_shared = mode == Mode::Shared;
             Vec::new()
         }
-        Ordered::Abort => Vec::new(),
+        Ordered::Key(..) | Ordered::Abort if run.session.is_travelling() => {
+            vec![Request::Say(Reason::Travelling)]
+        }
+        Ordered::Key(node, order) if run.session.is_manual() => {
+            let order = Choice::Operate { node, operation: order.into() };
+            vec![Request::Move(playing::by_hand(&run.session, node, Some(order)))]
+        }
+        Ordered::Key(node, key) => vec![order(node, key)],
+        Ordered::Abort => Vec::from_iter(abort(run)),
     }
+}
+
+/// Returns the request that lets the run go on until the victim of the deadlock is aborted.
+fn abort(run: &Run) -> Option<Request> {
+    let (victim, _) = keys::victim(own(&run.scene.view))?;
+    let victim = run.session.names().id(victim)?;
+    if !run.session.is_manual() {
+        return Some(Request::Play(victim));
+    }
+    let choices = playing::by_hand(&run.session, victim, None);
+    Some(if choices.is_empty() {
+        Request::Say(Reason::NothingWaits)
+    } else {
+        Request::Move(choices)
+    })
 }
 
 /// Runs the typed script: `at_once` abandons the current one, and otherwise it is queued. Does

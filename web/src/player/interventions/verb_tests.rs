@@ -105,13 +105,13 @@ fn a_lock_is_held_until_it_is_released() {
         let clients = &model.run.scene.view.locks().expect("it has locks").clients;
         clients.iter().map(|client| client.holds.len()).collect::<Vec<_>>()
     };
-    tap(&mut model, 3, "Lock");
+    tap(&mut model, 3, "Lock orders");
     seek(&mut model, 1_000_000);
-    tap(&mut model, 4, "Lock");
+    tap(&mut model, 4, "Lock orders");
     seek(&mut model, 30_000_000);
-    assert_eq!(holders(&model), [1, 0]);
+    assert_eq!(holders(&model), [1, 0, 0, 0]);
     tap(&mut model, 3, "Release");
     seek(&mut model, 31_000_000);
-    assert_eq!(holders(&model), [0, 1]);
+    assert_eq!(holders(&model), [0, 1, 0, 0]);
     assert_no_check_fails(&model);
 }

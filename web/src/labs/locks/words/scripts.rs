@@ -1,12 +1,33 @@
-//! The error messages for the scripts of lock clients.
+//! The scripts of lock clients in words, and their error messages.
 
+use lockstep_core::lab::NodeName;
+use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::script::{
-    Expected, LONGEST_TIME_US, MAX_STEPS, Problem, ScriptError,
+    Expected, LONGEST_TIME_US, MAX_STEPS, Problem, Script, ScriptError, Step,
 };
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
+    /// Says what a client sets out to do with a script: "c1 asks for orders."
+    pub(crate) fn script_in_words(self, node: NodeName, script: &Script) -> String {
+        if let Some(item) = script.item() {
+            return say!(self, "{node} takes an order for {item}.");
+        }
+        let mut locked = script.steps().iter().filter_map(Step::locks);
+        match (script.steps(), locked.next(), locked.next()) {
+            (_, Some(first), Some(second)) => {
+                say!(self, "{node} asks for {first}, and then for {second}.")
+            }
+            ([Step::Lock { resource, mode: Mode::Shared, .. }, ..], ..) => {
+                say!(self, "{node} asks for a shared lock on {resource}.")
+            }
+            (_, Some(resource), None) => say!(self, "{node} asks for {resource}."),
+            ([Step::Release { resource }], ..) => say!(self, "{node} unlocks {resource}."),
+            _ => say!(self, "{node} is given a script."),
+        }
+    }
+
     /// Says what is wrong with a script, and where. Characters are counted from 1.
     #[must_use]
     pub fn script_error(self, error: ScriptError) -> String {

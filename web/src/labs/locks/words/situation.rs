@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::policy::Victim;
 use lockstep_core::labs::locks::situation::{Going, LockSituation};
 
-use crate::shared::words::{Language, plural, say, sentences, tr};
+use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
     #[must_use]
@@ -23,11 +23,7 @@ impl Language {
             Going::Undecided { .. } => {
                 tr!(self, "No leader with a majority: no new locks").to_owned()
             }
-            Going::Deadlock { cycle, .. } => {
-                let way = circle(cycle);
-                // Translators: {way} is a cycle such as "c1 → c2 → c1".
-                say!(self, "Deadlock: {way}")
-            }
+            Going::Deadlock { cycle, .. } => self.deadlock_headline(cycle),
             Going::Aborted { client, phantom: true, claimed: true, .. } => {
                 say!(self, "Phantom deadlock: {client} aborted")
             }
@@ -50,6 +46,9 @@ impl Language {
                 say!(self, "{held}, {waiting} waiting")
             }
             Going::LostUpdates => self.updates_lost(*lost),
+            Going::Held | Going::Idle if let Some((client, resource)) = only_request(view) => {
+                say!(self, "{client} asks for {resource}")
+            }
             Going::Held => {
                 let held = self.locks_held(*held);
                 // Translators: {held} is a phrase such as "2 locks held".
@@ -95,25 +94,27 @@ impl Language {
                 let table = view.tables.get(usize::from(*table));
                 table.map_or_else(String::new, |table| self.remark(&table.raft))
             }
-            Going::Deadlock { cycle, victim, soft, by_rule, unattended } => {
-                let waits = self.waits_in_circle(cycle);
-                let end = match (victim, unattended) {
-                    (Some(victim), _) => {
-                        let victim = self.yielder(*victim, features.victim, *by_rule);
-                        // Translators: {victim} is "c2" or "c2, the youngest,".
-                        say!(self, "{victim} will be aborted once the decision is committed.")
-                    }
-                    (None, Some(Assumption::NoDetection)) => {
-                        tr!(self, "Detection is off, so only a timeout can end it.").to_owned()
-                    }
-                    (None, Some(missing)) => self.assumption(*missing).to_owned(),
-                    (None, None) if *soft => {
-                        tr!(self, "One of them is blocked only by queue order.").to_owned()
-                    }
-                    (None, None) => String::new(),
-                };
-                sentences([waits, end])
-            }
+            Going::Deadlock { victim, soft, by_rule, unattended, .. } => match (victim, unattended)
+            {
+                (Some(victim), _) => {
+                    let victim = self.yielder(*victim, features.victim, *by_rule);
+                    // Translators: {victim} is "c2" or "c2, the youngest,".
+                    say!(self, "{victim} will be aborted once the decision is committed.")
+                }
+                (None, Some(Assumption::NoDetection)) => {
+                    tr!(self, "Detection is off, so only a timeout can end it.").to_owned()
+                }
+                (None, Some(missing)) => self.assumption(*missing).to_owned(),
+                (None, None) if let Some(victim) = view.next_victim => {
+                    let victim = self.yielder(victim, features.victim, true);
+                    // Translators: {victim} is "c2" or "c2, the youngest,".
+                    say!(self, "{victim} will be aborted once the leader finds the cycle.")
+                }
+                (None, None) if *soft => {
+                    tr!(self, "One of them is blocked only by queue order.").to_owned()
+                }
+                (None, None) => String::new(),
+            },
             Going::Aborted { client, keeps: Some(resource), .. } => {
                 say!(self, "{client} still holds {resource}, so no other client can get it.")
             }
@@ -153,8 +154,11 @@ impl Language {
         }
     }
 
-    /// Describes a deadlock: "c1 waits for c2, c2 for c1."
-    fn waits_in_circle(self, cycle: &[NodeName]) -> String {
+    /// Says who waits for whom in a deadlock.
+    fn deadlock_headline(self, cycle: &[NodeName]) -> String {
+        if let [one, other] = cycle {
+            return say!(self, "{one} waits for {other}, and {other} waits for {one}: a deadlock.");
+        }
         let mut sentence = String::new();
         for (place, one) in cycle.iter().enumerate() {
             let next = cycle[(place + 1) % cycle.len()];
@@ -166,7 +170,8 @@ impl Language {
                 }
             };
         }
-        say!(self, "{sentence}.")
+        // Translators: {sentence} is "c1 waits for c2, c2 for c3, c3 for c1".
+        say!(self, "{sentence}: a deadlock.")
     }
 
     /// Names the victim, with the rule that chose it if there is one: "c2, the youngest,".
@@ -331,8 +336,9 @@ impl Language {
     }
 }
 
-/// Writes a cycle: "c1 → c2 → c1".
-fn circle(cycle: &[NodeName]) -> String {
-    let names = cycle.iter().chain(cycle.first()).map(ToString::to_string);
-    names.collect::<Vec<_>>().join(" → ")
+/// Returns the only client whose request for a lock is on its way, and the resource.
+fn only_request(view: &LocksView) -> Option<(NodeName, &str)> {
+    let asking = view.clients.iter().filter(|client| client.up && client.doing == Doing::Asking);
+    let mut requests = asking.filter_map(|it| Some((it.name, &*it.waits.as_ref()?.resource)));
+    requests.next().filter(|_| requests.next().is_none())
 }

@@ -181,7 +181,7 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
 }
 
 fn is_script(kind: &MoveKind) -> bool {
-    matches!(kind, MoveKind::Request(verb) if verb == "run")
+    matches!(kind, MoveKind::Request(verb) if verb == "run" || verb == "extend")
 }
 
 fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {

@@ -1,0 +1,121 @@
+//! The extent of a tap in the lock lab: how far the run plays, or which messages a move by hand
+//! delivers.
+
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::{Choice, Event, Note, Session, What};
+use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::note::Note as LockNote;
+use lockstep_core::labs::locks::situation::{Going, is_undecided};
+use lockstep_core::labs::locks::view::{LockerView, TableView};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::labs::locks::{keys, own};
+use crate::shared::run::Run;
+
+/// The most rounds of deliveries in one move. A lock takes four, and an abort about ten.
+const MAX_ROUNDS: usize = 24;
+/// The interval at which a new run is examined for its first leader.
+const PROBE_US: u64 = 10_000;
+/// The latest time at which a new run opens.
+const LATEST_START_US: u64 = 2_000_000;
+
+/// Tells whether a client has yet to hold its lock or to wait for it. A deadlock that the leader
+/// is about to break is no place to rest, and neither is a wait whose end is on its way.
+pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
+    let Some(client) = view.clients.iter().find(|client| client.node == node) else { return false };
+    let runs = |client: &LockerView| client.up && !client.paused;
+    let is_busy =
+        matches!(client.doing, Doing::Asking | Doing::Reading | Doing::Writing | Doing::LettingGo);
+    let is_woken = |other: &LockerView| {
+        runs(other) && other.doing == Doing::Waiting && !keys::is_queued(view, other.name)
+    };
+    let is_deadlocked = |(victim, _)| victim == client.name || view.cycle.contains(&client.name);
+    runs(client) && is_busy
+        || keys::victim(view).is_some_and(is_deadlocked)
+        || view.clients.iter().any(is_woken)
+}
+
+/// Tells whether a leader or the collector finds a cycle in this event.
+pub(super) fn finds_cycle(event: &Event) -> bool {
+    let What::Noted(Note::Own(Own::Lock(note))) = &event.what else { return false };
+    matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
+}
+
+/// Tells whether the run shows a deadlock, or an idle victim before the next request.
+pub(super) fn is_at_deadlock(run: &Run) -> bool {
+    let view = own(&run.scene.view);
+    let Going::Aborted { client, .. } = view.situation.going else {
+        return matches!(view.situation.going, Going::Deadlock { .. });
+    };
+    let victim = view.clients.iter().find(|it| it.name == client && it.script.is_empty());
+    let asked = run.applied().iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
+    let mishap = victim.and_then(|victim| victim.mishap.as_ref());
+    mishap.zip(asked).is_some_and(|(mishap, (at, _))| at.time_us < mishap.at_us)
+}
+
+/// Returns the choices of a move by hand: `order`, and the deliveries that follow from it, up to a
+/// new cycle. Without an order, the move lets the leader abort `client`, the victim of a deadlock.
+///
+/// Messages of other clients that were already waiting stay where they are.
+pub(super) fn by_hand(session: &Session, client: NodeId, order: Option<Choice>) -> Vec<Choice> {
+    let is_involved = |node: NodeId| node == client || node.0 < session.names().servers;
+    let waiting = session.waiting().into_iter().map(|it| it.id);
+    let kept: Vec<MessageId> =
+        waiting.filter(|id| !is_involved(id.from) || !is_involved(id.to)).collect();
+    let (before, aborts) = (session.view(0), order.is_none());
+    let mut choices = Vec::from_iter(order);
+    for _ in 0..MAX_ROUNDS {
+        // Time passes differently between moves, so each trial makes the whole move again.
+        let mut trial = session.clone();
+        if !choices.is_empty() {
+            trial.make_move(&choices);
+        }
+        let view = trial.view(0);
+        let (locks, count) = (own(&view), choices.len());
+        if !locks.cycle.is_empty() && locks.cycle != own(&before).cycle {
+            break;
+        }
+        let due = trial.waiting().into_iter().filter(|it| !it.is_behind && !kept.contains(&it.id));
+        choices.extend(due.map(|it| Choice::Deliver(it.id)));
+        if choices.len() == count && aborts {
+            choices.extend(search(&trial, locks));
+        }
+        if choices.len() == count {
+            break;
+        }
+    }
+    choices
+}
+
+/// Returns the choice that fires the timer of a leader that has yet to find the shown cycle.
+fn search(session: &Session, view: &LocksView) -> Option<Choice> {
+    let victim = view.next_victim?;
+    let resource = view.resources.iter().find(|it| it.queue.iter().any(|it| it.client == victim));
+    let table = view.tables.get(usize::from(resource?.group))?;
+    let node = session.names().id(table.server).filter(|_| table.condemned.is_none())?;
+    Some(Choice::Fire { node, timer: Timer::Duty.number() })
+}
+
+/// Returns the first quiet moment at which every table has a leader that its servers follow.
+/// Returns `None` if the run has something of its own to show, or elects no leader in time.
+pub(super) fn first_leader(scenario: &Scenario) -> Option<Moment> {
+    let has_scripts = !scenario.config.locks()?.scripts.is_empty();
+    if has_scripts || scenario.config.load_us.is_some() || !scenario.choices.is_empty() {
+        return None;
+    }
+    let is_led = |table: &TableView| {
+        !is_undecided(&table.raft) && usize::from(table.agree) == table.servers.len()
+    };
+    let mut session = scenario.open();
+    (1..=LATEST_START_US / PROBE_US).map(|probe| Moment::after(probe * PROBE_US)).find(|at| {
+        session.go(Goal::Moment(*at));
+        let view = session.view(0);
+        view.messages.is_empty() && own(&view).tables.iter().all(is_led)
+    })
+}
