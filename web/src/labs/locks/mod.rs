@@ -1,14 +1,19 @@
 //! The lock lab's part of the page.
 
 pub mod form;
-pub mod geometry;
+pub(crate) mod geometry;
 #[cfg(test)]
 mod key_tests;
 pub(crate) mod keys;
 pub(crate) mod new_run;
+mod picture;
+#[cfg(test)]
+mod picture_tests;
 mod playing;
 mod route;
 pub(crate) mod said;
+mod seating;
+mod strips;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod update;
@@ -17,19 +22,20 @@ pub(crate) mod view;
 pub mod words;
 
 use lockstep_core::lab::LabView;
-use lockstep_core::lab::view::ServerView;
+use lockstep_core::lab::view::{MessageView, ServerView};
 use lockstep_core::lab::{Event, Lab, LabConfig, Session};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::locks::geometry::Cast;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
-use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -50,16 +56,19 @@ fn own(view: &LabView) -> &LocksView {
     view.locks().expect("it is a lock lab")
 }
 
-fn cast(session: &Session) -> Cast {
+/// Lays out the padlocks and the graph. `is_open` opens Raft's strips.
+fn lay_out(session: &Session, room: Room, told: bool, is_open: bool) -> Layout {
     let (names, config) = (session.names(), session.config().locks());
     let resources = config.map_or(0, |locks| locks.resources.len());
-    Cast {
+    let cast = Cast {
         servers: names.servers,
         groups: session.config().groups(),
         clients: names.clients,
         resources: u8::try_from(resources).unwrap_or(u8::MAX),
-        collector: names.collector,
-    }
+        has_keys: !told && session.config().lab() == Lab::Locks,
+        is_open,
+    };
+    Layout { told, ..Layout::of_locks(cast, room) }
 }
 
 impl LabStage for LocksPage {
@@ -68,11 +77,19 @@ impl LabStage for LocksPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        Layout::of_locks(cast(session), room)
+        lay_out(session, room, false, false)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        Layout { told: true, ..self.layout(session, room) }
+        lay_out(session, room, true, false)
+    }
+
+    fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
+        lay_out(session, room, shown.told, shown.locks().is_some_and(|it| it.cast.is_open))
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        strips::lane(layout, from, to, beside)
     }
 }
 
@@ -86,12 +103,25 @@ impl LabPage for LocksPage {
         view::legend(page)
     }
 
+    fn arrange(&self, run: &mut Run) {
+        picture::arrange(run);
+    }
+
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         view::backdrop(shown, page, own(&shown.run.scene.view))
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         view::cast(shown, page, own(&shown.run.scene.view))
+    }
+
+    fn says(
+        &self,
+        shown: &Shown<'_>,
+        message: &MessageView,
+        _: Option<Transaction>,
+    ) -> Option<AttrValue> {
+        view::label::of(shown, message).map(AttrValue::from)
     }
 
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
@@ -111,6 +141,9 @@ impl LabPage for LocksPage {
     }
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
+        if let Action::ShowRaft(is_open) = action {
+            changed.run.focus.shows_raft = Some(is_open);
+        }
         if let Action::Script(ordered) = action {
             update::ordered(changed.run, changed.tool, ordered)
         } else {

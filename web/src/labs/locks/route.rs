@@ -1,82 +1,116 @@
-//! The routes of the wait-for graph's arrows.
-//!
-//! Clients stand in at most two straight rows. An arrow between neighbours in a row runs from side
-//! to side. Every other arrow stays in the corridor between the rows, so none passes behind a card.
+//! The arrows of the wait-for graph, which are arcs of circles.
 
-use crate::shared::geometry::{Layout, Point};
+use crate::labs::locks::seating::{Circle, Seating};
+use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::words::number::tenths;
 
-/// The space between an arrow and a card.
-const CLEARANCE: f64 = 2.0;
-/// The farthest that an arrow reaches into the corridor to pass a card in its own row.
-const MAX_DETOUR: f64 = 60.0;
-
-/// Returns the start, the control point and the end of the arrow from one client's centre to
-/// another's. It keeps `aside` units off centre, so that opposite arrows are two lines.
-pub(crate) fn route(layout: &Layout, from: Point, to: Point, aside: f64) -> [Point; 3] {
-    let (half_width, half_height) = (layout.card_width / 2.0, layout.card_height / 2.0 + CLEARANCE);
-    let is_level = |other: &Point| (other.y - from.y).abs() < 1.0;
-    let right = (to.x - from.x).signum();
-    let straight = |start: Point, end: Point| [start, start.towards(end, 0.5), end];
-    // Both ends move towards the other card, but stay clear of a question mark on its corner.
-    let max_lean = (half_width * 0.55 - 20.0).max(0.0);
-    let lean = ((to.x - from.x) / 4.0).clamp(-max_lean, max_lean);
-    if !is_level(&to) {
-        let down = (to.y - from.y).signum();
-        // A flat arrow needs more horizontal distance from its opposite than a steep one.
-        let slope = (to.x - from.x).abs() / ((to.y - from.y).abs() - half_height);
-        let shift = -down * (aside * (1.0 + slope)).min(half_width * 0.45);
-        return straight(
-            Point::new(from.x + lean + shift, from.y + down * half_height),
-            Point::new(to.x - lean + shift, to.y - down * half_height),
-        );
-    }
-    let is_between = |other: &Point| is_level(other) && (other.x - from.x) * (other.x - to.x) < 0.0;
-    if !layout.clients.iter().any(is_between) {
-        let (reach, y) = (right * (half_width + CLEARANCE), from.y + right * aside);
-        return straight(Point::new(from.x + reach, y), Point::new(to.x - reach, y));
-    }
-    let across =
-        layout.clients.iter().find(|other| !is_level(other)).map_or(0.0, |it| it.y - from.y);
-    let depth = (across.abs() - 2.0 * half_height).min(MAX_DETOUR) * (1.2 + right * 0.4);
-    let (y, shift) = (from.y + across.signum() * half_height, -aside * 2.0);
-    [
-        Point::new(from.x + lean + shift, y),
-        Point::new(f64::midpoint(from.x, to.x), y + across.signum() * depth),
-        Point::new(to.x - lean - shift, y),
-    ]
+/// An arc of at most half a circle, from one client's centre to another's.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Route {
+    from: Point,
+    to: Point,
+    radius: f64,
+    /// 1 for clockwise, and −1 for the other direction.
+    turn: f64,
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::labs::locks::geometry::Cast;
-    use crate::shared::geometry::Room;
+/// The radii that an arrow tries, in lengths of its chord. A negative one turns the other way.
+const BENDS: [f64; 6] = [1.9, -1.9, 0.85, -0.85, 0.58, -0.58];
 
-    fn assert_clear(layout: &Layout, [start, control, end]: [Point; 3]) {
-        for share in (0..=50).map(|nth| f64::from(nth) / 50.0) {
-            let at = start.towards(control, share).towards(control.towards(end, share), share);
-            let covers = |card: &Point| {
-                (at.x - card.x).abs() < layout.card_width / 2.0
-                    && (at.y - card.y).abs() < layout.card_height / 2.0
-            };
-            assert!(!layout.clients.iter().any(covers), "{at:?} in {:?}", layout.clients);
-        }
+impl Route {
+    /// Returns the shorter arc of a circle through both points. Half a circle runs clockwise.
+    pub(crate) fn along(circle: Circle, from: Point, to: Point) -> Self {
+        let turn = if Lane::straight(from, to).side(circle.centre) < -1.0 { -1.0 } else { 1.0 };
+        Self { from, to, radius: circle.radius, turn }
     }
 
-    #[test]
-    fn no_arrow_passes_behind_a_card_or_hides_its_opposite() {
-        for (clients, room) in (2..=8).flat_map(|n| Room::samples().map(move |room| (n, room))) {
-            let cast = Cast { servers: 3, groups: 1, clients, resources: 3, collector: false };
-            let layout = Layout::of_locks(cast, room);
-            for (nth, one) in layout.clients.iter().enumerate() {
-                for other in &layout.clients[..nth] {
-                    let there = route(&layout, *one, *other, 7.0);
-                    let back = route(&layout, *other, *one, 7.0);
-                    assert_clear(&layout, there);
-                    assert_clear(&layout, back);
-                    assert!(there[2].distance(back[0]) > 10.0, "{there:?} and {back:?}");
-                }
+    /// Returns the route of a wait that is not part of the deadlock, if there is one. With
+    /// `has_opposite` it runs clockwise, so that the opposite arrow is another line.
+    pub(crate) fn between(
+        seating: &Seating,
+        (seats, deadlock): (&[Point], Option<Circle>),
+        [from, to]: [Point; 2],
+        has_opposite: bool,
+    ) -> Self {
+        let chord = from.distance(to);
+        // Few clients wait along the circle that a deadlock would close.
+        match seats.len() {
+            ..=3 if deadlock.is_none() && has_opposite => {
+                return Self { from, to, radius: chord / 2.0, turn: 1.0 };
+            }
+            ..=3 if deadlock != Some(seating.ring) => return Self::along(seating.ring, from, to),
+            4 if deadlock.is_none() && [from, to].iter().all(|it| seats[..2].contains(it)) => {
+                return Self::along(seating.ring, from, to);
+            }
+            _ => {}
+        }
+        let harm = |point: Point| {
+            let others = seats.iter().filter(|seat| ![from, to].contains(seat));
+            let depth = |seat: &Point| (seating.radius + 10.0 - seat.distance(point)).max(0.0);
+            let inside = deadlock.map_or(0.0, |it| it.radius - it.centre.distance(point));
+            let is_outside = !seating.zone.contains(Area::around(point, (0.0, 0.0)));
+            others.map(depth).sum::<f64>()
+                + inside.max(0.0) / 8.0
+                + if is_outside { 30.0 } else { 0.0 }
+        };
+        let mut best = (f64::MAX, Self { from, to, radius: chord, turn: 1.0 });
+        for bend in BENDS.into_iter().filter(|bend| *bend > 0.0 || !has_opposite) {
+            let route = Self { from, to, radius: chord * bend.abs(), turn: bend.signum() };
+            let harm: f64 = route.points().into_iter().map(harm).sum();
+            if harm < best.0 {
+                best = (harm, route);
             }
         }
+        best.1
+    }
+
+    /// Returns the point that is `depth` from the middle of the chord, towards the centre.
+    fn inwards(self, depth: f64) -> Point {
+        let Self { from, to, turn, .. } = self;
+        let (middle, share) = (from.towards(to, 0.5), turn * depth / from.distance(to).max(1.0));
+        Point::new(middle.x - (to.y - from.y) * share, middle.y + (to.x - from.x) * share)
+    }
+
+    /// Returns the distance from the chord to the centre.
+    fn depth(self) -> f64 {
+        let half = self.from.distance(self.to) / 2.0;
+        (self.radius * self.radius - half * half).max(0.0).sqrt()
+    }
+
+    fn middle(self) -> Point {
+        self.inwards(self.depth() - self.radius)
+    }
+
+    /// Returns the points that divide the arc into eighths, from the coarsest division on.
+    pub(crate) fn points(self) -> [Point; 7] {
+        let Self { from, to, .. } = self;
+        let split = |from, to| Self { from, to, ..self }.middle();
+        let half = self.middle();
+        let (early, late) = (split(from, half), split(half, to));
+        let (before, after) = (split(early, half), split(half, late));
+        [half, early, late, before, after, split(from, early), split(late, to)]
+    }
+
+    /// Moves a point along the circle by a chord of this length, or backwards if it is negative.
+    fn moved(self, point: Point, chord: f64) -> Point {
+        let centre = self.inwards(self.depth());
+        let cosine = 1.0 - chord * chord / (2.0 * self.radius * self.radius);
+        let sine = (1.0 - cosine * cosine).max(0.0).sqrt() * self.turn * chord.signum();
+        let (x, y) = (point.x - centre.x, point.y - centre.y);
+        Point::new(centre.x + x * cosine - y * sine, centre.y + x * sine + y * cosine)
+    }
+
+    /// Returns the paths of the line and of its head, which end `gap` from the clients' centres.
+    pub(crate) fn paths(self, gap: f64, head: f64) -> (String, String) {
+        let pair = |point: Point| format!("{} {}", tenths(point.x), tenths(point.y));
+        let head = head.min(self.from.distance(self.to) - 2.0 * gap).max(4.0);
+        let (start, tip) = (self.moved(self.from, gap), self.moved(self.to, -gap));
+        let base = self.moved(tip, -head);
+        let (x, y) = ((tip.x - base.x) * 0.55, (tip.y - base.y) * 0.55);
+        let [tip, left, right] =
+            [tip, Point::new(base.x + y, base.y - x), Point::new(base.x - y, base.y + x)].map(pair);
+        let (radius, sweep) = (tenths(self.radius), u8::from(self.turn > 0.0));
+        let line = format!("M{}A{radius} {radius} 0 0 {sweep} {}", pair(start), pair(base));
+        (line, format!("M{tip}L{left}L{right}z"))
     }
 }

@@ -225,6 +225,8 @@ impl Language {
 pub enum Action {
     /// Shows Raft's logs as a table, or below the servers.
     ShowLogTable(bool),
+    /// Opens or folds Raft's strips in the lock lab.
+    ShowRaft(bool),
     /// Edits, runs or stops a lock client's script.
     Script(Ordered),
     /// Edits the form for a processor's access.

@@ -27,6 +27,8 @@ use crate::shared::words::tr;
 /// The most message labels on a map or in a narrow picture. More would cover the nodes, so all
 /// messages are then drawn as plain shapes.
 const MAX_LABELS_IN_LITTLE_ROOM: usize = 12;
+/// The radius of a server that has room only for its name.
+pub(crate) const BEAD_RADIUS: f64 = 13.0;
 
 /// The parts of the stage that the viewer chunk draws. They are empty until it has loaded.
 #[derive(Clone, Debug, Default)]
@@ -106,7 +108,8 @@ pub(crate) fn drawing(
     // While a tool asks for nodes, a finger draws on the stage instead of scrolling.
     let asks = interventions.tool.asks_for_nodes();
     let long = (layout.height > 1.5 * layout.width).then_some("long");
-    let class = classes!("stage", form, asks.then_some("asks"), long);
+    let beads = (layout.radius <= BEAD_RADIUS).then_some("beads");
+    let class = classes!("stage", form, asks.then_some("asks"), long, beads);
     let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
     let label = tr!(page.language, "Stage");
     let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();

@@ -32,6 +32,8 @@ pub struct Focus {
     pub is_detailed: Option<bool>,
     /// The moment of the request that has last chosen `line` on the reader's behalf.
     pub request: Option<Moment>,
+    /// Whether the reader wants Raft's strips open. `None` until the reader has chosen.
+    pub shows_raft: Option<bool>,
     /// The item that is highlighted in a lab's table.
     pub mark: Option<OwnLandmark>,
 }

@@ -4,16 +4,11 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
 use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::labs::locks::view::{LeaseView, LockerView};
-use yew::prelude::*;
 
-use crate::player::stage::drawn::{fitted, width};
-use crate::shared::geometry::Point;
-use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::number::fraction;
 use crate::shared::words::{Language, say, tr};
 
-const HEIGHT: f64 = 15.0;
-
-/// A short label on the edge of a card.
+/// A short remark on a card.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Badge {
     pub(crate) class: &'static str,
@@ -26,27 +21,22 @@ pub(crate) struct Badge {
 pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
     let client = &locks.clients[nth];
     let plain = |text| Badge { class: "badge-note", text, filled: 0.0 };
-    lease(language, locks, nth).or_else(|| {
-        let rank = rank(locks, nth).map(|rank| match rank {
-            1 => say!(language, "started 1st"),
-            2 => say!(language, "started 2nd"),
-            3 => say!(language, "started 3rd"),
-            _ => say!(language, "started {rank}th"),
-        });
-        rank.or_else(|| attempt(language, client)).map(plain)
+    lease(language, locks, nth)
+        .or_else(|| age(language, locks, nth).or_else(|| attempt(language, client)).map(plain))
+}
+
+/// Says when the `nth` client's transaction started, if the servers compare its age.
+pub(super) fn age(language: Language, locks: &LocksView, nth: usize) -> Option<String> {
+    rank(locks, nth).map(|rank| match rank {
+        1 => say!(language, "started 1st"),
+        2 => say!(language, "started 2nd"),
+        3 => say!(language, "started 3rd"),
+        _ => say!(language, "started {rank}th"),
     })
 }
 
-/// Returns the badge of a client that is aborted, or is about to be.
-pub(crate) fn victim(language: Language, client: &LockerView) -> Badge {
-    let text = match client.attempt {
-        ..=1 => say!(language, "victim"),
-        attempt => say!(language, "victim, try {attempt}"),
-    };
-    Badge { class: "victim-word", text, filled: 0.0 }
-}
-
-fn attempt(language: Language, client: &LockerView) -> Option<String> {
+/// Says which attempt a client is at, unless it is the first.
+pub(super) fn attempt(language: Language, client: &LockerView) -> Option<String> {
     let attempt = client.attempt;
     (attempt > 1)
         .then(|| say!(language, "try {attempt}", context = "badge: the number of an attempt"))
@@ -77,7 +67,7 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
 }
 
 /// Ranks a transaction by age, from 1 for the oldest, among those whose ages the servers compare.
-fn rank(locks: &LocksView, nth: usize) -> Option<usize> {
+pub(super) fn rank(locks: &LocksView, nth: usize) -> Option<usize> {
     let Features { policy, victim, .. } = locks.situation.features;
     let age = |nth: usize| {
         let is_compared = matches!(policy, Policy::WaitDie | Policy::WoundWait)
@@ -88,21 +78,4 @@ fn rank(locks: &LocksView, nth: usize) -> Option<usize> {
     };
     let (own, ages) = (age(nth)?, (0..locks.clients.len()).filter_map(age));
     (ages.clone().count() > 1).then(|| 1 + ages.filter(|other| *other < own).count())
-}
-
-/// Draws a badge whose right end is centred on `end`, at most `room` wide.
-pub(crate) fn draw(badge: &Badge, end: Point, room: f64) -> Html {
-    let whole = (width(&badge.text) + 12.0).min(room);
-    let (left, top) = (end.x - whole, end.y - HEIGHT / 2.0);
-    let rect = |class: &'static str, share: f64| {
-        let (x, y, width) = (tenths(left), tenths(top), tenths(whole * share));
-        html! { <rect {class} {x} {y} {width} height={tenths(HEIGHT)} rx="4" /> }
-    };
-    html! {
-        <g key={badge.class} class={badge.class}>
-            { rect("plate", 1.0) }
-            { rect("time-left", badge.filled.min(1.0)) }
-            { fitted("", Point::new(left + whole / 2.0, end.y + 4.2), &badge.text, whole - 6.0) }
-        </g>
-    }
 }

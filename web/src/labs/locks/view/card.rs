@@ -1,184 +1,78 @@
-//! A client's card: what it is doing, the locks that it believes it holds, and its current step.
+//! A client's card: its activity, the locks that it believes it holds, and its current step.
 
-use std::rc::Rc;
-
-use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
-use lockstep_core::labs::locks::situation::Going;
-use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView, VictimView};
+use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
 use yew::prelude::*;
 
-use crate::labs::Action;
-use crate::labs::locks::view::badge::{self, Badge};
-use crate::player::stage::drawn::{fitted, letters, shortened};
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::run;
-use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
+use crate::labs::locks::geometry::CARD_HEAD;
+use crate::labs::locks::view::shapes::rounded;
+use crate::labs::locks::view::text::{DROP, LINE, bold, plain, wrapped};
+use crate::labs::locks::view::{Drawing, badge, client};
+use crate::player::stage::drawn::{letters, word};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::real;
 use crate::shared::words::{Language, columns, say, tr};
 
-/// Draws the card of the `nth` client.
-pub(crate) fn card(
-    page: &Page<Action>,
-    locks: &LocksView,
-    nth: usize,
-    layout: Rc<Layout>,
-    (selected, armed): (bool, bool),
-) -> Html {
-    let client = &locks.clients[nth];
-    let name = client.name;
-    // Until it tries again.
-    let is_over = |victim: &VictimView| {
-        let attempt = (client.name, client.transaction, client.attempt);
-        (victim.client, victim.transaction, victim.attempt) == attempt
-    };
-    let victim = match &locks.situation.going {
-        Going::Deadlock { victim, .. } => *victim == Some(name),
-        Going::Aborted { .. } => {
-            locks.tables.iter().filter_map(|table| table.victim.as_ref()).any(is_over)
+/// A remark on a card: its class, its text, and the share of a bar behind it.
+type Remark = (&'static str, String, f64);
+
+/// Draws the card of the `nth` client. `keys` is the part of its room that its keys take.
+pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<Area>) -> Html {
+    let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
+    let (left, width) = (room.left + 7.0, room.width - 12.0);
+    let mut top = keys.map_or(room.top + CARD_HEAD - 2.0, Area::bottom);
+    let mut drawn = Vec::new();
+    for (class, text, filled) in remarks(drawing, nth, keys.is_some(), width) {
+        let lines = wrapped(&text, width);
+        let height = LINE * real(lines.len() as u64);
+        if lines.is_empty() || top + height > room.bottom() + 1.0 {
+            continue;
         }
-        _ => false,
-    };
-    let mut holders = locks.resources.iter().flat_map(|lock| &lock.holders);
-    html! {
-        <LockerCard
-            key={name.to_string()}
-            page={page.clone()}
-            client={client.clone()}
-            {layout}
-            on_cycle={locks.cycle.contains(&name)}
-            badge={badge::of(page.language, locks, nth)}
-            is_listed={holders.any(|holder| holder.client == name)}
-            {victim}
-            {selected}
-            {armed}
-        />
+        let bar = Area::new(left - 3.0, top, (width + 4.0) * filled.min(1.0), height);
+        let line = |(nth, line): (u8, &String)| {
+            plain("start", Point::new(left, top + LINE * (f64::from(nth) + 0.5)), line, width)
+        };
+        drawn.push(html! {
+            <g {class}>
+                <g>{ for (filled > 0.0).then(|| rounded("time-left", bar, 3.0)) }</g>
+                <g>{ for (0..).zip(&lines).map(line) }</g>
+            </g>
+        });
+        top += height;
     }
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct Props {
-    page: Page<Action>,
-    client: LockerView,
-    layout: Rc<Layout>,
-    on_cycle: bool,
-    badge: Option<Badge>,
-    /// Whether the table lists it as a holder.
-    is_listed: bool,
-    victim: bool,
-    selected: bool,
-    armed: bool,
-}
-
-/// Draws a client's name, activity, locks and current step. Screen readers read these texts as its
-/// name, so each ends with a space.
-#[component]
-fn LockerCard(props: &Props) -> Html {
-    let Props { page, client, layout, on_cycle, badge, is_listed, victim, selected, armed } = props;
-    let at = layout.place(client.node.index());
-    let (width, height) = (layout.card_width, layout.card_height);
-    let (left, top) = (-width / 2.0 + 9.0, -height / 2.0);
-    let state = doing(page.language, client);
-    let room = width - 18.0;
-    let step = step(page.language, client, letters(room * 1.15));
-    let step_class = if mishap(client).is_some() { "step bad" } else { "step" };
-    let class = classes!(
-        "client",
-        "locker",
-        class(client),
-        on_cycle.then_some("lit"),
-        victim.then_some("victim"),
-        selected.then_some("selected"),
-        armed.then_some("armed"),
-    );
-    // Badges sit on the edge that faces away from the other row, where no arrow ends.
-    let is_below = layout.clients.iter().any(|other| other.y < at.y - 1.0);
-    let edge = Point::new(width / 2.0 - 8.0, if is_below { 2.5 - top } else { top - 2.0 });
-    // The style sheet shows only one: an open question hides the victim's.
-    let of_victim = victim.then(|| badge::victim(page.language, client));
-    let badges = badge.iter().chain(&of_victim).map(|it| badge::draw(it, edge, width - 16.0));
+    let plate = Area { height: top - room.top + 4.0, ..room };
+    let (name, y) = (client.name.to_string(), room.top + CARD_HEAD / 2.0);
     html! {
-        <g
-            {class}
-            transform={crate::player::stage::message::translate(at)}
-            role="button"
-            tabindex="0"
-            aria-pressed={selected.to_string()}
-            data-node={client.name.to_string()}
-            onclick={page.act::<MouseEvent>(run::Action::Touch(client.node))}
-            onkeydown={page.act_on_key(run::Action::Touch(client.node))}
-        >
-            <rect
-                class="body"
-                x={tenths(-width / 2.0)}
-                y={tenths(top)}
-                width={tenths(width)}
-                height={tenths(height)}
-                rx="12"
-            />
-            <text class="name" x={tenths(left)} y={tenths(top + 18.0)}>
-                { format!("{} ", client.name) }
-            </text>
-            { fitted("doing", Point::new(-left, top + 17.5), state, room - 30.0) }
-            { beliefs(page, client, *is_listed, Point::new(left, top + 34.0), letters(room)) }
-            { fitted(step_class, Point::new(left, top + 50.0), &step, room) }
-            <g>{ for badges }</g>
+        <g key={name.clone()} class={classes!("lock-card", client::state(client))} data-card={name.clone()}>
+            <g>{ for keys.is_none().then(|| rounded("plate", plate, 8.0)) }</g>
+            { word("name start", Point::new(left, y + DROP), &name) }
+            { bold("doing start", Point::new(left + 24.0, y), doing(language, client), width - 24.0) }
+            <g>{ for drawn }</g>
         </g>
     }
 }
 
-/// Draws the locks that the client believes it holds, striking out those not in the table.
-fn beliefs(
-    page: &Page<Action>,
-    client: &LockerView,
-    is_listed: bool,
-    at: Point,
-    room: usize,
-) -> Html {
-    // With their tokens where there is room for them all. Their modes are in the table.
-    let full = |BeliefView { resource, token, .. }: &BeliefView| {
-        say!(page.language, "{resource} token {token}")
+/// Lists the remarks on a client, the most important first. Its keys show the locks that it holds.
+fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec<Remark> {
+    let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
+    let belief = |BeliefView { resource, token, valid, .. }: &BeliefView| {
+        let class = if *valid { "belief" } else { "belief void" };
+        (class, say!(language, "{resource} token {token}"), 0.0)
     };
-    let length: usize = client.holds.iter().map(|held| columns(&full(held)) + 1).sum();
-    let text =
-        |held: &BeliefView| if length <= room + 1 { full(held) } else { held.resource.to_string() };
-    let mut left = room;
-    let mut parts: Vec<(String, bool)> = Vec::new();
-    for (nth, held) in client.holds.iter().enumerate() {
-        let whole = text(held);
-        let length = columns(&whole) + 1;
-        let rest = client.holds.len() - nth;
-        if length > left + 1 && nth > 0 {
-            parts.push((format!("+{rest}"), held.valid));
-            break;
-        }
-        parts.push((shortened(&whole, left), held.valid));
-        left = left.saturating_sub(length + 1);
+    let beliefs = |is_valid| client.holds.iter().filter(move |it| it.valid == is_valid).map(belief);
+    let mut remarks: Vec<Remark> = beliefs(false).collect();
+    let badge = badge::of(language, drawing.locks, nth);
+    let attempt = badge::attempt(language, client)
+        .filter(|attempt| badge.as_ref().is_none_or(|badge| badge.text != *attempt));
+    remarks.extend(badge.map(|badge| (badge.class, badge.text, badge.filled)));
+    let has_failed = mishap(client).is_some();
+    if has_failed || !has_keys {
+        let class = if has_failed { "step bad" } else { "step" };
+        remarks.push((class, step(language, client, letters(2.0 * width)), 0.0));
     }
-    let part = |(nth, (text, valid)): (usize, (String, bool))| {
-        let class = if valid { "valid" } else { "void" };
-        html! { <tspan key={nth} {class}>{ format!("{text} ") }</tspan> }
-    };
-    let none = (parts.is_empty() && !is_listed).then(|| {
-        let text = tr!(page.language, "no locks");
-        html! { <tspan key="none" class="none">{ format!("{text} ") }</tspan> }
-    });
-    html! {
-        <text class="beliefs" x={tenths(at.x)} y={tenths(at.y)}>
-            { for none.into_iter().chain(parts.into_iter().enumerate().map(part)) }
-        </text>
-    }
-}
-
-const fn class(client: &LockerView) -> &'static str {
-    match client.doing {
-        _ if !client.up => "down",
-        _ if client.paused => "paused",
-        Doing::Waiting => "waiting",
-        Doing::BackingOff => "backing-off",
-        Doing::Idle | Doing::Resting => "idle",
-        Doing::Asking | Doing::Reading | Doing::Writing | Doing::Working | Doing::LettingGo => "",
-    }
+    remarks.extend(attempt.map(|text| ("step", text, 0.0)));
+    remarks.extend(beliefs(true).filter(|_| !has_keys));
+    remarks
 }
 
 /// Returns a word for the client's current activity.

@@ -1,74 +1,149 @@
-//! Who waits for whom. Clients are the nodes and stand still; lines come and go.
+//! The wait-for graph: its arrows, and the circle of a deadlock.
 //!
-//! A line says that somebody waits for somebody: drawn through where the other holds what it wants
-//! (a hard edge), dashed where the other only stands before it in a queue (a soft one), dotted
-//! where only the collector believes so. A thin line with a hollow head is a request for a held
-//! lock that has not reached the table yet, or a next step that would close a cycle.
+//! An arrow is solid if the other client holds the lock (a hard edge), dashed if it is only ahead
+//! in the line (a soft edge), and dotted if only the collector believes in it. A thin arrow with a
+//! hollow head is a request for a held lock that has not reached the table yet, or a next step that
+//! would close a cycle.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::view::EdgeView;
 use yew::prelude::*;
 
-use crate::labs::locks::geometry::LockPlaces;
-use crate::labs::locks::route::route;
+use crate::labs::locks::picture::index;
+use crate::labs::locks::route::Route;
 use crate::labs::locks::view::card::next_lock;
-use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::arrow;
-use crate::shared::ui::Page;
+use crate::labs::locks::view::shapes::rounded;
+use crate::labs::locks::view::text::{bold, bold_width, plain};
+use crate::labs::locks::view::{Drawing, deadlock};
+use crate::shared::geometry::{Area, Point};
 use crate::shared::words::number::tenths;
-use crate::shared::words::tr;
+use crate::shared::words::{say, tr};
 
-/// How far a line keeps from the centre line between two cards.
-const ASIDE: f64 = 7.0;
-/// How long the head of an arrow is, and half its width.
-const HEAD: (f64, f64) = (9.0, 4.2);
+/// The most arrows outside a deadlock that have labels.
+const MAX_LABELLED: usize = 4;
+/// The least radius of the ring at which a label has more than the resource's name.
+const MIN_WORDY_RADIUS: f64 = 88.0;
 
-/// The lines, and their head line.
-pub(crate) fn edges(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    locks: &LocksView,
-    places: &LockPlaces,
-) -> Html {
-    let names = shown.run.session.names();
-    let layout = &shown.run.scene.layout;
-    let place = |name: NodeName| names.id(name).map(|node| layout.place(node.index()));
-    let edge = |(edge, kind): (&EdgeView, &'static str)| {
-        let aside = if edge.soft { ASIDE * 2.0 } else { ASIDE };
-        let (line, head) = arrow(route(layout, place(edge.from)?, place(edge.to)?, aside), HEAD);
-        let lit = edge.on_cycle.then_some("lit");
-        Some(html! {
-            <g
-                key={format!("{}-{}-{kind}", edge.from, edge.to)}
-                class={classes!("wait", kind, lit)}
-                data-edge={format!("{}>{}", edge.from, edge.to)}
-            >
-                <path class="way" d={line} />
-                <path class="head" d={head} />
-            </g>
-        })
-    };
-    let real = locks.edges.iter().map(|edge| (edge, if edge.soft { "soft" } else { "hard" }));
+/// Draws the graph without its clients.
+pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
+    let Drawing { locks, places, page, circle, .. } = *drawing;
     let requests = requests(locks);
-    let ghosts = ghosts(locks).into_iter().map(|edge| (edge, "ghost"));
-    let all = ghosts.chain(requests.iter().map(|edge| (edge, "requested"))).chain(real);
-    let text = tr!(page.language, "Wait-for graph");
+    let real = |is_lit: bool| {
+        let edges = locks.edges.iter().filter(move |edge| edge.on_cycle == is_lit);
+        edges.map(|edge| (edge, if edge.soft { "soft" } else { "hard" }))
+    };
+    let mut edges: Vec<_> = real(true).chain(real(false)).collect();
+    edges.extend(requests.iter().map(|edge| (edge, "requested")));
+    edges.extend(ghosts(locks).into_iter().map(|edge| (edge, "ghost")));
+
+    let (inscription, inscribed) = circle.map(|it| deadlock::inscription(drawing, it)).unzip();
+    let size = 2.0 * places.seating.radius - 4.0;
+    let discs = drawing.seats.iter().map(|seat| Area::around(*seat, (size, size)));
+    let mut taken: Vec<Area> = discs.chain(inscribed).collect();
+    let are_few = edges.len() <= locks.cycle.len() + MAX_LABELLED;
+    let (mut arrows, mut labels) = (Vec::new(), Vec::new());
+    for (nth, (edge, kind)) in edges.iter().copied().enumerate() {
+        // A client can wait for another both as a holder and as a waiter ahead of it.
+        let is_drawn = |(other, _): &(&EdgeView, _)| (other.from, other.to) == (edge.from, edge.to);
+        let is_opposite = |(it, _): &(&EdgeView, _)| (it.to, it.from) == (edge.from, edge.to);
+        let route = route(drawing, edge, edges.iter().any(is_opposite));
+        let Some(route) = route.filter(|_| !edges[..nth].iter().any(is_drawn)) else { continue };
+        arrows.push(arrow(drawing, edge, kind, route));
+        if edge.on_cycle || are_few && kind != "ghost" {
+            labels.extend(label(drawing, edge, route, &mut taken));
+        }
+    }
+    let title = places.title.map(|at| {
+        bold("column-head start", at, tr!(page.language, "Wait-for graph"), f64::INFINITY)
+    });
+    let disc = circle.map(|circle| {
+        let [cx, cy, r] = [circle.centre.x, circle.centre.y, circle.radius].map(tenths);
+        html! { <circle class="deadlock" {cx} {cy} {r} /> }
+    });
     html! {
         <g class="graph">
-            <text
-                class="column-head"
-                x={tenths(places.graph.left)}
-                y={tenths(places.graph.top - 14.0)}
-            >
-                { format!("{text} ") }
-            </text>
-            <g>{ for all.filter_map(edge) }</g>
+            <g>{ for title }</g>
+            <g>{ for disc }</g>
+            <g>{ for arrows.into_iter().rev() }</g>
+            <g aria-hidden="true">{ for labels }</g>
+            <g>{ for inscription }</g>
         </g>
     }
 }
 
-/// What the collector still believes, and is no more: each once.
+fn route(drawing: &Drawing<'_>, edge: &EdgeView, has_opposite: bool) -> Option<Route> {
+    let seat = |name| drawing.seats.get(index(drawing.locks, name)?).copied();
+    let (from, to) = (seat(edge.from)?, seat(edge.to)?);
+    let others = (drawing.seats, drawing.circle);
+    Some(match drawing.circle {
+        Some(circle) if edge.on_cycle => Route::along(circle, from, to),
+        _ => Route::between(&drawing.places.seating, others, [from, to], has_opposite),
+    })
+}
+
+fn arrow(drawing: &Drawing<'_>, edge: &EdgeView, kind: &'static str, route: Route) -> Html {
+    let EdgeView { from, to, on_cycle, soft } = *edge;
+    let radius = drawing.places.seating.radius;
+    let (line, head) = route.paths(radius + 4.0, if on_cycle { radius * 0.75 } else { 11.0 });
+    let language = drawing.page.language;
+    let label = match kind {
+        "hard" => Some(say!(language, "{from} waits for {to}")),
+        _ if soft => Some(say!(language, "{from} is queued behind {to}")),
+        _ => None,
+    };
+    html! {
+        <g
+            key={format!("{from}-{to}-{kind}")}
+            class={classes!("wait", kind, on_cycle.then_some("lit"))}
+            data-edge={format!("{from}>{to}")}
+            role={label.is_some().then_some("img")}
+            aria-label={label}
+        >
+            <path class="way" d={line} pathLength={(kind == "hard").then_some("1")} />
+            <path class="head" d={head} />
+        </g>
+    }
+}
+
+/// Draws the reason for a wait on its arrow, at the first place that is not `taken`.
+fn label(
+    drawing: &Drawing<'_>,
+    edge: &EdgeView,
+    route: Route,
+    taken: &mut Vec<Area>,
+) -> Option<Html> {
+    let (Drawing { locks, places, .. }, language) = (*drawing, drawing.page.language);
+    let client = &locks.clients[index(locks, edge.from)?];
+    let mut locks = locks.resources.iter();
+    let queued = locks.find(|lock| lock.queue.iter().any(|it| it.client == edge.from));
+    let asked = || client.waits.as_ref().map(|wait| wait.resource.as_str());
+    let next = || next_lock(client)?.split(' ').next();
+    let (resource, ahead) =
+        (queued.map(|it| it.name.as_str()).or_else(asked).or_else(next)?, edge.to);
+    let text = match queued {
+        _ if edge.soft => say!(language, "behind {ahead}"),
+        _ if places.seating.ring.radius < MIN_WORDY_RADIUS => resource.to_owned(),
+        None if client.waits.is_none() => say!(language, "will want {resource}"),
+        _ => say!(language, "wants {resource}"),
+    };
+    let (zone, size) = (places.seating.zone, (bold_width(&text) + 12.0, 20.0));
+    let around = |at: Point| {
+        let x = at.x.min(zone.left + zone.width - size.0 / 2.0).max(zone.left + size.0 / 2.0);
+        Area::around(Point::new(x, at.y), size)
+    };
+    let is_free = |area: &Area| !taken.iter().any(|other| other.overlaps(*area));
+    let area = route.points().into_iter().take(5).map(around).find(is_free)?;
+    taken.push(area);
+    let draw = if edge.on_cycle { bold } else { plain };
+    Some(html! {
+        <g class={classes!("reason", edge.on_cycle.then_some("lit"))}>
+            { rounded("", area, 10.0) }
+            { draw("", area.centre(), &text, area.width) }
+        </g>
+    })
+}
+
+/// Lists the waits that have ended but are still in the collector's graph, each once.
 fn ghosts(locks: &LocksView) -> Vec<&EdgeView> {
     let gathered = locks.collector.iter().flat_map(|one| &one.gathered);
     let same = |one: &EdgeView, other: &EdgeView| (one.from, one.to) == (other.from, other.to);

@@ -1,16 +1,17 @@
-//! What the shapes of the lock lab mean.
+//! The legend of the lock lab's shapes.
 
 use yew::prelude::*;
 
 use crate::labs::Action;
+use crate::labs::locks::view::shapes::padlock;
+use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
 use crate::shared::words::{text, tr};
 
-/// The legend.
+/// Draws the legend.
 pub(crate) fn legend(page: &Page<Action>) -> Html {
-    let pill = |class: &'static str| {
-        html! { <rect class={classes!("pill", class)} x="1" y="3" width="20" height="10" rx="5" /> }
-    };
+    let lock = |class: &'static str| padlock(classes!(class), Area::new(4.0, 7.0, 11.0, 9.0), 6.0);
+    let waiter = html! { <g class="lock-seat waits"><circle cx="11" cy="8" r="6.5" /></g> };
     let line = |class: &'static str| {
         html! {
             <g class={classes!("wait", class)}>
@@ -20,8 +21,9 @@ pub(crate) fn legend(page: &Page<Action>) -> Html {
         }
     };
     let items = [
-        (text!("holds", context = "legend of locks"), pill("holds")),
-        (text!("waits", context = "legend of locks"), pill("waits")),
+        (text!("exclusive", context = "lock mode"), lock("exclusive")),
+        (text!("shared", context = "lock mode"), lock("shared")),
+        (text!("waits", context = "legend of locks"), waiter),
         (text!("waits for a holder"), line("hard")),
         (text!("queued behind"), line("soft")),
         (text!("deadlock"), line("hard lit")),

@@ -1,74 +1,108 @@
-//! The lock lab: what it has on the stage besides servers and messages, and its pages of the side
-//! panel.
+//! The lock lab's picture, and its pages of the side panel.
 //!
-//! - `table`: what is locked, who holds it and who waits, in order;
-//! - `graph`: who waits for whom, with the clients as its nodes;
-//! - `card`, `badge`: a client's card, and the label on its edge;
-//! - `vault`: what the locks protect, and the collector;
+//! - `table`: the padlocks with their holders and lines;
+//! - `graph`, `deadlock`, `client`: the wait-for graph's arrows, circle and nodes;
+//! - `card`, `badge`, `keys`: the texts and the buttons of a client;
+//! - `vault`, `strip`: the store, and Raft with the collector;
+//! - `label`: the labels of messages;
+//! - `shapes`, `text`: the parts that all of these are made of;
 //! - `inspect`: a client, the vault, the collector or a table from the inside;
-//! - `figures`: what became of transactions, and how long things take.
+//! - `figures`: the outcomes of transactions, and their durations.
 
 pub(crate) mod badge;
 pub(crate) mod card;
+mod client;
+mod deadlock;
 pub(crate) mod figures;
 pub(crate) mod graph;
 pub(crate) mod inspect;
+mod keys;
+pub(crate) mod label;
 pub(crate) mod legend;
 pub(crate) mod script;
+pub(crate) mod shapes;
+mod strip;
 pub(crate) mod table;
+mod text;
 pub(crate) mod vault;
 
 use std::fmt::Display;
-use std::rc::Rc;
 
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::view::LockerView;
 use yew::prelude::*;
 
 pub(crate) use crate::labs::locks::view::figures::panel;
 pub(crate) use crate::labs::locks::view::inspect::{of_node, of_table};
 pub(crate) use crate::labs::locks::view::legend::legend;
 
+use crate::labs::locks::geometry::LockPlaces;
+use crate::labs::locks::picture::cycle;
+use crate::labs::locks::seating::Circle;
 use crate::labs::{Action, Shown};
+use crate::shared::geometry::{Area, Point};
 use crate::shared::run::Selection;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, say, tr};
-use lockstep_core::sim::process::NodeId;
 
-/// What lies below servers and messages: the table, and who waits for whom.
-pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Html {
-    let Some(places) = shown.run.scene.layout.locks() else { return Html::default() };
-    html! {
-        <g class="locks">
-            { table::table(shown, page, locks, places) }
-            { graph::edges(shown, page, locks, places) }
-        </g>
+/// The inputs of the picture's parts.
+#[derive(Clone, Copy)]
+struct Drawing<'a> {
+    shown: &'a Shown<'a>,
+    page: &'a Page<Action>,
+    locks: &'a LocksView,
+    places: &'a LockPlaces,
+    /// The clients' places at this moment.
+    seats: &'a [Point],
+    /// The circle of the deadlock, if there is one.
+    circle: Option<Circle>,
+}
+
+impl Drawing<'_> {
+    /// Pairs rooms with the indexes of their clients. A single room goes to the selected client.
+    fn owners<'b>(&self, rooms: &'b [Area]) -> impl Iterator<Item = (usize, Area)> + use<'b> {
+        let clients = &self.locks.clients;
+        let selection = self.shown.run.selection.filter(|_| rooms.len() < clients.len());
+        let first = clients.iter().position(|it| selection == Some(Selection::Node(it.node)));
+        (first.unwrap_or(0)..clients.len()).zip(rooms.iter().copied())
     }
 }
 
-/// Clients, the vault and the collector.
+fn draw(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    locks: &LocksView,
+    part: fn(&Drawing<'_>) -> Html,
+) -> Html {
+    let Some(places) = shown.run.scene.layout.locks() else { return Html::default() };
+    let (seats, circle) = places.seating.seats(&cycle(locks));
+    let drawing = Drawing { shown, page, locks, places, seats: &seats, circle };
+    html! { <g class="locks">{ part(&drawing) }</g> }
+}
+
+/// Draws the parts below servers and messages: the table, Raft's strips and the graph's arrows.
+pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Html {
+    draw(shown, page, locks, |drawing| {
+        html! { <>{ table::table(drawing) }{ strip::strips(drawing) }{ graph::graph(drawing) }</> }
+    })
+}
+
+/// Draws the clients with their cards and keys, the store and the collector.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Html {
-    let layout = &shown.run.scene.layout;
-    let flags = |node: NodeId| {
-        let selected = shown.run.selection == Some(Selection::Node(node));
-        (selected, shown.interventions.concerns(shown.run, node))
-    };
-    let locker = |(nth, client): (usize, &LockerView)| {
-        card::card(page, locks, nth, Rc::clone(layout), flags(client.node))
-    };
-    let (collector, vault) = (locks.collector.as_ref(), &locks.vault);
-    let counts_sales = shown.run.scene.lab != shown.run.scene.layout.lab;
-    html! {
-        <>
-            <g>{ for locks.clients.iter().enumerate().map(locker) }</g>
-            <g>{ vault::card(page, vault, Rc::clone(layout), counts_sales, flags(vault.node)) }</g>
-            <g>
-                { for collector.map(|one| {
-                    vault::collector(page, one, Rc::clone(layout), flags(one.node))
-                }) }
-            </g>
-        </>
-    }
+    draw(shown, page, locks, |drawing| {
+        let LockPlaces { cards, keys, .. } = drawing.places;
+        let card = |(place, (nth, room)): (usize, (usize, Area))| {
+            card::card(drawing, nth, room, keys.get(place).copied())
+        };
+        html! {
+            <>
+                <g>{ for (0..drawing.seats.len()).filter_map(|nth| client::disc(drawing, nth)) }</g>
+                <g>{ for drawing.owners(cards).enumerate().map(card) }</g>
+                <g>{ keys::keys(drawing) }</g>
+                <g>{ vault::vault(drawing) }</g>
+                <g>{ for strip::collector(drawing) }</g>
+            </>
+        }
+    })
 }
 
 /// Returns the name of a mode.

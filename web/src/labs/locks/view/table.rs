@@ -1,82 +1,57 @@
-//! The table: what is locked, who holds it, and who waits, in order.
+//! The lock table: a padlock for each resource, with its holders inside and its waiters in a line.
 
-use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
-use lockstep_core::labs::locks::view::{HolderView, ResourceView, TableView, WaiterView};
+use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use yew::prelude::*;
 
-use crate::labs::locks::geometry::{LockPlaces, TABLE_HEAD};
-use crate::labs::locks::view::{held_lock, mode_name};
-use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, letters, shortened, word};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::Point;
+use crate::labs::figure::gliding;
+use crate::labs::locks::geometry::{GUTTER, Slot};
+use crate::labs::locks::view::shapes::{padlock, rounded};
+use crate::labs::locks::view::text::{LINE, bold, bold_width, plain, width, wrapped};
+use crate::labs::locks::view::{Drawing, held_lock, mode_name};
+use crate::player::stage::drawn::{arrow, word};
+use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::run;
-use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, Text, columns, say, text, tr};
+use crate::shared::words::{Language, say, tr};
 
-/// The height of a pill, and of a line of pills.
-const PILL: f64 = 21.0;
-const LINE: f64 = 25.0;
-/// The width of a letter in a pill, and what is left and right of all of them.
-const LETTER: f64 = 7.1;
-const SIDES: f64 = 17.0;
-/// From one pill to the next.
-const GAP: f64 = 5.0;
-/// From the top of a row to the base of its name.
-const BASE: f64 = 15.0;
+/// The least distance between two clients in a padlock or a line.
+const MIN_PITCH: f64 = 25.0;
+/// The number of places that an empty line shows.
+const EMPTY_PLACES: usize = 3;
 
-/// The table, of one cluster or of two.
-pub(crate) fn table(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    locks: &LocksView,
-    places: &LockPlaces,
-) -> Html {
-    let area = places.table;
-    let alone = locks.tables.len() == 1;
-    let captions = locks.tables.iter().map(|table| caption(page, table, alone));
-    let captions: Vec<String> = captions.collect();
-    // Translators: "#token" explains the number in "c1 #4".
-    let held_by = text!("Held by, #token");
-    let heads = [text!("Resource"), held_by, text!("Waiting, in order")];
-    let head = |(word, x): (Text, f64)| {
-        let text = page.language.translate(word);
-        let y = tenths(area.top + 29.0);
-        html! {
-            <text key={text} class="column-head" x={tenths(x)} {y}>{ format!("{text} ") }</text>
-        }
-    };
-    let names = shown.run.session.names();
-    let row = |(nth, resource): (u8, &ResourceView)| {
-        let top = area.top + TABLE_HEAD + places.row * f64::from(nth);
-        Row { page, locks, names, resource, places, top }.draw()
-    };
-    let servers = Point::new(area.left, places.servers.top - 4.0);
-    let has_diverged = locks.tables.iter().any(|table| table.diverged.is_some());
-    let whose = if has_diverged { "whose diverged" } else { "whose" };
+/// Draws the table.
+pub(super) fn table(drawing: &Drawing<'_>) -> Html {
+    let Drawing { locks, places, .. } = *drawing;
+    let is_wide = drawing.shown.run.scene.layout.form == Form::Wide;
+    let lock =
+        |(lock, slot): (&ResourceView, &Slot)| Lock::new(drawing, lock, *slot, is_wide).draw();
     html! {
         <g class="lock-table">
-            { fitted(whose, Point::new(area.left, 11.0), &captions.join(" · "), area.width) }
-            { word("column-head", servers, tr!(page.language, "Servers")) }
-            <g>{ for heads.into_iter().zip(places.columns).map(head) }</g>
-            <g>{ for (0..).zip(&locks.resources).map(row) }</g>
+            <g>{ for places.slots.first().map(|first| heads(drawing, *first, is_wide)) }</g>
+            <g>{ for locks.resources.iter().zip(&places.slots).map(lock) }</g>
         </g>
     }
 }
 
-/// Whose table is shown; shortly where there are two.
-fn caption(page: &Page<Action>, table: &TableView, alone: bool) -> String {
-    let TableView { server, applied, agree, servers, .. } = table;
-    if let Some((other, resource)) = &table.diverged {
-        say!(page.language, "{server}'s table · but {resource} is free in {other}'s table")
-    } else if alone {
-        page.language.table_of(*server, *applied, *agree, servers.len())
-    } else {
-        page.language.table_shortly(*server, *applied, *agree, servers.len())
+/// Names the columns of a wide table, or the rows of a narrow one.
+fn heads(drawing: &Drawing<'_>, Slot { body, line, .. }: Slot, is_wide: bool) -> Html {
+    let language = drawing.page.language;
+    if is_wide {
+        let y = (body.top - drawing.places.shackle - 16.0).max(14.0);
+        let head = |area: Area, text| {
+            bold("column-head", Point::new(area.middle(), y), text, area.width + 10.0)
+        };
+        let waiting = head(line, tr!(language, "Waiting, in order"));
+        return html! { <>{ head(body, tr!(language, "Held by")) }{ waiting }</> };
     }
+    let head = |area: Area, text| {
+        plain("quiet start", Point::new(3.0, area.centre().y), text, GUTTER - 2.0)
+    };
+    let holds = head(body, tr!(language, "holds", context = "legend of locks"));
+    html! { <>{ holds }{ head(line, tr!(language, "waits", context = "legend of locks")) }</> }
 }
 
 /// Explains why a client does not believe that it holds `resource`, although the table says so.
@@ -95,243 +70,232 @@ pub(crate) fn doubt(
     }
 }
 
-/// Somebody in the table.
-#[derive(Clone, Debug, PartialEq)]
-struct Pill {
-    client: NodeName,
-    /// What is written in it: from all that there is to say down to the client's name.
-    texts: [String; 4],
-    class: Classes,
+/// A row of places for discs. If there are more clients than places, the last place counts them.
+#[derive(Clone, Copy)]
+struct Bench {
+    first: Point,
+    pitch: f64,
+    radius: f64,
+    places: usize,
+    /// The number of clients that have a disc.
+    seated: usize,
+    folded: usize,
 }
 
-/// A pill where it is drawn.
-struct Placed {
-    pill: Pill,
-    at: Point,
-    text: String,
-    /// Whether it only says how many more there are.
-    rest: bool,
+impl Bench {
+    /// Centres at least `least` places in an area.
+    fn new(area: Area, clients: usize, least: usize) -> Self {
+        let fits = |places: &usize| real(*places as u64) * MIN_PITCH <= area.width;
+        let places = (1..=clients.max(least)).rfind(fits).unwrap_or(1);
+        let seated = if clients > places { places - 1 } else { clients };
+        let count = real(places as u64);
+        let pitch = (area.width / count).min((area.height * 0.84).max(MIN_PITCH));
+        let first = Point::new(area.middle() - pitch * (count - 1.0) / 2.0, area.centre().y);
+        Self { first, pitch, radius: pitch * 0.45, places, seated, folded: clients - seated }
+    }
+
+    fn place(self, nth: usize) -> Point {
+        Point::new(self.first.x + self.pitch * real(nth as u64), self.first.y)
+    }
+
+    /// Draws the number of clients without a disc, if there are any.
+    fn rest(self, class: &'static str) -> Option<Html> {
+        let at = self.place(self.seated);
+        (self.folded > 0).then(|| bold(class, at, &format!("+{}", self.folded), f64::INFINITY))
+    }
 }
 
-/// One row of the table.
-struct Row<'a> {
-    page: &'a Page<Action>,
-    locks: &'a LocksView,
-    names: Names,
-    resource: &'a ResourceView,
-    places: &'a LockPlaces,
-    top: f64,
+/// One resource in the table.
+struct Lock<'a> {
+    drawing: &'a Drawing<'a>,
+    lock: &'a ResourceView,
+    slot: Slot,
+    is_wide: bool,
+    holders: Bench,
+    waiters: Bench,
 }
 
-impl Row<'_> {
+impl<'a> Lock<'a> {
+    fn new(drawing: &'a Drawing<'a>, lock: &'a ResourceView, slot: Slot, is_wide: bool) -> Self {
+        let Slot { body, line, .. } = slot;
+        let inside = Area::around(body.centre(), (body.width - 4.0, body.height));
+        let holders = Bench::new(inside, lock.holders.len(), 1);
+        let line = if is_wide { line } else { Area::around(line.centre(), (line.width, 36.0)) };
+        let waiters = Bench::new(line, lock.queue.len(), if is_wide { EMPTY_PLACES } else { 1 });
+        Self { drawing, lock, slot, is_wide, holders, waiters }
+    }
+
     fn draw(&self) -> Html {
-        let Self { resource, places, top, .. } = self;
-        let [left, held, waiting] = places.columns;
-        let right = places.table.left + places.table.width;
-        let room = letters(held - left - 4.0);
-        let name = match self.locks.tables.len() {
-            ..=1 => shortened(&resource.name, room),
-            _ => format!("{}·{}", shortened(&resource.name, room - 2), resource.group + 1),
+        let Self { drawing, lock, slot, holders, waiters, .. } = *self;
+        let filled = holders.pitch * real(holders.places as u64) + slot.body.height * 0.2;
+        let across = filled.max(slot.body.height * 1.22).min(slot.body.width);
+        let body = Area::around(slot.body.centre(), (across, slot.body.height));
+        let class = match self.modes()[..] {
+            [] => "free",
+            ["x"] if lock.holders.len() == 1 => "exclusive",
+            ["s"] => "shared",
+            _ => "broken",
         };
-        let lines = ((places.row - 4.0) / LINE).max(1.0);
-        // Only a bug lets holders differ in their mode, and then each mode is named.
-        let holders = resource.holders.iter().enumerate().map(|(nth, one)| {
-            self.holder(one, resource.holders[..nth].iter().all(|other| other.mode != one.mode))
-        });
-        let holders = holders.collect();
-        let waiters = resource.queue.iter().map(|one| self.waiter(one)).collect();
-        let holders = laid_out(holders, Point::new(held, *top), waiting - held - 6.0, lines);
-        let waiters = laid_out(waiters, Point::new(waiting, *top), right - waiting, lines);
-        let base = tenths(top + BASE);
-        let free = resource.holders.is_empty().then(|| {
-            let text = tr!(self.page.language, "free", context = "a lock that nobody holds");
-            let y = base.clone();
-            html! { <text key="free" class="free" x={tenths(held)} {y}>{ text }</text> }
-        });
-        let above = tenths(top - 5.0);
+        // The order of the clients is fixed, so that a disc glides from the line to the padlock.
+        let discs = drawing.locks.clients.iter().flat_map(|client| self.discs(client)).flatten();
         html! {
-            <g key={resource.name.clone()} class="lock-row">
-                <line
-                    class="rule"
-                    x1={tenths(left)}
-                    x2={tenths(right)}
-                    y1={above.clone()}
-                    y2={above}
-                />
-                <text class="resource" x={tenths(left)} y={base.clone()}>
-                    <title>{ resource.name.clone() }</title>
-                    { format!("{name} ") }
-                </text>
-                <g>{ for free }</g>
-                <g>{ for holders.into_iter().map(|one| self.pill(one)) }</g>
-                <g>{ for waiters.into_iter().map(|one| self.pill(one)) }</g>
+            <g key={lock.name.clone()} class="lock-row" data-resource={lock.name.clone()}>
+                { padlock(classes!(class), body, drawing.places.shackle) }
+                <g>{ self.line(body) }</g>
+                <g>{ self.name() }</g>
+                <g>{ for self.notes().into_iter().flatten() }</g>
+                <g>{ for discs }</g>
+                <g>{ for holders.rest("rest on-case").into_iter().chain(waiters.rest("rest")) }</g>
             </g>
         }
     }
 
-    /// All holders have the same mode: where room is short, only the first one says it.
-    fn holder(&self, one: &HolderView, names_mode: bool) -> Pill {
-        let HolderView { client, mode, token, believed } = one;
-        let name = mode_name(self.page.language, mode);
-        let on_cycle = self.locks.edges.iter().any(|edge| {
-            edge.on_cycle && edge.to == *client && !edge.soft && self.is_awaited_by(edge.from)
-        });
-        let unaware = (!believed).then_some("unaware");
-        let doubt = |_| doubt(self.page.language, self.locks, *client, &self.resource.name);
-        let title = unaware.map_or("", doubt);
-        let brief = match unaware {
-            Some(_) => format!("{client} #{token} {title}"),
-            None if names_mode => format!("{client} {name} #{token}"),
-            None => format!("{client} #{token}"),
-        };
-        Pill {
-            client: *client,
-            texts: [
-                held_lock(self.page.language, client, mode, *token)
-                    + &remark(self.page.language, title),
-                brief,
-                match unaware {
-                    Some(_) => format!("{client} {title}"),
-                    None if names_mode => format!("{client} {name}"),
-                    None => client.to_string(),
-                },
-                client.to_string(),
-            ],
-            class: classes!("pill", "holds", mode_class(mode), on_cycle.then_some("lit"), unaware),
+    /// Lists the holders' modes. Only a bug makes them more than one.
+    fn modes(&self) -> Vec<&'static str> {
+        let is_held = |mode: &&str| self.lock.holders.iter().any(|holder| holder.mode == *mode);
+        ["s", "x"].into_iter().filter(is_held).collect()
+    }
+
+    /// Draws the line's walls and free places, and the arrow from a waiter to the padlock.
+    fn line(&self, body: Area) -> Html {
+        let (line, waiters) = (self.slot.line, self.waiters);
+        let mut dots = String::new();
+        for at in (self.lock.queue.len()..waiters.places).map(|nth| waiters.place(nth)) {
+            dots += &format!("M{} {}h.1", tenths(at.x), tenths(at.y));
         }
-    }
-
-    fn is_awaited_by(&self, client: NodeName) -> bool {
-        self.resource.queue.iter().any(|waiter| waiter.client == client)
-    }
-
-    fn waiter(&self, one: &WaiterView) -> Pill {
-        let WaiterView { client, mode, upgrade } = one;
-        let name = mode_name(self.page.language, mode);
-        let title = if *upgrade { tr!(self.page.language, "upgrade") } else { "" };
-        let on_cycle = self.locks.cycle.contains(client).then_some("lit");
-        Pill {
-            client: *client,
-            texts: [
-                format!("{client} {name}{}", remark(self.page.language, title)),
-                format!("{client} {}", if *upgrade { title } else { name }),
-                // Only who would keep others out says so.
-                if *mode == "x" {
-                    say!(self.page.language, "{client} excl.", context = "short for exclusive")
-                } else {
-                    client.to_string()
-                },
-                client.to_string(),
-            ],
-            class: classes!("pill", "waits", mode_class(mode), on_cycle),
+        let dots = html! { <path class="places" d={dots} /> };
+        if !self.is_wide {
+            return dots;
         }
-    }
-
-    fn pill(&self, placed: Placed) -> Html {
-        let Placed { pill: Pill { client, class, texts: [whole, ..] }, at, text, rest } = placed;
-        let node = self.names.id(client).filter(|_| !rest);
-        let touch = node.map(|node| self.page.act::<MouseEvent>(run::Action::Touch(node)));
-        let width = width(&text);
+        let [x, y, across, down] = [line.left, line.top, line.width, line.height].map(tenths);
+        let ends = [line.left - 3.0, body.left + body.width + 4.0];
+        let [from, to] = ends.map(|x| Point::new(x, line.centre().y));
+        let (way, head) = arrow([from, from, to], (9.0, 5.0));
         html! {
-            <g
-                key={client.to_string()}
-                class={classes!(class, rest.then_some("rest"))}
-                transform={translate(at)}
-                onclick={touch}
-            >
-                <title>{ whole }</title>
-                <rect width={tenths(width)} height={tenths(PILL)} rx={tenths(PILL / 2.0)} />
-                <text x={tenths(width / 2.0)} y="14.8">{ format!("{text} ") }</text>
-            </g>
+            <>
+                { rounded("floor", line, 0.0) }
+                <path class="walls" d={format!("M{x} {y}h{across}m0 {down}h-{across}")} />
+                { dots }
+                if !self.lock.queue.is_empty() {
+                    <path class="onward" d={way + &head} />
+                }
+            </>
         }
     }
-}
 
-/// Returns the class of a mode in the style sheet.
-fn mode_class(mode: &str) -> &'static str {
-    if mode == "x" { "exclusive" } else { "shared" }
-}
+    /// Lists the mode and the tokens of the holders, or says that there are none.
+    fn facts(&self) -> Vec<String> {
+        let language = self.drawing.page.language;
+        let mut facts: Vec<_> =
+            self.modes().into_iter().map(|mode| mode_name(language, mode).to_owned()).collect();
+        let tokens: Vec<_> = self.lock.holders.iter().map(|it| it.token.to_string()).collect();
+        facts.push(match &tokens[..] {
+            [] => tr!(language, "free", context = "a lock that nobody holds").to_owned(),
+            [seen] => say!(language, "token {seen}"),
+            _ => {
+                let tokens = tokens.join(", ");
+                // Translators: {tokens} is a list of numbers.
+                say!(language, "tokens {tokens}")
+            }
+        });
+        facts
+    }
 
-/// What follows the other words in a pill, if there is anything.
-fn remark(language: Language, text: &str) -> String {
-    if text.is_empty() { String::new() } else { language.with_clause("", text) }
-}
-
-fn width(text: &str) -> f64 {
-    real(columns(text) as u64) * LETTER + SIDES
-}
-
-/// Lays pills out in lines: in full where there is room for all, else shortly, and where there is
-/// none even so, the last says how many more there are.
-fn laid_out(pills: Vec<Pill>, corner: Point, room: f64, lines: f64) -> Vec<Placed> {
-    let (mut texts, mut places) = (Vec::new(), Vec::new());
-    for detail in 0..4 {
-        texts = pills.iter().map(|pill| pill.texts[detail].clone()).collect();
-        places = flow(&texts, room, lines);
-        if places.len() == pills.len() && texts.iter().all(|text| width(text) <= room) {
-            break;
+    /// Draws the resource's name, and in a wide table as many facts below it as have room.
+    fn name(&self) -> Html {
+        let (area, name) = (self.slot.name, &self.lock.name);
+        if !self.is_wide {
+            return match bold_width(name) * 1.25 <= area.width {
+                true => word("resource medium", Point::new(area.middle(), area.top + 13.0), name),
+                false => bold("resource", area.centre(), name, area.width),
+            };
         }
-    }
-    let left_out = pills.len() - places.len();
-    let place = |((pill, place), text): ((Pill, Point), String)| {
-        let at = Point::new(corner.x + place.x, corner.y + place.y);
-        Placed { pill, at, text, rest: false }
-    };
-    let mut placed: Vec<Placed> = pills.into_iter().zip(places).zip(texts).map(place).collect();
-    if let Some(last) = placed.last_mut().filter(|_| left_out > 0) {
-        last.text = format!("+{}", left_out + 1);
-        last.rest = true;
-    }
-    placed
-}
-
-/// Where pills with these texts begin, line by line: as many as there is room for.
-fn flow(texts: &[String], room: f64, lines: f64) -> Vec<Point> {
-    let (mut x, mut line) = (0.0, 1.0);
-    let mut places = Vec::new();
-    for text in texts {
-        let width = width(text);
-        if x > 0.0 && x + width > room {
-            (x, line) = (0.0, line + 1.0);
+        let room = if self.drawing.places.has_notes { area.height / LINE + 0.9 } else { 1.0 };
+        let mut lines: Vec<String> = Vec::new();
+        for fact in self.facts().iter().map(|fact| wrapped(fact, area.width)) {
+            if real((lines.len() + fact.len()) as u64) <= room.max(1.0) {
+                lines.extend(fact);
+            }
         }
-        if line > lines {
-            break;
-        }
-        places.push(Point::new(x, (line - 1.0) * LINE));
-        x += width + GAP;
-    }
-    places
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pills_go_on_in_the_next_line_and_end_with_the_last() {
-        let texts = ["c1 #4", "c2 #5", "c3 #6"].map(str::to_owned);
-        let room = 2.0 * width(&texts[0]) + GAP;
-        let places = flow(&texts, room, 2.0);
-        assert_eq!(places.len(), 3);
-        assert_eq!((places[1].y, places[2]), (0.0, Point::new(0.0, LINE)));
-        assert_eq!(flow(&texts, room, 1.0).len(), 2, "there is one line");
-    }
-
-    #[test]
-    fn where_there_is_no_room_it_is_said_how_many_more_there_are() {
-        let pill = |number| Pill {
-            client: NodeName::Client(number),
-            texts: [" shared, token 100", " shared #100", " shared", ""]
-                .map(|rest| format!("c{number}{rest}")),
-            class: Classes::new(),
+        let top = area.centre().y - real(lines.len() as u64) * LINE / 2.0;
+        let at = |nth: u8| Point::new(area.left, top + LINE * f64::from(nth));
+        let name = match bold_width(name) * 1.5 <= area.width && room > 1.0 {
+            true => word("resource large start", Point::new(area.left, top + 2.0), name),
+            false => bold("resource start", at(0), name, area.width),
         };
-        let pills: Vec<Pill> = (1..=8).map(pill).collect();
-        let placed = laid_out(pills.clone(), Point::new(0.0, 0.0), 150.0, 1.0);
-        let texts: Vec<&str> = placed.iter().map(|one| one.text.as_str()).collect();
-        assert_eq!(texts, ["c1", "c2", "c3", "+5"]);
-        let placed = laid_out(pills[..1].to_vec(), Point::new(0.0, 0.0), 150.0, 1.0);
-        assert_eq!(placed[0].text, "c1 shared #100");
-        let placed = laid_out(pills[..1].to_vec(), Point::new(0.0, 0.0), 200.0, 1.0);
-        assert_eq!(placed[0].text, "c1 shared, token 100");
+        let line = |(nth, text): (u8, &String)| plain("quiet start", at(nth), text, area.width);
+        html! { <>{ name }<g>{ for (1..).zip(&lines).map(line) }</g></> }
+    }
+
+    /// Draws the notes below the padlock and the line: a holder's doubt, and an unusual request.
+    fn notes(&self) -> [Option<Html>; 2] {
+        let Self { drawing, lock, slot: Slot { body, line, .. }, .. } = *self;
+        let language = drawing.page.language;
+        let doubt = lock.holders.iter().find(|it| !it.believed).map(|holder| {
+            format!(
+                "{} {}",
+                holder.client,
+                doubt(language, drawing.locks, holder.client, &lock.name)
+            )
+        });
+        // A narrow table has no other place for the facts.
+        let mut facts = if self.is_wide { Vec::new() } else { self.facts() };
+        facts.extend(doubt);
+        while facts.len() > 1 && width(&facts.join(" · ")) > body.width {
+            facts.pop();
+        }
+        let seated = || lock.queue.iter().take(self.waiters.seated);
+        let readers = seated().filter(|it| it.mode == "s").map(|it| it.client.to_string());
+        let readers = readers.collect::<Vec<_>>().join(", ");
+        let wish = match seated().find(|it| it.upgrade) {
+            Some(_) => tr!(language, "upgrade").to_owned(),
+            None if readers.is_empty() => String::new(),
+            None => format!("{readers}: {}", mode_name(language, "s")),
+        };
+        let note = |class, area: Area, text: &str| {
+            let (at, room) = (Point::new(area.middle(), area.bottom() + 8.5), area.width + 4.0);
+            let room = if self.is_wide { room + 16.0 } else { room };
+            let fits = drawing.places.has_notes && !text.is_empty() && width(text) < room * 1.1;
+            fits.then(|| plain(class, at, text, room))
+        };
+        [note("quiet", body, &facts.join(" · ")), note("wish", line, &wish)]
+    }
+
+    /// Draws a client in the padlock and in the line. It is in both while it waits for an upgrade.
+    fn discs(&self, client: &LockerView) -> [Option<Html>; 2] {
+        let Self { drawing, lock, holders, waiters, .. } = *self;
+        let (Drawing { locks, page, .. }, name) = (*drawing, client.name);
+        let disc = |key: String, class: Classes, (bench, nth): (Bench, usize), title: String| {
+            let size = if bench.radius >= 17.0 { "medium" } else { "" };
+            let content = html! {
+                <g onclick={page.act::<MouseEvent>(run::Action::Touch(client.node))}>
+                    <title>{ title }</title>
+                    <circle r={tenths(bench.radius)} />
+                    { word(size, Point::new(0.0, 4.6), &name.to_string()) }
+                </g>
+            };
+            gliding(key, classes!("lock-seat", class), bench.place(nth), content)
+        };
+        let held = lock.holders.iter().take(holders.seated).position(|it| it.client == name);
+        let holder = held.map(|nth| {
+            let holder = &lock.holders[nth];
+            let is_awaited = locks.edges.iter().any(|edge| {
+                let waits_here = lock.queue.iter().any(|waiter| waiter.client == edge.from);
+                edge.on_cycle && edge.to == name && !edge.soft && waits_here
+            });
+            let flags = [is_awaited.then_some("lit"), (!holder.believed).then_some("unaware")];
+            let title = held_lock(page.language, name, holder.mode, holder.token);
+            disc(name.to_string(), classes!("holds", flags[0], flags[1]), (holders, nth), title)
+        });
+        let queued = lock.queue.iter().take(waiters.seated).position(|it| it.client == name);
+        let waiter = queued.map(|nth| {
+            let mode = lock.queue[nth].mode;
+            let flags =
+                [locks.cycle.contains(&name).then_some("lit"), (mode == "s").then_some("shared")];
+            let key = if held.is_some() { format!("{name} again") } else { name.to_string() };
+            let title = format!("{name} {}", mode_name(page.language, mode));
+            disc(key, classes!("waits", flags[0], flags[1]), (waiters, nth), title)
+        });
+        [holder, waiter]
     }
 }

@@ -1,104 +1,71 @@
-//! What the locks protect, and the collector.
+//! The store that the locks protect, with a cell for each resource.
 
-use std::rc::Rc;
-
-use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
-use lockstep_core::labs::locks::view::{CollectorView, RefusalView, ShelfView, VaultView};
+use lockstep_core::labs::locks::view::{RefusalView, ShelfView};
 use yew::prelude::*;
 
-use crate::labs::Action;
-use crate::player::stage::drawn::{fitted, letters, shortened};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::run;
-use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, columns, say, text, tr};
+use crate::labs::figure::node;
+use crate::labs::locks::geometry::Slot;
+use crate::labs::locks::view::Drawing;
+use crate::labs::locks::view::shapes::rounded;
+use crate::labs::locks::view::text::{LINE, bold, bold_width, plain, width, wrapped};
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::words::{Language, say, tr};
 
-/// The vault, selected or not, part of an intervention or not.
-pub(crate) fn card(
-    page: &Page<Action>,
-    vault: &VaultView,
-    layout: Rc<Layout>,
-    counts_sales: bool,
-    flags: (bool, bool),
-) -> Html {
-    let (selected, armed) = flags;
-    let (page, vault) = (page.clone(), vault.clone());
-    html! { <VaultCard key="vault" {page} {vault} {layout} {counts_sales} {selected} {armed} /> }
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct Props {
-    page: Page<Action>,
-    vault: VaultView,
-    layout: Rc<Layout>,
-    /// Whether a value is the number of items sold, as in the whole system's shop.
-    counts_sales: bool,
-    selected: bool,
-    armed: bool,
-}
-
-/// The vault: a shelf for each thing that can be locked.
-#[component]
-fn VaultCard(props: &Props) -> Html {
-    let Props { page, vault, layout, counts_sales, selected, armed } = props;
-    let Some(places) = layout.locks() else { return Html::default() };
-    let area = places.vault;
-    let fencing = page.language.translate(if vault.fencing {
-        text!("fencing on")
+/// Draws the store.
+pub(super) fn vault(drawing: &Drawing<'_>) -> Html {
+    let Drawing { shown, page, locks, places, .. } = *drawing;
+    let (vault, area, language) = (&locks.vault, places.vault, page.language);
+    let refusal = vault.refusal.filter(|_| vault.fencing);
+    let (state, status) = match refusal {
+        _ if !vault.up => ("down", tr!(language, "down").to_owned()),
+        _ if vault.paused => ("paused", tr!(language, "paused").to_owned()),
+        Some(refusal) => ("refusing", refused(language, refusal)),
+        None if vault.fencing => ("", tr!(language, "fencing on").to_owned()),
+        None => ("unfenced", tr!(language, "fencing off").to_owned()),
+    };
+    let name = tr!(language, "Store", context = "noun: the fenced store");
+    let at = |x: f64, line: u8| Point::new(x, area.top + 11.0 + LINE * f64::from(line));
+    let head = if shown.run.scene.layout.form == Form::Wide {
+        let room = area.width - 6.0;
+        let (first, second) = two_lines(&status, room);
+        let line = |nth, text: &str| plain("fencing", at(area.middle(), nth), text, room);
+        html! {
+            <>
+                { bold("column-head", at(area.middle(), 0), name, room) }
+                { line(1, &first) }
+                { line(2, &second) }
+            </>
+        }
     } else {
-        text!("fencing off")
-    });
-    let state = match (vault.up, vault.paused) {
-        (false, _) => Some(("down", tr!(page.language, "down"))),
-        (_, true) => Some(("paused", tr!(page.language, "paused"))),
-        _ => None,
+        let left = area.left + 8.0;
+        let after = left + bold_width(name) + 10.0;
+        let status = plain("fencing start", at(after, 0), &status, area.width - after);
+        html! { <>{ bold("column-head start", at(left, 0), name, area.width) }{ status }</> }
     };
-    let refusal = vault.refusal.filter(|_| vault.fencing && state.is_none());
-    let (status_class, status) = match refusal {
-        Some(refusal) => ("fencing refusal", refused(page.language, refusal)),
-        None => ("fencing", state.map_or(fencing, |(_, state)| state).to_owned()),
+    let is_sales = shown.run.scene.lab != shown.run.scene.layout.lab;
+    let cell = |(one, slot): (&ShelfView, &Slot)| shelf(language, one, is_sales, slot.shelf);
+    let has_lost = vault.shelves.iter().any(|shelf| shelf.lost > 0);
+    let content = html! {
+        <>
+            { rounded("body", area, 8.0) }
+            <g>{ head }</g>
+            <g>{ for vault.shelves.iter().zip(&places.slots).map(cell) }</g>
+        </>
     };
-    let status_at = Point::new(area.left + area.width - 12.0, area.top + 18.0);
-    let unfenced = (!vault.fencing).then_some("unfenced");
-    let lost: u64 = vault.shelves.iter().map(|shelf| shelf.lost).sum();
-    let loses = (lost > 0 || refusal.is_some()).then_some("alarming");
-    let flags = classes!(selected.then_some("selected"), armed.then_some("armed"), loses);
-    let class = classes!("client", "vault", state.map(|(class, _)| class), unfenced, flags);
-    let name = tr!(page.language, "Store", context = "noun: the fenced store");
-    let width = (area.width - 16.0) / real(vault.shelves.len().max(1) as u64);
-    let shelf = |(nth, one): (u32, &ShelfView)| {
-        let left = area.left + 12.0 + width * f64::from(nth);
-        shelf(page, one, *counts_sales, [left, area.top, width])
-    };
-    html! {
-        <g
-            {class}
-            role="button"
-            tabindex="0"
-            aria-pressed={selected.to_string()}
-            data-node="vault"
-            onclick={page.act::<MouseEvent>(run::Action::Touch(vault.node))}
-            onkeydown={page.act_on_key(run::Action::Touch(vault.node))}
-        >
-            <rect
-                class="body"
-                x={tenths(area.left)}
-                y={tenths(area.top)}
-                width={tenths(area.width)}
-                height={tenths(area.height)}
-                rx="8"
-            />
-            <text class="name" x={tenths(area.left + 12.0)} y={tenths(area.top + 18.0)}>
-                { format!("{name} ") }
-            </text>
-            { fitted(status_class, status_at, &status, area.width - 130.0) }
-            <g>{ for (0..).zip(&vault.shelves).map(shelf) }</g>
-        </g>
+    let class = classes!("vault", state, has_lost.then_some("alarming"));
+    node(shown, page, vault.node, (class, Point::new(0.0, 0.0)), content)
+}
+
+/// Breaks a text that is wider than `room` after its colon, or else where its first line is full.
+fn two_lines(text: &str, room: f64) -> (String, String) {
+    let mut lines = wrapped(text, room);
+    if lines.len() > 1 && text.contains([':', '：']) {
+        lines = text.split_inclusive([':', '：']).map(|line| line.trim().to_owned()).collect();
     }
+    let first = if lines.is_empty() { String::new() } else { lines.remove(0) };
+    (first, lines.join(" "))
 }
 
 /// Says whose access the store refused, and why.
@@ -114,104 +81,27 @@ pub(crate) fn refused(language: Language, refusal: RefusalView) -> String {
 }
 
 /// Draws one resource: its value, and its lost updates or else the highest token seen.
-fn shelf(
-    page: &Page<Action>,
-    one: &ShelfView,
-    is_sales: bool,
-    [left, top, width]: [f64; 3],
-) -> Html {
-    let (language, room, ShelfView { seen, lost, .. }) = (page.language, width - 8.0, one);
-    let (full, short) = match (lost, seen) {
-        (0, 0) => (tr!(language, "no token seen").to_owned(), "–".to_owned()),
-        (0, _) => (say!(language, "highest token seen: {seen}"), say!(language, "token {seen}")),
-        _ => (
+fn shelf(language: Language, one: &ShelfView, is_sales: bool, area: Area) -> Html {
+    let (room, ShelfView { resource: name, value: count, seen, lost, .. }) =
+        (area.width - 6.0, one);
+    let fitting = |full: String, short| if width(&full) <= room * 1.04 { full } else { short };
+    let remark = match (lost, seen) {
+        (0, 0) => fitting(say!(language, "no token seen"), "–".to_owned()),
+        (0, _) => fitting(say!(language, "highest token {seen}"), say!(language, "token {seen}")),
+        _ => fitting(
             language.updates_lost(*lost),
             say!(language, "{lost} lost", context = "number of lost updates"),
         ),
     };
-    let remark = if columns(&full) > letters(room * 1.15) { short } else { full };
-    let name = shortened(&one.resource, letters(room).saturating_sub(1));
-    let is_long = name.chars().count() + 5 > letters(room);
-    let value = match (is_sales, one.value) {
-        (true, count) => say!(language, "{name}: {count} sold"),
-        (false, value) if is_long => format!("{name}={value}"),
-        (false, value) => format!("{name} = {value}"),
+    let value = match is_sales {
+        true => say!(language, "{name}: {count} sold"),
+        false => fitting(format!("{name} = {count}"), format!("= {count}")),
     };
-    let class = if *lost > 0 { "tokens lost" } else { "tokens" };
+    let at = |line: f64| Point::new(area.middle(), area.centre().y + LINE * line);
     html! {
-        <g key={one.resource.clone()} class="shelf">
-            { fitted("value", Point::new(left, top + 36.0), &value, room) }
-            { fitted(class, Point::new(left, top + 52.0), &remark, room) }
-        </g>
-    }
-}
-
-/// The collector, selected or not, part of an intervention or not.
-pub(crate) fn collector(
-    page: &Page<Action>,
-    one: &CollectorView,
-    layout: Rc<Layout>,
-    flags: (bool, bool),
-) -> Html {
-    let (selected, armed) = flags;
-    let (up, paused, node) = (one.up, one.paused, one.node);
-    let edges = one.gathered.iter().map(|(_, edges)| edges.len() as u64).sum::<u64>();
-    html! {
-        <CollectorCard
-            key="collector"
-            page={page.clone()}
-            {up}
-            {paused}
-            number={node.0}
-            {edges}
-            {layout}
-            {selected}
-            {armed}
-        />
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct CollectorProps {
-    page: Page<Action>,
-    up: bool,
-    paused: bool,
-    number: u8,
-    edges: u64,
-    layout: Rc<Layout>,
-    selected: bool,
-    armed: bool,
-}
-
-/// The collector: how many edges it knows of.
-#[component]
-fn CollectorCard(props: &CollectorProps) -> Html {
-    let CollectorProps { page, up, paused, number, edges, layout, selected, armed } = props;
-    let node = lockstep_core::sim::process::NodeId(*number);
-    let state = match (up, paused) {
-        (false, _) => Some("down"),
-        (_, true) => Some("paused"),
-        _ => None,
-    };
-    let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
-    let word = tr!(page.language, "collector");
-    let status = say!(page.language, "edges: {edges}", context = "of a graph");
-    html! {
-        <g
-            class={classes!("client", "collector", state, flags)}
-            transform={translate(layout.place(node.index()))}
-            role="button"
-            tabindex="0"
-            aria-pressed={selected.to_string()}
-            data-node={NodeName::Collector.to_string()}
-            onclick={page.act::<MouseEvent>(run::Action::Touch(node))}
-            onkeydown={page.act_on_key(run::Action::Touch(node))}
-        >
-            <rect class="body" x="-46" y="-18" width="92" height="36" rx="8" />
-            <text class="name" x="0" y="-2">{ format!("{word} ") }</text>
-            <text class="status" x="0" y="12">
-                { format!("{status} ") }
-            </text>
+        <g key={name.clone()} class="shelf">
+            { bold("value", at(-0.5), &value, room) }
+            { plain(if *lost > 0 { "lost" } else { "quiet" }, at(0.5), &remark, room) }
         </g>
     }
 }

@@ -1,0 +1,128 @@
+//! The clients' places in the wait-for graph.
+//!
+//! A deadlock is drawn as a circle through its clients. Up to three clients never move, because any
+//! two or three points have a circle. More clients stand in two columns, and those of a deadlock
+//! step onto a circle between the columns. Of four clients, the first two rest on that circle, and
+//! step back only for a deadlock of others.
+
+use crate::shared::geometry::directions::directions;
+use crate::shared::geometry::{Area, Point};
+
+/// The circle of a deadlock.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Circle {
+    pub(crate) centre: Point,
+    pub(crate) radius: f64,
+}
+
+/// The room of the graph, and the clients' places in it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Seating {
+    pub(crate) zone: Area,
+    /// The radius of a client's disc.
+    pub(crate) radius: f64,
+    /// The clients' places while there is no deadlock.
+    pub(crate) homes: Vec<Point>,
+    /// The places of the clients that are not part of a deadlock.
+    outside: Vec<Point>,
+    /// The circle through all of up to three clients, or the one between the columns.
+    pub(crate) ring: Circle,
+}
+
+/// The sine of 60°.
+const SINE: f64 = 0.866_025_403_784;
+/// The reach of the circle through two of three clients, in radii of their ring.
+const REACH: f64 = 0.5 + SINE;
+/// The space that the label on an arc needs.
+const MARGIN: f64 = 13.0;
+
+impl Seating {
+    pub(crate) fn new(clients: u8, zone: Area) -> Self {
+        let size = zone.width.min(zone.height);
+        let radius = match clients {
+            ..=2 => (size * 0.135).clamp(23.0, 36.0),
+            3 | 4 => (size * 0.095).clamp(21.0, 31.0),
+            _ => (size * 0.07).clamp(19.0, 24.0),
+        };
+        let (across, down) = (zone.width / 2.0 - radius - 5.0, zone.height / 2.0 - radius - 3.0);
+        let mut ring = Circle { centre: zone.centre(), radius: 0.0 };
+        let offsets = match clients {
+            ..=2 => {
+                ring.radius = across.min(zone.height / 2.0 - MARGIN).min(135.0);
+                vec![(-ring.radius, 0.0), (ring.radius, 0.0)]
+            }
+            3 => {
+                let high = (zone.height - MARGIN - radius - 2.0) / (1.0 + REACH);
+                let size = high.min((zone.width / 2.0 - 4.0) / REACH).min(across / SINE);
+                ring.radius = size;
+                ring.centre.y += (size * (REACH - 1.0) + MARGIN - radius) / 2.0;
+                vec![(-SINE * size, -size / 2.0), (SINE * size, -size / 2.0), (0.0, size)]
+            }
+            _ => {
+                let last = f64::from(clients.div_ceil(2) - 1);
+                let lift = if clients == 4 { down * 0.14 } else { 0.0 };
+                let offset = |nth: u8| {
+                    let y = 2.0 * f64::from(nth / 2) / last - 1.0;
+                    let x = if clients > 4 { across * (1.0 - 0.2 * y * y) } else { across };
+                    (if nth % 2 == 0 { -x } else { x }, y * down + lift)
+                };
+                ring.centre.y -= lift;
+                let offsets: Vec<_> = (0..clients).map(offset).collect();
+                let largest = (down - lift + radius - MARGIN).min(down).min(across).min(115.0);
+                let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - 14.0;
+                ring.radius = offsets.iter().map(free).fold(largest, f64::min);
+                offsets
+            }
+        };
+        let home = |(x, y): (f64, f64)| Point::new(ring.centre.x + x, ring.centre.y + y);
+        let outside: Vec<Point> = offsets.into_iter().take(clients.into()).map(home).collect();
+        let mut homes = outside.clone();
+        if clients == 4 {
+            (homes[0], homes[1]) = (home((-ring.radius, 0.0)), home((ring.radius, 0.0)));
+        }
+        Self { zone, radius, homes, outside, ring }
+    }
+
+    /// Returns each client's place, and the circle of `cycle`, which lists clients by their index.
+    pub(crate) fn seats(&self, cycle: &[usize]) -> (Vec<Point>, Option<Circle>) {
+        let mut seats = self.homes.clone();
+        let circle = match *cycle {
+            [] | [_] => None,
+            [one, other] if seats.len() == 3 => {
+                let (one, other) = (seats[one], seats[other]);
+                Some(Circle { centre: one.towards(other, 0.5), radius: one.distance(other) / 2.0 })
+            }
+            _ => Some(self.ring),
+        };
+        if circle.is_some() && seats.len() > 3 {
+            seats.clone_from(&self.outside);
+            for (client, seat) in cycle.iter().zip(self.on_ring(cycle)) {
+                seats[*client] = seat;
+            }
+        }
+        (seats, circle)
+    }
+
+    /// Spreads a cycle over the ring, with the start and the direction that move its clients least.
+    fn on_ring(&self, cycle: &[usize]) -> Vec<Point> {
+        let Circle { centre, radius } = self.ring;
+        let place = |(x, y): (f64, f64)| Point::new(centre.x + radius * x, centre.y + radius * y);
+        let count = u8::try_from(cycle.len()).unwrap_or(u8::MAX);
+        let mut seats: Vec<Point> = directions(count).into_iter().map(place).collect();
+        let mut best = (f64::MAX, Vec::new());
+        for turn in 0..2 * cycle.len() {
+            let ways = cycle.iter().zip(&seats).map(|(nth, seat)| self.homes[*nth].distance(*seat));
+            let way: f64 = ways.sum();
+            if way < best.0 {
+                best = (way, seats.clone());
+            }
+            if turn + 1 == cycle.len() {
+                seats.reverse();
+            } else {
+                let first = seats.remove(0);
+                seats.push(first);
+            }
+        }
+        best.1
+    }
+}

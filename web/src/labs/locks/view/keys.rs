@@ -1,0 +1,103 @@
+//! The clients' keys, and the switch for the mode of the next lock.
+
+use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::view::{LockerView, ResourceView};
+use yew::prelude::*;
+
+use crate::labs::locks::geometry::GUTTER;
+use crate::labs::locks::keys::{self, Key, KeyState};
+use crate::labs::locks::view::shapes::{Button, rounded};
+use crate::labs::locks::view::text::{bold_width, centred, plain, width};
+use crate::labs::locks::view::{Drawing, mode_name};
+use crate::player::stage::drawn::word;
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::words::number::real;
+use crate::shared::words::{Language, tr};
+
+/// Draws the keys and the switch, if the layout has room for them.
+pub(super) fn keys(drawing: &Drawing<'_>) -> Html {
+    let places = drawing.places;
+    let of_client = |(nth, room): (usize, Area)| row(drawing, &drawing.locks.clients[nth], room);
+    html! {
+        <>
+            <g>{ for drawing.owners(&places.keys).map(of_client) }</g>
+            <g>{ for places.switch.map(|area| switch(drawing, area)) }</g>
+        </>
+    }
+}
+
+/// Draws a client's keys: one below the other, or on a phone each below its padlock.
+fn row(drawing: &Drawing<'_>, client: &LockerView, room: Area) -> Html {
+    let Drawing { shown, page, locks, places, .. } = *drawing;
+    let is_wide = shown.run.scene.layout.form == Form::Wide;
+    let pitch = room.height / real(locks.resources.len() as u64);
+    let key = |(nth, lock): (u8, &ResourceView)| {
+        let area = match places.slots.get(usize::from(nth)).filter(|_| !is_wide) {
+            Some(slot) => Area { top: room.top + 1.0, height: room.height - 2.0, ..slot.body },
+            None => Area { top: room.top + pitch * f64::from(nth), height: pitch - 3.5, ..room },
+        };
+        let key = Key::of(shown.run, client, &lock.name);
+        let label = key.label(page.language, &lock.name);
+        let fits = is_wide && bold_width(&label) <= area.width * 1.08;
+        let text = if fits { &label } else { verb(page.language, &key) };
+        let state = match key.state {
+            KeyState::Free => "free",
+            KeyState::Awaited => "awaited",
+            KeyState::Held => "held",
+        };
+        let content =
+            html! { <>{ rounded("", area, area.height / 2.0) }{ centred("", area, text) }</> };
+        let button = Button {
+            class: classes!("lock-key", state),
+            label: format!("{}: {label}", client.name),
+            action: key.action,
+            is_pressed: None,
+            key: Some(format!("{} {}", client.name, lock.name)),
+        };
+        button.draw(page, content)
+    };
+    let name = client.name.to_string();
+    let class = if locks.cycle.contains(&client.name) { "medium bad" } else { "medium" };
+    let at = Point::new(GUTTER / 2.0, room.centre().y + 5.0);
+    html! {
+        <g key={name.clone()} class="lock-keys">
+            <g>{ for (!is_wide).then(|| word(class, at, &name)) }</g>
+            <g>{ for (0..).zip(&locks.resources).map(key) }</g>
+        </g>
+    }
+}
+
+/// Returns a key's text without its resource.
+fn verb(language: Language, key: &Key) -> &'static str {
+    match key.state {
+        KeyState::Free => tr!(language, "Lock", context = "button: take a lock"),
+        KeyState::Awaited => tr!(language, "waits", context = "legend of locks"),
+        KeyState::Held if key.action.is_some() => tr!(language, "Unlock"),
+        KeyState::Held => tr!(language, "holds", context = "legend of locks"),
+    }
+}
+
+fn switch(drawing: &Drawing<'_>, area: Area) -> Html {
+    let Drawing { shown, page, places, .. } = *drawing;
+    let title = tr!(page.language, "Next lock");
+    let side = |(nth, mode): (u8, Mode)| {
+        let (area, name) = (area.column(nth, 2), mode_name(page.language, mode.letter()));
+        let button = Button {
+            label: format!("{title}: {name}"),
+            action: Some(keys::switch(mode)),
+            is_pressed: Some(keys::mode(shown.run) == mode),
+            ..Button::default()
+        };
+        button.draw(page, html! { <>{ rounded("", area, 7.0) }{ centred("", area, name) }</> })
+    };
+    // The graph's title takes the start of the same line.
+    let has_room = places.title.is_some_and(|at| at.x + 150.0 + width(title) < area.left);
+    let at = Point::new(area.left - 8.0, area.centre().y);
+    html! {
+        <g class="lock-mode">
+            <g>{ for has_room.then(|| plain("quiet end", at, title, f64::INFINITY)) }</g>
+            { rounded("plate", area, 7.0) }
+            <g>{ for (0..).zip([Mode::Exclusive, Mode::Shared]).map(side) }</g>
+        </g>
+    }
+}

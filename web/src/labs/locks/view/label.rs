@@ -1,0 +1,70 @@
+//! The labels of the messages that clients, the store and the collector send and receive.
+
+use lockstep_core::lab::view::{MessageKind, MessageView};
+use lockstep_core::labs::locks::protocol::setting::Features;
+
+use crate::labs::Shown;
+use crate::labs::locks::own;
+use crate::shared::words::{Language, say, tr};
+
+/// Returns a message's label, in a story or while the run stands still. A reply has none at a
+/// question, which it might answer.
+pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
+    let (run, language) = (shown.run, shown.language);
+    let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+    let name = match message.kind {
+        _ if !shown.is_still && !run.is_told() => return None,
+        MessageKind::Request => "command",
+        MessageKind::Access => "token",
+        MessageKind::Answer if !is_asking => "answer",
+        MessageKind::Barred if !is_asking => {
+            return Some(
+                tr!(language, "refused", context = "operations at the fenced store").into(),
+            );
+        }
+        _ => return None,
+    };
+    let fields = run.session.message_fields(message.id)?;
+    let field = |name| fields.iter().find(|(other, _)| *other == name).map(|(_, it)| it.as_str());
+    let text = field(name)?;
+    match message.kind {
+        MessageKind::Request => {
+            let lease_us = own(&run.scene.view).situation.features.lease_us;
+            request(language, text, lease_us != Features::default().lease_us)
+        }
+        MessageKind::Answer => reply(language, text),
+        _ => {
+            let token = text;
+            Some(match field("writes") {
+                Some(value) => say!(language, "write {value}, token {token}"),
+                None => say!(language, "read, token {token}"),
+            })
+        }
+    }
+}
+
+/// Labels a request in the words of scripts. A renewal matters only if the run sets the lease.
+fn request(language: Language, command: &str, shows_renewals: bool) -> Option<String> {
+    match command {
+        "graph" => None,
+        "keep alive" => shows_renewals.then(|| say!(language, "renew lease")),
+        "release all" => Some("release".to_owned()),
+        _ => command.split(" within").next().map(str::to_owned),
+    }
+}
+
+/// Labels the replies that change what their receiver does.
+fn reply(language: Language, answer: &str) -> Option<String> {
+    Some(match answer.split_once(' ')? {
+        ("x" | "s", token) => {
+            let token = token.trim_start_matches('#');
+            say!(language, "granted, token {token}")
+        }
+        ("queued", _) => say!(language, "wait", context = "reply to a lock request"),
+        ("aborted:", _) => say!(language, "aborted", context = "a lock client's transaction"),
+        (edges, "edges") if edges != "0" => {
+            say!(language, "report", context = "of a wait-for graph")
+        }
+        _ => return None,
+    })
+}
