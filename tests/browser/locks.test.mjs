@@ -62,8 +62,8 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     assert.match(await page.locator(".last-step").innerText(), /^Deadlock: c1 → c2 → c1\. /);
     assert.equal(await page.locator(".graph .wait.lit").count(), 2);
     assert.equal(await page.locator(".locker.lit").count(), 2);
-    assert.equal(await page.locator(".pill.holds.lit").count(), 2);
-    const badges = await page.locator(".locker .badge-note").allTextContents();
+    assert.equal(await page.locator(".lock-seat.holds.lit").count(), 2);
+    const badges = await page.locator(".lock-card .badge-note").allTextContents();
     assert.deepEqual(badges.map((text) => text.trim()), ["started 1st", "started 2nd"]);
     await shoot(page, "locks-deadlock");
     await until(page, "aborted");
@@ -75,7 +75,7 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     const ended = seen.locks.clients.map(({ name, ended }) => [name, ended]);
     assert.deepEqual(ended, [["c1", 1], ["c2", 1], ["c3", 1]]);
     assert.ok(seen.locks.resources.every(({ holders, queue }) => holders.length + queue.length === 0));
-    assert.match(await client(page, "c2").locator(".step").textContent(), /^✓ done/);
+    assert.match(await page.locator("[data-card=c2] .step").textContent(), /^✓ done/);
   }));
 
 test("an open question shows the ages of a deadlock's clients, but not its victim", () =>
@@ -97,7 +97,7 @@ test("on a phone, the curve of futures marks both requests and leaves the client
     assert.ok(card.y + card.height <= course.y, "the card ends above the timeline");
   }));
 
-test("clients stand still, whatever happens to them", () =>
+test("three clients stand still, whatever happens to them", () =>
   withPage({}, async (page) => {
     await load(page, opposite);
     const places = () => page.locator(".locker").evaluateAll((all) => all.map((one) => one.getAttribute("transform")));

@@ -23,7 +23,7 @@ pub mod words;
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageView, ServerView};
-use lockstep_core::lab::{Event, Lab, LabConfig, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
@@ -64,6 +64,7 @@ fn lay_out(session: &Session, room: Room, told: bool, is_open: bool) -> Layout {
         servers: names.servers,
         groups: session.config().groups(),
         clients: names.clients,
+        workers: names.id(NodeName::Client(1)).map_or(0, |first| first.0 - names.servers),
         resources: u8::try_from(resources).unwrap_or(u8::MAX),
         has_keys: !told && session.config().lab() == Lab::Locks,
         is_open,

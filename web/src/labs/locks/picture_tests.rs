@@ -19,7 +19,8 @@ fn layouts() -> Vec<(Layout, String)> {
         for (clients, resources) in (0..=8).flat_map(|it| [1, 3, 4, 8].map(|other| (it, other))) {
             for (has_keys, is_open) in [(false, false), (false, true), (true, false), (true, true)]
             {
-                let cast = Cast { servers, groups, clients, resources, has_keys, is_open };
+                let workers = if has_keys || resources != 3 { 0 } else { clients / 2 };
+                let cast = Cast { servers, groups, clients, workers, resources, has_keys, is_open };
                 let layout = |room| (Layout::of_locks(cast, room), format!("{cast:?} {room:?}"));
                 all.extend(Room::samples().map(layout));
             }

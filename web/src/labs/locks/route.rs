@@ -39,8 +39,10 @@ impl Route {
                 return Self { from, to, radius: chord / 2.0, turn: 1.0 };
             }
             ..=3 if deadlock != Some(seating.ring) => return Self::along(seating.ring, from, to),
-            4 if deadlock.is_none() && [from, to].iter().all(|it| seats[..2].contains(it)) => {
-                return Self::along(seating.ring, from, to);
+            4 if deadlock.is_none() && seating.pair([from, to]).is_some() => {
+                // A single arrow takes the upper half, where it crosses no other.
+                let turn = if has_opposite { 1.0 } else { (to.x - from.x).signum() };
+                return Self { from, to, radius: chord / 2.0, turn };
             }
             _ => {}
         }

@@ -2,8 +2,8 @@
 //!
 //! A deadlock is drawn as a circle through its clients. Up to three clients never move, because any
 //! two or three points have a circle. More clients stand in two columns, and those of a deadlock
-//! step onto a circle between the columns. Of four clients, the first two rest on that circle, and
-//! step back only for a deadlock of others.
+//! step onto a circle between the columns. Of four clients, the first two rest on a circle of their
+//! own, and leave it only for a deadlock of others.
 
 use crate::shared::geometry::directions::directions;
 use crate::shared::geometry::{Area, Point};
@@ -27,6 +27,8 @@ pub(crate) struct Seating {
     outside: Vec<Point>,
     /// The circle through all of up to three clients, or the one between the columns.
     pub(crate) ring: Circle,
+    /// The circle on which the first two of four clients rest.
+    pair: Option<Circle>,
 }
 
 /// The sine of 60°.
@@ -60,16 +62,16 @@ impl Seating {
             }
             _ => {
                 let last = f64::from(clients.div_ceil(2) - 1);
-                let lift = if clients == 4 { down * 0.14 } else { 0.0 };
+
                 let offset = |nth: u8| {
                     let y = 2.0 * f64::from(nth / 2) / last - 1.0;
                     let x = if clients > 4 { across * (1.0 - 0.2 * y * y) } else { across };
-                    (if nth % 2 == 0 { -x } else { x }, y * down + lift)
+                    (if nth % 2 == 0 { -x } else { x }, y * down)
                 };
-                ring.centre.y -= lift;
+
                 let offsets: Vec<_> = (0..clients).map(offset).collect();
-                let largest = (down - lift + radius - MARGIN).min(down).min(across).min(115.0);
-                let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - 14.0;
+                let largest = down.min(across).min(115.0);
+                let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - 12.0;
                 ring.radius = offsets.iter().map(free).fold(largest, f64::min);
                 offsets
             }
@@ -77,15 +79,38 @@ impl Seating {
         let home = |(x, y): (f64, f64)| Point::new(ring.centre.x + x, ring.centre.y + y);
         let outside: Vec<Point> = offsets.into_iter().take(clients.into()).map(home).collect();
         let mut homes = outside.clone();
-        if clients == 4 {
-            (homes[0], homes[1]) = (home((-ring.radius, 0.0)), home((ring.radius, 0.0)));
+        let pair = (clients == 4).then(|| {
+            let size = across.min(zone.height / 2.0 - MARGIN).min(ring.radius + 20.0);
+            let centre = Point::new(zone.middle(), zone.top + MARGIN + size);
+            (homes[0], homes[1]) =
+                (Point::new(centre.x - size, centre.y), Point::new(centre.x + size, centre.y));
+            Circle { centre, radius: size }
+        });
+        Self { zone, radius, homes, outside, ring, pair }
+    }
+
+    /// Gives the first client the last place, and each other one that of its predecessor.
+    pub(crate) fn shift(&mut self) {
+        for places in [&mut self.homes, &mut self.outside] {
+            if let Some(last) = places.pop() {
+                places.insert(0, last);
+            }
         }
-        Self { zone, radius, homes, outside, ring }
+    }
+
+    /// Returns the circle of the first two of four clients, if these are their homes.
+    pub(crate) fn pair(&self, [one, other]: [Point; 2]) -> Option<Circle> {
+        self.pair.filter(|pair| one.towards(other, 0.5).distance(pair.centre) < 0.01)
     }
 
     /// Returns each client's place, and the circle of `cycle`, which lists clients by their index.
     pub(crate) fn seats(&self, cycle: &[usize]) -> (Vec<Point>, Option<Circle>) {
         let mut seats = self.homes.clone();
+        if let [one, other] = *cycle
+            && let Some(pair) = self.pair([seats[one], seats[other]])
+        {
+            return (seats, Some(pair));
+        }
         let circle = match *cycle {
             [] | [_] => None,
             [one, other] if seats.len() == 3 => {

@@ -88,7 +88,7 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     if low >= servers || !is_collector && !passes_server {
         return None;
     }
-    let rise = 66.0 + beside * if from < to { -8.0 } else { 8.0 };
+    let rise = if is_collector { 60.0 } else { 46.0 } + beside * if from < to { -5.0 } else { 5.0 };
     let via = Point::new(f64::midpoint(start.x, end.x), layout.place(low).y - rise);
     let edge = |node: usize| match layout.body(node) {
         Body::Disc { centre, radius } => Body::Disc { centre, radius: radius + RING_GAP }.edge(via),

@@ -23,7 +23,7 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<A
     let mut top = keys.map_or(room.top + CARD_HEAD - 2.0, Area::bottom);
     let mut drawn = Vec::new();
     for (class, text, filled) in remarks(drawing, nth, keys.is_some(), width) {
-        let lines = wrapped(&text, width);
+        let lines = wrapped(&text, width * 1.1);
         let height = LINE * real(lines.len() as u64);
         if lines.is_empty() || top + height > room.bottom() + 1.0 {
             continue;
@@ -66,9 +66,13 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec
         .filter(|attempt| badge.as_ref().is_none_or(|badge| badge.text != *attempt));
     remarks.extend(badge.map(|badge| (badge.class, badge.text, badge.filled)));
     let has_failed = mishap(client).is_some();
-    if has_failed || !has_keys {
+    if has_failed || !has_keys || client.doing == Doing::Idle {
         let class = if has_failed { "step bad" } else { "step" };
-        remarks.push((class, step(language, client, letters(2.0 * width)), 0.0));
+        remarks.push((
+            class,
+            step(language, client, letters(if has_keys { width } else { 1.6 * width })),
+            0.0,
+        ));
     }
     remarks.extend(attempt.map(|text| ("step", text, 0.0)));
     remarks.extend(beliefs(true).filter(|_| !has_keys));

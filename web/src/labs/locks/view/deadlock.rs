@@ -29,10 +29,11 @@ pub(super) fn inscription(
         Form::Narrow => 45.0,
     };
     let title = tr!(page.language, "Deadlock");
-    let is_large = bold_width(title) * 1.7 <= room;
+    let is_large = bold_width(title) * 1.7 + 24.0 <= room;
     let head = if is_large { 28.0 } else { 20.0 };
     // Without cards, only the circle can show the ages that decide the victim.
-    let mut notes = match places.cards.len() < locks.clients.len() && abort.is_none() {
+    let shows_ages = places.cards.len() < locks.clients.len() && locks.cycle.len() == 2;
+    let mut notes = match shows_ages && abort.is_none() {
         true => ages(drawing),
         false => victim.and_then(|victim| reason(drawing, victim)).into_iter().collect(),
     };

@@ -22,7 +22,9 @@ use crate::shared::words::{say, tr};
 /// The most arrows outside a deadlock that have labels.
 const MAX_LABELLED: usize = 4;
 /// The least radius of the ring at which a label has more than the resource's name.
-const MIN_WORDY_RADIUS: f64 = 88.0;
+const MIN_WORDY_RADIUS: f64 = 84.0;
+/// The most edges of which all are drawn. With more, a waiter points only to the one just ahead.
+const MAX_UNFOLDED: usize = 10;
 
 /// Draws the graph without its clients.
 pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
@@ -33,6 +35,9 @@ pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
         edges.map(|edge| (edge, if edge.soft { "soft" } else { "hard" }))
     };
     let mut edges: Vec<_> = real(true).chain(real(false)).collect();
+    if edges.len() > MAX_UNFOLDED {
+        edges.retain(|(edge, _)| !edge.soft || edge.on_cycle || is_next(locks, edge));
+    }
     edges.extend(requests.iter().map(|edge| (edge, "requested")));
     edges.extend(ghosts(locks).into_iter().map(|edge| (edge, "ghost")));
 
@@ -49,8 +54,10 @@ pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
         let route = route(drawing, edge, edges.iter().any(is_opposite));
         let Some(route) = route.filter(|_| !edges[..nth].iter().any(is_drawn)) else { continue };
         arrows.push(arrow(drawing, edge, kind, route));
-        if edge.on_cycle || are_few && kind != "ghost" {
-            labels.extend(label(drawing, edge, route, &mut taken));
+        if (edge.on_cycle || are_few)
+            && let Some(text) = reason(drawing, edge, kind)
+        {
+            labels.extend(label(drawing, edge, &text, route, &mut taken));
         }
     }
     let title = places.title.map(|at| {
@@ -69,6 +76,12 @@ pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
             <g>{ for inscription }</g>
         </g>
     }
+}
+
+/// Tells whether an edge joins two neighbours in a line.
+fn is_next(locks: &LocksView, edge: &EdgeView) -> bool {
+    let mut neighbours = locks.resources.iter().flat_map(|lock| lock.queue.windows(2));
+    neighbours.any(|two| (two[0].client, two[1].client) == (edge.to, edge.from))
 }
 
 fn route(drawing: &Drawing<'_>, edge: &EdgeView, has_opposite: bool) -> Option<Route> {
@@ -105,31 +118,38 @@ fn arrow(drawing: &Drawing<'_>, edge: &EdgeView, kind: &'static str, route: Rout
     }
 }
 
-/// Draws the reason for a wait on its arrow, at the first place that is not `taken`.
-fn label(
-    drawing: &Drawing<'_>,
-    edge: &EdgeView,
-    route: Route,
-    taken: &mut Vec<Area>,
-) -> Option<Html> {
+/// Says why a client waits.
+fn reason(drawing: &Drawing<'_>, edge: &EdgeView, kind: &str) -> Option<String> {
     let (Drawing { locks, places, .. }, language) = (*drawing, drawing.page.language);
-    let client = &locks.clients[index(locks, edge.from)?];
+    if kind == "ghost" {
+        return Some(say!(language, "outdated", context = "an edge of a wait-for graph"));
+    }
+    let (client, ahead) = (&locks.clients[index(locks, edge.from)?], edge.to);
     let mut locks = locks.resources.iter();
     let queued = locks.find(|lock| lock.queue.iter().any(|it| it.client == edge.from));
     let asked = || client.waits.as_ref().map(|wait| wait.resource.as_str());
     let next = || next_lock(client)?.split(' ').next();
-    let (resource, ahead) =
-        (queued.map(|it| it.name.as_str()).or_else(asked).or_else(next)?, edge.to);
-    let text = match queued {
+    let resource = queued.map(|it| it.name.as_str()).or_else(asked).or_else(next)?;
+    Some(match queued {
         _ if edge.soft => say!(language, "behind {ahead}"),
         _ if places.seating.ring.radius < MIN_WORDY_RADIUS => resource.to_owned(),
         None if client.waits.is_none() => say!(language, "will want {resource}"),
         _ => say!(language, "wants {resource}"),
-    };
-    let (zone, size) = (places.seating.zone, (bold_width(&text) + 12.0, 20.0));
+    })
+}
+
+/// Draws a text on an arrow, at the first place that is not `taken`.
+fn label(
+    drawing: &Drawing<'_>,
+    edge: &EdgeView,
+    text: &str,
+    route: Route,
+    taken: &mut Vec<Area>,
+) -> Option<Html> {
+    let (zone, size) = (drawing.places.seating.zone, (bold_width(text) + 12.0, 20.0));
     let around = |at: Point| {
         let x = at.x.min(zone.left + zone.width - size.0 / 2.0).max(zone.left + size.0 / 2.0);
-        Area::around(Point::new(x, at.y), size)
+        Area::around(Point::new(x, at.y.min(zone.bottom() - 10.0).max(zone.top + 10.0)), size)
     };
     let is_free = |area: &Area| !taken.iter().any(|other| other.overlaps(*area));
     let area = route.points().into_iter().take(5).map(around).find(is_free)?;
@@ -138,7 +158,7 @@ fn label(
     Some(html! {
         <g class={classes!("reason", edge.on_cycle.then_some("lit"))}>
             { rounded("", area, 10.0) }
-            { draw("", area.centre(), &text, area.width) }
+            { draw("", area.centre(), text, area.width) }
         </g>
     })
 }

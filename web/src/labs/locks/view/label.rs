@@ -7,13 +7,18 @@ use crate::labs::Shown;
 use crate::labs::locks::own;
 use crate::shared::words::{Language, say, tr};
 
+/// The most messages in flight at which they have labels outside stories and the manual mode.
+const MAX_LABELLED: usize = 6;
+
 /// Returns a message's label, in a story or while the run stands still. A reply has none at a
 /// question, which it might answer.
 pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
     let (run, language) = (shown.run, shown.language);
     let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+    let view = &run.scene.view;
+    let is_calm = shown.is_still && (view.manual || view.messages.len() <= MAX_LABELLED);
     let name = match message.kind {
-        _ if !shown.is_still && !run.is_told() => return None,
+        _ if !is_calm && !run.is_told() => return None,
         MessageKind::Request => "command",
         MessageKind::Access => "token",
         MessageKind::Answer if !is_asking => "answer",
@@ -29,7 +34,7 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
     let text = field(name)?;
     match message.kind {
         MessageKind::Request => {
-            let lease_us = own(&run.scene.view).situation.features.lease_us;
+            let lease_us = own(view).situation.features.lease_us;
             request(language, text, lease_us != Features::default().lease_us)
         }
         MessageKind::Answer => reply(language, text),

@@ -15,15 +15,19 @@ pub(crate) fn padlock(class: Classes, body: Area, shackle: f64) -> Html {
     let bend = half.min(shackle - thickness / 2.0);
     let leg = shackle - thickness / 2.0 - bend + 2.0;
     let [x, y] = [body.middle() + half, body.top + 2.0].map(tenths);
+    let (is_free, keyhole) = (class.contains("free"), (thickness, body.height * 0.4));
     // An open shackle has swung round its right leg, and its left leg ends above the body.
     let (across, sweep, end) =
-        if class.contains("free") { (2.0 * half, 1, leg * 0.2) } else { (-2.0 * half, 0, leg) };
+        if is_free { (2.0 * half, 1, leg * 0.2) } else { (-2.0 * half, 0, leg) };
     let [half, bend, leg, across, end] = [half, bend, leg, across, end].map(tenths);
     let d = format!("M{x} {y}v-{leg}a{half} {bend} 0 0 {sweep} {across} 0v{end}");
     html! {
         <g class={classes!("padlock", class)}>
             <path class="shackle" {d} stroke-width={tenths(thickness)} />
             { rounded("case", body, body.height * 0.12) }
+            if is_free {
+                { rounded("keyhole", Area::around(body.centre(), keyhole), keyhole.0 / 2.0) }
+            }
         </g>
     }
 }

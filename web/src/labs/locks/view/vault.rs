@@ -95,13 +95,18 @@ fn shelf(language: Language, one: &ShelfView, is_sales: bool, area: Area) -> Htm
     };
     let value = match is_sales {
         true => say!(language, "{name}: {count} sold"),
-        false => fitting(format!("{name} = {count}"), format!("= {count}")),
+        false => Some(format!("{name} = {count}"))
+            .filter(|full| bold_width(full) <= room * 1.08)
+            .unwrap_or_else(|| format!("= {count}")),
     };
+    let has_remark = area.height > 1.5 * LINE;
     let at = |line: f64| Point::new(area.middle(), area.centre().y + LINE * line);
     html! {
         <g key={name.clone()} class="shelf">
-            { bold("value", at(-0.5), &value, room) }
-            { plain(if *lost > 0 { "lost" } else { "quiet" }, at(0.5), &remark, room) }
+            { bold("value", at(if has_remark { -0.5 } else { 0.0 }), &value, room) }
+            if has_remark {
+                { plain(if *lost > 0 { "lost" } else { "quiet" }, at(0.5), &remark, room) }
+            }
         </g>
     }
 }
