@@ -59,10 +59,14 @@ fn extensions_queue_behind_an_outstanding_call() {
 fn an_aborted_open_transaction_is_not_retried() {
     let mut bench = Bench::open();
     bench.extend("lock b x");
-    let (to, request, ..) = bench.abort().calls().pop().expect("it lets go");
-    assert!(!bench.extend("lock c x"), "it is ending");
-    assert_eq!(bench.answer(to, request, RELEASED).notes, [Note::GaveUp { transaction: 1 }]);
+    assert_eq!(bench.abort().notes, [Note::GaveUp { transaction: 1 }]);
     assert!(bench.client().current().is_none());
+}
+
+#[test]
+fn an_ending_transaction_is_not_extended() {
+    let mut bench = Bench::open();
+    assert!(bench.order(Order::Stop) && !bench.extend("lock b x"));
 }
 
 #[test]
