@@ -4,6 +4,7 @@ use lockstep_core::check::Verdict;
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
@@ -12,10 +13,11 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::features::interventions::verbs;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 use crate::app::view::sentence::Sentence;
 use crate::labs::locks::keys::{self, Key, KeyState};
 use crate::labs::locks::own;
-use crate::player::interventions::{self, Command};
+use crate::player::interventions::{self, Call, Command};
 use crate::shared::run::{Play, Selection};
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves, new_run};
@@ -166,6 +168,20 @@ fn the_menu_extends_a_script_that_works_and_play_stops_at_a_cycle() {
     act(&mut model, [Action::Play(Play::Start)]);
     settle(&mut model);
     assert_eq!(headline(&model), HEADLINE);
+}
+
+#[test]
+fn the_tray_and_the_sentence_call_the_vault_the_store() {
+    let mut model = new_run(true);
+    let vault = model.run.session.names().id(NodeName::Vault).map(Selection::Node);
+    act(&mut model, [Action::Select(vault), Action::from(Command::Crash)]);
+    assert_eq!(headline(&model), "You crashed the store.");
+    let mut model = new_run(true);
+    let write = Order::Extend("write orders".parse().expect("it is a script"));
+    let call = Call { node: NodeId(3), server: None, ask: write.into() };
+    act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
+    let inboxes = Rendered::of(&model).texts(".inbox-name");
+    assert!(inboxes.iter().any(|name| name == "store"), "{inboxes:?}");
 }
 
 #[test]

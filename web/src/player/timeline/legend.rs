@@ -1,13 +1,14 @@
 //! The legend of a story's folded timeline: its rows' nodes, and the name of each colour so far.
 
 use lockstep_core::check::LaneState;
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::session::Lane;
-use lockstep_core::lab::{Lab, NodeName};
 use yew::prelude::*;
 
 use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::ui::icons::state_class;
+use crate::shared::words::events::called;
 use crate::shared::words::{Language, say, words};
 
 /// The number of bands that are read of each lane, so that a frame's cost does not grow with the
@@ -64,10 +65,7 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
         use LaneState::{Candidate, Follower, PreCandidate};
         states.retain(|state| !matches!(state, Follower | PreCandidate | Candidate));
     }
-    let name = |lane: &Lane<'_>| match lane.name {
-        NodeName::Vault => "store".to_owned(),
-        name => name.to_string(),
-    };
+    let name = |lane: &Lane<'_>| called(lane.name).to_string();
     let names: Vec<_> = lanes.iter().map(name).collect();
     let entry = |state: LaneState| {
         html! {

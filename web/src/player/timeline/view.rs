@@ -22,6 +22,7 @@ use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::scale::{ems, text_scale, view_box};
+use crate::shared::words::events::called;
 use crate::shared::words::number::{fraction, tenths, whole};
 use crate::shared::words::{Language, tr};
 
@@ -259,7 +260,9 @@ pub(crate) fn names<A>(run: &Run, page: &Page<A>, frame: &Frame) -> Html {
             | NodeName::Home(_)
             | NodeName::Worker(_)
             | NodeName::Bus => (name.to_string(), None),
-            NodeName::Vault | NodeName::Store | NodeName::Post => (name.to_string(), Some("small")),
+            NodeName::Vault | NodeName::Store | NodeName::Post => {
+                (called(name).to_string(), Some("small"))
+            }
             NodeName::Collector => ("coll.".to_owned(), Some("small")),
             NodeName::Keeper => ("keep.".to_owned(), Some("small")),
             NodeName::Coordinator => ("coor.".to_owned(), Some("small")),

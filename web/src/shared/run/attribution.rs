@@ -7,6 +7,7 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Names, NodeName, Timed};
 
 use crate::shared::run::Run;
+use crate::shared::words::events::called;
 use crate::shared::words::{Language, say, sentences, tr, words};
 
 impl Run {
@@ -184,7 +185,7 @@ fn object(language: Language, names: Names, choice: &Choice) -> String {
         | Choice::Resume(node)
         | Choice::Fire { node, .. }
         | Choice::Operate { node, .. } => {
-            let name = names.name(*node).to_string();
+            let name = called(names.name(*node)).to_string();
             if name.ends_with(|last: char| last.is_ascii_digit()) {
                 return name;
             }

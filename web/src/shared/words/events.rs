@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::{Choice, Event, Names, What};
+use lockstep_core::lab::{Choice, Event, Names, NodeName, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::choice::Refusal;
@@ -13,22 +13,27 @@ use lockstep_core::sim::process::NodeId;
 use crate::shared::words::liars::named;
 use crate::shared::words::{Language, say, tr, words};
 
+/// Returns the name by which the page calls a node. Pictures and stories call the vault "store".
+pub(crate) const fn called(name: NodeName) -> NodeName {
+    if matches!(name, NodeName::Vault) { NodeName::Store } else { name }
+}
+
 impl Language {
     /// Describes an event in a sentence. An event has none if the following ones say more.
     #[must_use]
     pub fn event(self, names: Names, event: &Event) -> Option<String> {
-        let node = names.name(event.node);
+        let node = called(names.name(event.node));
         Some(match &event.what {
             What::Started => say!(self, "{node} starts."),
             What::Delivered { id, message, .. } => {
                 let what = self.kind_of(message);
-                let from = names.name(id.from);
+                let from = called(names.name(id.from));
                 // Translators: {what} is a kind of message, such as "heartbeat".
                 say!(self, "{node} receives from {from}: {what}.")
             }
             What::Lost { id, message, reason, .. } => {
                 let what = self.kind_of(message);
-                let (from, to) = (names.name(id.from), names.name(id.to));
+                let (from, to) = (called(names.name(id.from)), called(names.name(id.to)));
                 let why = self.loss_reason(*reason);
                 // Translators: {what} is a kind of message. {why} is a clause.
                 say!(self, "A message from {from} to {to} is lost ({what}): {why}.")
@@ -80,7 +85,7 @@ impl Language {
     /// Describes an intervention in a sentence.
     #[must_use]
     pub fn choice(self, names: Names, choice: &Choice) -> String {
-        let name = |node: &NodeId| names.name(*node);
+        let name = |node: &NodeId| called(names.name(*node));
         match choice {
             Choice::Crash(node) => {
                 let node = name(node);

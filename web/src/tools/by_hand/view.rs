@@ -8,6 +8,7 @@ use crate::shared::run::{self, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, message_icon, paths};
 use crate::shared::ui::kinds::look;
+use crate::shared::words::events::called;
 use crate::shared::words::{say, tr};
 use crate::tools::by_hand::inbox::{Alarm, Inbox, Item, inboxes};
 use crate::tools::by_hand::{Action, Tray, words};
@@ -90,7 +91,8 @@ struct View<'a> {
 
 impl View<'_> {
     fn inbox(self, inbox: &Inbox<'_>) -> Html {
-        let (page, language, name) = (self.page, self.page.language, inbox.name.to_string());
+        let (page, language, name) =
+            (self.page, self.page.language, called(inbox.name).to_string());
         let is_unfolded = self.tray.unfolded == Some(inbox.node);
         let hidden = inbox.items.len() - inbox.shown;
         let items = inbox.items.iter().take(if is_unfolded { usize::MAX } else { inbox.shown });
