@@ -41,13 +41,20 @@ async function until(page, kind) {
 
 const client = (page, name) => page.locator(`.locker[data-node=${name}]`);
 
-test("the lab chooser leads to the lock lab and back", () =>
+test("the lab chooser leads to the lock lab, where four taps make a deadlock, and back", () =>
   withPage({}, async (page) => {
     await open(page);
     await chooseLab(page, "Locks");
     await page.waitForSelector(".lock-table");
     await page.getByRole("button", { name: "Lab: Locks" }).waitFor();
-    assert.match(await page.locator("#headline").innerText(), /No leader/);
+    for (const key of ["c1 orders", "c2 stock", "c1 stock", "c2 orders"]) {
+      const { steps } = await state(page);
+      await page.locator(`[data-key="${key}"]`).click();
+      await waitFor(page, (before) => globalThis.lockstep.state().steps > before && !globalThis.lockstep.state().playing, steps);
+    }
+    await page.locator("#headline", { hasText: "c1 waits for c2, and c2 waits for c1: a deadlock." }).waitFor();
+    await page.locator(".abort").click();
+    await waitFor(page, () => globalThis.lockstep.state().state.locks.resources[1].holders[0]?.client === "c1");
     await chooseLab(page, "Raft");
     await page.waitForSelector(".lock-table", { state: "detached" });
   }));
@@ -58,8 +65,7 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     await seek(page, 0.45);
     const { cycle } = await until(page, "deadlock");
     assert.deepEqual(cycle, ["c1", "c2"]);
-    // After a step the sentence tells that step, and the line below the picture the situation.
-    assert.match(await page.locator(".last-step").innerText(), /^Deadlock: c1 → c2 → c1\. /);
+    assert.equal(await page.locator("#headline").innerText(), "c1 waits for c2, and c2 waits for c1: a deadlock.");
     assert.equal(await page.locator(".graph .wait.lit").count(), 2);
     assert.equal(await page.locator(".locker.lit").count(), 2);
     assert.equal(await page.locator(".lock-seat.holds.lit").count(), 2);
@@ -67,6 +73,7 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
     assert.deepEqual(badges.map((text) => text.trim()), ["started 1st", "started 2nd"]);
     await shoot(page, "locks-deadlock");
     await until(page, "aborted");
+    // After a step the sentence tells that step, and the line below the picture the situation.
     assert.match(await page.locator(".last-step").innerText(), /^Deadlock found, c2 aborted\. /);
     assert.equal(await client(page, "c2").locator(".victim-word").count(), 1);
     assert.equal(await page.locator(".graph .wait.lit").count(), 0);
