@@ -42,11 +42,13 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<A
     }
     let plate = Area { height: top - room.top + 4.0, ..room };
     let (name, y) = (client.name.to_string(), room.top + CARD_HEAD / 2.0);
+    let after_name = Point::new(left + 24.0, y);
+    let class = classes!("lock-card", client::state(client));
     html! {
-        <g key={name.clone()} class={classes!("lock-card", client::state(client))} data-card={name.clone()}>
+        <g key={name.clone()} {class} data-card={name.clone()}>
             <g>{ for keys.is_none().then(|| rounded("plate", plate, 8.0)) }</g>
             { word("name start", Point::new(left, y + DROP), &name) }
-            { bold("doing start", Point::new(left + 24.0, y), doing(language, client), width - 24.0) }
+            { bold("doing start", after_name, doing(language, client), width - 24.0) }
             <g>{ for drawn }</g>
         </g>
     }
