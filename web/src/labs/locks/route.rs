@@ -102,11 +102,16 @@ impl Route {
         Point::new(centre.x + x * cosine - y * sine, centre.y + x * sine + y * cosine)
     }
 
+    /// Returns the point of the arc at this distance from its end.
+    pub(crate) fn before_end(self, distance: f64) -> Point {
+        self.moved(self.to, -distance)
+    }
+
     /// Returns the paths of the line and of its head, which end `gap` from the clients' centres.
     pub(crate) fn paths(self, gap: f64, head: f64) -> (String, String) {
         let pair = |point: Point| format!("{} {}", tenths(point.x), tenths(point.y));
         let head = head.min(self.from.distance(self.to) - 2.0 * gap).max(4.0);
-        let (start, tip) = (self.moved(self.from, gap), self.moved(self.to, -gap));
+        let (start, tip) = (self.moved(self.from, gap), self.before_end(gap));
         let base = self.moved(tip, -head);
         let (x, y) = ((tip.x - base.x) * 0.55, (tip.y - base.y) * 0.55);
         let [tip, left, right] =

@@ -70,8 +70,9 @@ impl Seating {
                 };
 
                 let offsets: Vec<_> = (0..clients).map(offset).collect();
+                let gap = if clients == 4 { 20.0 } else { 12.0 };
                 let largest = down.min(across).min(115.0);
-                let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - 12.0;
+                let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - gap;
                 ring.radius = offsets.iter().map(free).fold(largest, f64::min);
                 offsets
             }
@@ -80,7 +81,7 @@ impl Seating {
         let outside: Vec<Point> = offsets.into_iter().take(clients.into()).map(home).collect();
         let mut homes = outside.clone();
         let pair = (clients == 4).then(|| {
-            let size = across.min(zone.height / 2.0 - MARGIN).min(ring.radius + 20.0);
+            let size = across.min(zone.height / 2.0 - MARGIN).min(ring.radius + 26.0);
             let centre = Point::new(zone.middle(), zone.top + MARGIN + size);
             (homes[0], homes[1]) =
                 (Point::new(centre.x - size, centre.y), Point::new(centre.x + size, centre.y));

@@ -48,6 +48,7 @@ pub(super) fn inscription(
     let at = |down: f64| Point::new(centre.x, area.top + down);
     let title = match is_large {
         true => word("huge bad", at(20.0), title),
+        false if bold_width(title) * 1.25 + 24.0 <= room => word("medium bad", at(15.0), title),
         false => bold("bad", at(head / 2.0), title, room),
     };
     let note = |(nth, (class, text)): (u8, &(&'static str, String))| {

@@ -46,7 +46,7 @@ pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
     let discs = drawing.seats.iter().map(|seat| Area::around(*seat, (size, size)));
     let mut taken: Vec<Area> = discs.chain(inscribed).collect();
     let are_few = edges.len() <= locks.cycle.len() + MAX_LABELLED;
-    let (mut arrows, mut labels) = (Vec::new(), Vec::new());
+    let (mut arrows, mut labels, mut heads) = (Vec::new(), Vec::new(), Vec::new());
     for (nth, (edge, kind)) in edges.iter().copied().enumerate() {
         // A client can wait for another both as a holder and as a waiter ahead of it.
         let is_drawn = |(other, _): &(&EdgeView, _)| (other.from, other.to) == (edge.from, edge.to);
@@ -54,6 +54,12 @@ pub(super) fn graph(drawing: &Drawing<'_>) -> Html {
         let route = route(drawing, edge, edges.iter().any(is_opposite));
         let Some(route) = route.filter(|_| !edges[..nth].iter().any(is_drawn)) else { continue };
         arrows.push(arrow(drawing, edge, kind, route));
+        if edge.on_cycle {
+            heads.push(Area::around(route.before_end(size * 0.75), (size * 0.4, size * 0.4)));
+        } else {
+            // The deadlock's edges come first, and their heads must stay visible.
+            taken.append(&mut heads);
+        }
         if (edge.on_cycle || are_few)
             && let Some(text) = reason(drawing, edge, kind)
         {

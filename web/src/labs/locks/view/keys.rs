@@ -45,8 +45,11 @@ fn row(drawing: &Drawing<'_>, client: &LockerView, room: Area) -> Html {
             KeyState::Awaited => "awaited",
             KeyState::Held => "held",
         };
-        let content =
-            html! { <>{ rounded("", area, area.height / 2.0) }{ centred("", area, text) }</> };
+        let text = match key.action {
+            Some(_) => centred("", area, text),
+            None => plain("", area.centre(), text, area.width - 10.0),
+        };
+        let content = html! { <>{ rounded("", area, area.height / 2.0) }{ text }</> };
         let button = Button {
             class: classes!("lock-key", state),
             label: format!("{}: {label}", client.name),

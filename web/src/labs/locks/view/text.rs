@@ -15,9 +15,10 @@ pub(super) const DROP: f64 = 4.2;
 pub(super) fn width(text: &str) -> f64 {
     let letter = |letter: char| match letter {
         _ if is_wide(letter) => 12.5,
-        _ if " .,:;()'fijlrt".contains(letter) => 4.2,
+        _ if " .,:;()'fijlrt".contains(letter) => 4.0,
+        'c' | 'k' | 's' | 'v' | 'x' | 'y' | 'z' => 6.5,
         'm' | 'w' | '✕' | '✓' | '=' | '<' => 10.5,
-        _ => 7.4,
+        _ => 7.3,
     };
     text.chars().map(letter).sum()
 }
