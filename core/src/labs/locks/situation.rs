@@ -185,12 +185,15 @@ fn is_fresh(client: &LockerView, victim: &VictimView, now_us: u64) -> bool {
 }
 
 fn aborted(view: &LocksView, now_us: u64) -> Option<Going> {
-    let fresh = |victim: &&VictimView| {
-        let client = view.clients.iter().find(|client| client.name == victim.client);
-        client.is_some_and(|client| is_fresh(client, victim, now_us))
-    };
-    let victims = view.tables.iter().filter_map(|table| table.victim.as_ref());
-    let victim = victims.filter(fresh).max_by_key(|victim| victim.index)?;
+    let victims = view.tables.iter().filter_map(|table| {
+        let victim = table.victim.as_ref()?;
+        let client = view.clients.iter().find(|client| client.name == victim.client)?;
+        // A victim that does not retry is reported only until the table's next entry.
+        let is_last = client.mishap.as_ref().is_some_and(|mishap| !mishap.superseded);
+        let is_past = is_last && client.script.is_empty() && table.applied > victim.index;
+        (is_fresh(client, victim, now_us) && !is_past).then_some(victim)
+    });
+    let victim = victims.max_by_key(|victim| victim.index)?;
     let phantom = victim.cause == Cause::Deadlock && !victim.on_cycle;
     // A client that has begun another attempt may hold locks granted since the abort.
     let attempt = |client: &LockerView| (client.name, client.transaction, client.attempt);

@@ -5,6 +5,7 @@ use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
@@ -85,6 +86,7 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
     for is_by_hand in [false, true] {
         let mut model = new_run(is_by_hand);
         tap(&mut model, &DEADLOCK[..3]);
+        assert!(headline(&model).contains("c1 waits for"), "{}", headline(&model));
         assert_eq!(key(&model, "c1 orders"), Key { state: KeyState::Held, action: None });
         assert_eq!(key(&model, "c1 stock"), Key { state: KeyState::Awaited, action: None });
         assert_eq!(key(&model, "c1 ledger"), Key { state: KeyState::Free, action: None });
@@ -98,6 +100,8 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
         assert_eq!(headline(&model), "Deadlock found, c2 aborted");
         assert_eq!(holders(&model), ["c1", "c1"]);
         assert_eq!(key(&model, "c1 stock").label(Language::ENGLISH, "stock"), "Unlock stock");
+        tap(&mut model, &["c3 ledger"]);
+        assert_eq!(view(&model).situation.going, Going::Held, "the abort is old news");
         tap(&mut model, &["c2 stock", "c1 stock"]);
         assert_eq!(holders(&model), ["c1", "c2"]);
         assert_eq!(key(&model, "c2 stock").state, KeyState::Held, "c2 has been told");

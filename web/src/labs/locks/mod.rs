@@ -187,7 +187,7 @@ impl LabPage for LocksPage {
     }
 
     fn is_head_urgent(&self, run: &Run) -> bool {
-        playing::is_at_deadlock(run)
+        playing::is_head_urgent(run)
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

@@ -47,16 +47,23 @@ pub(super) fn finds_cycle(event: &Event) -> bool {
     matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
 }
 
-/// Tells whether the run shows a deadlock, or an idle victim before the next request.
-pub(super) fn is_at_deadlock(run: &Run) -> bool {
-    let view = own(&run.scene.view);
-    let Going::Aborted { client, .. } = view.situation.going else {
-        return matches!(view.situation.going, Going::Deadlock { .. });
+/// Tells whether the situation says more than the last step: at a deadlock, at an abort that is
+/// not retried, and when a tap has ended with an answer that has no trace event.
+pub(super) fn is_head_urgent(run: &Run) -> bool {
+    let (view, events) = (own(&run.scene.view), &run.scene.events);
+    let is_answered = |client: &LockerView| {
+        let is_bare = |event: &Event| {
+            event.node == client.node && matches!(event.what, What::Delivered { .. })
+        };
+        client.is_open && !events.is_empty() && events.iter().all(is_bare)
     };
-    let victim = view.clients.iter().find(|it| it.name == client && it.script.is_empty());
-    let asked = run.applied().iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
-    let mishap = victim.and_then(|victim| victim.mishap.as_ref());
-    mishap.zip(asked).is_some_and(|(mishap, (at, _))| at.time_us < mishap.at_us)
+    match view.situation.going {
+        Going::Deadlock { .. } => true,
+        Going::Aborted { client, .. } => {
+            view.clients.iter().any(|it| it.name == client && it.script.is_empty())
+        }
+        _ => !run.scene.view.manual && view.clients.iter().any(is_answered),
+    }
 }
 
 /// Returns the choices of a move by hand: `order`, and the deliveries that follow from it, up to a
