@@ -40,6 +40,8 @@ fn row(drawing: &Drawing<'_>, client: &LockerView, room: Area) -> Html {
         let label = key.label(page.language, &lock.name);
         let fits = is_wide && bold_width(&label) <= area.width * 1.08;
         let text = if fits { &label } else { verb(page.language, &key) };
+        // The accessible name contains the visible text.
+        let name = if fits { label.clone() } else { format!("{text} {}", lock.name) };
         let state = match key.state {
             KeyState::Free => "free",
             KeyState::Awaited => "awaited",
@@ -52,7 +54,7 @@ fn row(drawing: &Drawing<'_>, client: &LockerView, room: Area) -> Html {
         let content = html! { <>{ rounded("", area, area.height / 2.0) }{ text }</> };
         let button = Button {
             class: classes!("lock-key", state),
-            label: format!("{}: {label}", client.name),
+            label: format!("{}: {name}", client.name),
             action: key.action,
             is_pressed: None,
             key: Some(format!("{} {}", client.name, lock.name)),
