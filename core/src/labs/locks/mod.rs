@@ -14,6 +14,7 @@ pub mod fields;
 mod history;
 mod json_codec;
 pub mod landmarks;
+pub mod leases;
 mod link;
 mod machine;
 mod meter;

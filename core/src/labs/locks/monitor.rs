@@ -1,12 +1,13 @@
 //! The adapter that reports changes of the simulated world to the lock manager's monitor.
 
+use super::leases::LeaseRecorder;
 use super::view::{LocksView, locks_view};
 use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::view::OwnView;
-use crate::lab::{Choice, LabMonitor, Names};
+use crate::lab::{Choice, LabConfig, LabMonitor, Names};
 use crate::labs::locks::checks::{
     Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Look, Peace,
 };
@@ -105,9 +106,16 @@ impl OwnMonitor for LockMonitor {
                 }
             }
         }
+        if let Some(leases) = &mut self.leases {
+            leases.observe(stepped, world);
+        }
         if self.is_due(world.now_us()) {
             self.look(|servers| leader_of(world, servers), &askers(world), world.into());
         }
+    }
+
+    fn record_for_drawing(&mut self, config: &LabConfig) {
+        self.leases = LeaseRecorder::of(config).map(Box::new);
     }
 
     fn verdict(&self, check: Check) -> Verdict {

@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::clients::locker_view;
 pub use super::clients::{BeliefView, LockerView, MishapView, WaitView};
+use super::leases::LeasesView;
 use super::metrics::{Metrics, metrics};
 use super::situation::{LockSituation, situation};
 use super::standing::standing;
@@ -57,6 +58,9 @@ pub struct LocksView {
     /// The servers' record of each client, in the same order.
     #[serde(skip)]
     pub standings: Vec<StandingView>,
+    /// The history of each lock. Empty unless the run belongs to a session.
+    #[serde(skip)]
+    pub leases: LeasesView,
     /// The vault: the fenced store that the locks protect.
     pub vault: VaultView,
     /// The collector, which joins the wait-for graphs of several tables.
@@ -300,6 +304,7 @@ pub fn locks_view(
         next_victim: next_victim(&tables, &cycle).map(owner),
         standings: clients.iter().map(|client| standing(world, &tables, client)).collect(),
         clients,
+        leases: monitor.leases.as_ref().map(|leases| leases.view(world)).unwrap_or_default(),
         collector: collector_view(world, names),
         vault: vault_view((vault_id, world.node(vault_id)), vault, names),
         metrics: metrics(world, names, monitor),

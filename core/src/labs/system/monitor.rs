@@ -246,6 +246,10 @@ impl OwnMonitor for SystemMonitor {
         vec![&self.locks, &self.cache, &self.queue, &self.detectors]
     }
 
+    fn record_for_drawing(&mut self, config: &LabConfig) {
+        self.locks.record_for_drawing(config);
+    }
+
     fn view(&self, world: &World<Node>, names: Names, view: &LabView) -> Option<OwnView> {
         let [
             Some(OwnView::Locks(locks)),

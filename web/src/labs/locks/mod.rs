@@ -5,6 +5,7 @@ pub(crate) mod geometry;
 #[cfg(test)]
 mod key_tests;
 pub(crate) mod keys;
+mod lease;
 pub(crate) mod new_run;
 mod picture;
 #[cfg(test)]
@@ -86,11 +87,17 @@ impl LabStage for LocksPage {
     }
 
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
-        lay_out(session, room, shown.told, shown.locks().is_some_and(|it| it.cast.is_open))
+        let is_open = shown.locks().is_some_and(|it| it.cast.is_open);
+        lease::resized(session, shown, room)
+            .unwrap_or_else(|| lay_out(session, room, shown.told, is_open))
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
         strips::lane(layout, from, to, beside)
+    }
+
+    fn stage(&self, layout: &Layout, view: &mut LabView) {
+        lease::stage(layout, view);
     }
 }
 
@@ -100,11 +107,12 @@ impl LabPage for LocksPage {
         (language.lock_headline(view), language.lock_remark(view))
     }
 
-    fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
-        view::legend(page)
+    fn legend(&self, run: &Run, page: &Page<Action>) -> Html {
+        if lease::is_shown(run) { Html::default() } else { view::legend(page) }
     }
 
     fn arrange(&self, run: &mut Run) {
+        lease::arrange(run);
         picture::arrange(run);
     }
 
@@ -113,7 +121,7 @@ impl LabPage for LocksPage {
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::cast(shown, page, own(&shown.run.scene.view))
+        lease::or_else(shown, page, || view::cast(shown, page, own(&shown.run.scene.view)))
     }
 
     fn says(
@@ -144,6 +152,9 @@ impl LabPage for LocksPage {
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
         if let Action::ShowRaft(is_open) = action {
             changed.run.focus.shows_raft = Some(is_open);
+        }
+        if let Action::ShowLease(is_shown) = action {
+            changed.run.focus.shows_lease = Some(is_shown);
         }
         if let Action::Script(ordered) = action {
             update::ordered(changed.run, changed.tool, ordered)

@@ -229,6 +229,8 @@ pub enum Action {
     ShowRaft(bool),
     /// Edits, runs or stops a lock client's script.
     Script(Ordered),
+    /// Shows the lock lab's picture of a lease, or else that of the locks.
+    ShowLease(bool),
     /// Edits the form for a processor's access.
     Access(AccessForm),
     /// An action of the cache lab.

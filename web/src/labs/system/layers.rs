@@ -9,7 +9,7 @@ use lockstep_core::labs::system::lanes;
 use lockstep_core::registry::messages::OwnMessageView;
 
 use crate::labs::system::{geometry, own};
-use crate::shared::geometry::Layout;
+use crate::shared::geometry::{Layout, STAGES};
 use crate::shared::ui::kinds::{Group, look};
 
 /// The rows of the table, from the top.
@@ -81,5 +81,8 @@ pub(super) fn stage(layout: &Layout, view: &mut LabView) {
     }
     if !lab.has_raft() {
         view.servers.clear();
+    }
+    if lab == Lab::Locks {
+        STAGES.of(lab).stage(layout, view);
     }
 }

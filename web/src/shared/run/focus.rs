@@ -30,6 +30,8 @@ pub struct Focus {
     /// Whether the reader wants a lab's detailed picture in place of its simple one. `None` until
     /// the reader has chosen.
     pub is_detailed: Option<bool>,
+    /// Whether the reader wants the picture of a lock's lease. `None` until the reader has chosen.
+    pub shows_lease: Option<bool>,
     /// The moment of the request that has last chosen `line` on the reader's behalf.
     pub request: Option<Moment>,
     /// Whether the reader wants Raft's strips open. `None` until the reader has chosen.

@@ -19,6 +19,7 @@ use super::shadow::Shadow;
 use super::vault::Guard;
 use super::{Findings, LockCheck};
 use crate::check::{Assumption, Failure, Now, Verdict, Void};
+use crate::labs::locks::leases::LeaseRecorder;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::command::{Action, Answer, Command};
 use crate::labs::locks::protocol::journal::{Happening, What};
@@ -222,6 +223,7 @@ pub struct LockMonitor {
     ignored_age: bool,
     fault_free: FaultFree,
     pub(crate) waits: super::waits::Waits,
+    pub(crate) leases: Option<Box<LeaseRecorder>>,
     /// Whether the circumstances may have changed since the last call of `settle`.
     changed: bool,
     findings: Findings,
@@ -247,6 +249,7 @@ impl LockMonitor {
             ignored_age: false,
             fault_free: FaultFree::default(),
             waits: super::waits::Waits::default(),
+            leases: None,
             changed: true,
             findings: Findings::default(),
         }

@@ -1,0 +1,119 @@
+//! The clients' rows of the lease picture: each client's belief along time.
+
+use lockstep_core::labs::locks::leases::{Presence, Tenure};
+
+use crate::labs::locks::lease::canvas::{Canvas, LINE, Look, label_width};
+use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row, Stretch};
+use crate::player::stage::drawn::width;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::{Language, tr};
+
+/// The places that a label tries within its bar.
+const ALONG: [f64; 5] = [0.5, 0.1, 0.9, 0.0, 1.0];
+
+/// The kind of a bar in a client's row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Bar {
+    Waits = 1,
+    Holds,
+    /// The client holds the lock, and is paused.
+    Paused,
+    /// The client holds the lock, and has crashed.
+    Down,
+    /// The client is paused, and believes in a lock that it has lost.
+    LostWhilePaused,
+    /// The client runs, and believes in a lock that it has lost.
+    Lost,
+}
+
+impl Bar {
+    fn of(tenure: &Tenure) -> Option<Self> {
+        Some(match (tenure.granted, tenure.believed, tenure.presence) {
+            (None, Some(_), Presence::Paused) => Self::LostWhilePaused,
+            (None, Some(_), _) => Self::Lost,
+            (Some(_), _, Presence::Paused) => Self::Paused,
+            (Some(_), _, Presence::Down) => Self::Down,
+            (Some(_), Some(_), Presence::Running) => Self::Holds,
+            (_, None, _) if tenure.waits => Self::Waits,
+            _ => return None,
+        })
+    }
+
+    const fn class(self) -> &'static str {
+        match self {
+            Self::Waits => "lease-hollow",
+            Self::Holds => "lease-solid",
+            Self::Paused | Self::Down => "lease-stopped",
+            Self::LostWhilePaused | Self::Lost => "lease-lost",
+        }
+    }
+
+    /// Returns the label, a shorter one, and a second line that may be empty.
+    fn words(self, language: Language) -> [&'static str; 3] {
+        let lost = |detail| {
+            let short = tr!(language, "lost it", context = "a client, its lock");
+            [tr!(language, "has lost the lock"), short, detail]
+        };
+        let stopped = |word| [word, word, tr!(language, "cannot renew")];
+        match self {
+            Self::Waits => {
+                let short = tr!(language, "waits", context = "what a lock client is doing");
+                [tr!(language, "waits for the lock"), short, ""]
+            }
+            Self::Holds => {
+                let short = tr!(language, "holds", context = "what a lock client is doing");
+                [tr!(language, "holds the lock"), short, ""]
+            }
+            Self::Paused => stopped(tr!(language, "paused")),
+            Self::Down => stopped(tr!(language, "down")),
+            Self::LostWhilePaused => lost(tr!(language, "and cannot know")),
+            Self::Lost => lost(tr!(language, "but carries on")),
+        }
+    }
+}
+
+fn bars<'r>(chart: &Chart<'_>, row: &'r Row<'_>) -> impl Iterator<Item = (Bar, Stretch<'r>)> {
+    let stretches = chart.stretches(row, |tenure| Bar::of(tenure).map_or(0, |bar| bar as u64));
+    stretches.into_iter().filter_map(|stretch| Some((Bar::of(&stretch.tenures[0])?, stretch)))
+}
+
+/// Draws the bars.
+pub(super) fn draw(chart: &Chart<'_>, canvas: &mut Canvas) {
+    for row in &chart.rows {
+        for (bar, stretch) in bars(chart, row) {
+            canvas.rectangle((bar.class(), row.hue), stretch.area);
+        }
+    }
+}
+
+/// Labels the bars. The last bar of a row may have its label beside it.
+pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
+    for row in &chart.rows {
+        let mut bars = bars(chart, row).peekable();
+        while let Some((bar, Stretch { area, .. })) = bars.next() {
+            let words = bar.words(chart.language);
+            let hue = if matches!(bar, Bar::Lost | Bar::LostWhilePaused) { BAD } else { row.hue };
+            let look = if bar == Bar::Holds { ("lease-inside", "") } else { ("lease-strong", hue) };
+            if !label_inside(canvas, look, words, area) && bars.peek().is_none() {
+                let room = Area { left: area.left + area.width + 6.0, width: 400.0, ..area };
+                canvas.label(("lease-strong over-rail", hue), words[1], room, &[0.0]);
+            }
+        }
+    }
+}
+
+/// Writes as much of a bar's words as fits into it, and tells whether any did.
+fn label_inside(canvas: &mut Canvas, look: Look, words: [&str; 3], bar: Area) -> bool {
+    let [long, short, detail] = words;
+    let room = Area { left: bar.left + 1.0, width: bar.width - 2.0, ..bar };
+    let has_two_lines = !detail.is_empty() && bar.height >= 2.0 * LINE + 3.0;
+    for head in [long, short].into_iter().filter(|_| has_two_lines) {
+        let size = (label_width(head).max(width(detail)), 2.0 * LINE);
+        if let Some(Point { x, y }) = canvas.find(room, size, &ALONG).map(Area::centre) {
+            canvas.text(look, Point::new(x, y - 7.5), head);
+            canvas.text(("lease-note", QUIET), Point::new(x, y + 7.0), detail);
+            return true;
+        }
+    }
+    canvas.label(look, long, room, &ALONG) || canvas.label(look, short, room, &ALONG)
+}

@@ -1,0 +1,83 @@
+//! The lock lab's second picture: one lock's leases and fencing tokens along time.
+//!
+//! Each client has a row with its belief. The lease is a wedge that drains until it is renewed, and
+//! the store's highest token is a staircase. Nothing is drawn to the right of the present.
+
+mod canvas;
+mod chart;
+mod choice;
+mod clients;
+mod geometry;
+mod nodes;
+mod status;
+mod store;
+mod switch;
+#[cfg(test)]
+mod tests;
+mod wedges;
+
+use lockstep_core::lab::{LabView, Session};
+use yew::prelude::*;
+
+pub(super) use crate::labs::locks::lease::choice::arrange;
+
+use crate::labs::locks::lease::canvas::Canvas;
+use crate::labs::locks::lease::chart::Chart;
+use crate::labs::locks::lease::geometry::LeasePlaces;
+use crate::labs::{Action, Shown};
+use crate::shared::geometry::{Layout, Room};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+
+/// Tells whether this picture is on the stage.
+pub(super) fn is_shown(run: &Run) -> bool {
+    LeasePlaces::of(&run.scene.layout).is_some()
+}
+
+/// Lays this picture out for another room, if it is the one that is `shown`.
+pub(super) fn resized(session: &Session, shown: &Layout, room: Room) -> Option<Layout> {
+    let subject = LeasePlaces::of(shown)?.subject.clone();
+    Some(geometry::layout(session.names(), session.config().lab(), subject, room, shown.told))
+}
+
+/// Removes the messages from a view for this picture, which draws its own arrows along time.
+pub(super) fn stage(layout: &Layout, view: &mut LabView) {
+    if LeasePlaces::of(layout).is_some() {
+        view.messages.clear();
+    }
+}
+
+/// Draws this picture if it is chosen, or else the `other`, and the switch between the two.
+pub(super) fn or_else(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    other: impl FnOnce() -> Html,
+) -> Html {
+    let picture = Chart::of(shown).map_or_else(other, |chart| picture(shown, page, &chart));
+    html! {
+        <>
+            <g>{ switch::switch(shown.run, page) }</g>
+            <g>{ picture }</g>
+        </>
+    }
+}
+
+fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Html {
+    let mut canvas = Canvas::new(chart.places);
+    // All lines come first, so that labels can avoid them. Labels follow by importance.
+    chart.draw_axis(&mut canvas);
+    clients::draw(chart, &mut canvas);
+    wedges::draw(chart, &mut canvas);
+    store::draw(chart, &mut canvas);
+    store::label(chart, &mut canvas);
+    wedges::label(chart, &mut canvas);
+    clients::label(chart, &mut canvas);
+    html! {
+        <g class="lease-picture">
+            { canvas.finish() }
+            { nodes::cards(shown, page, chart) }
+            { nodes::servers(shown, page, chart) }
+            { status::column(chart) }
+        </g>
+    }
+}

@@ -1,0 +1,160 @@
+//! The present state of each row of the lease picture, in words.
+
+use lockstep_core::labs::locks::leases::{JudgedAccess, Tenure};
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::protocol::payload::Verdict;
+use yew::prelude::*;
+
+use crate::labs::locks::lease::chart::{Chart, Row};
+use crate::labs::locks::lease::store::{is_let_in, is_overwritten};
+use crate::player::stage::drawn::{fitted, pressed, width};
+use crate::shared::geometry::Point;
+use crate::shared::words::{say, tr};
+
+/// A state: a few bold words, and a sentence below them that may be empty.
+pub(super) struct Status {
+    head: String,
+    detail: String,
+    is_bad: bool,
+}
+
+impl Status {
+    const fn new(head: String, detail: String) -> Self {
+        Self { head, detail, is_bad: false }
+    }
+
+    const fn bad(head: String, detail: String) -> Self {
+        Self { head, detail, is_bad: true }
+    }
+
+    /// Draws the two lines, with the middle of their left edge at a point.
+    pub(super) fn draw(&self, at: Point, room: f64) -> Html {
+        let class = if self.is_bad { "lease-title hue-bad" } else { "lease-title" };
+        let head = Point::new(at.x, at.y + if self.detail.is_empty() { 5.0 } else { -3.0 });
+        html! {
+            <g class="lease-status">
+                { title(class, head, &self.head, room) }
+                { fitted("lease-detail", Point::new(at.x, at.y + 14.0), &self.detail, room) }
+            </g>
+        }
+    }
+}
+
+/// Draws a bold text within `room`.
+pub(super) fn title(class: &'static str, at: Point, text: &str, room: f64) -> Html {
+    pressed(class, at, text, room, |text| 1.2 * width(text))
+}
+
+/// Draws the column of states, if the room has one.
+pub(super) fn column(chart: &Chart<'_>) -> Html {
+    let Some(column) = chart.places.states else { return Html::default() };
+    let draw = |status: Status, y: f64| status.draw(Point::new(column.left, y), column.width);
+    let client = |row: &Row<'_>| {
+        let status = draw(of_client(chart, row), row.area.centre().y);
+        html! { <g key={row.client.name.to_string()}>{ status }</g> }
+    };
+    let y = chart.places.store.centre().y - 6.0;
+    html! {
+        <g>
+            <g>{ for chart.rows.iter().map(client) }</g>
+            { draw(of_lease(chart), chart.places.lease.centre().y) }
+            { draw(of_store(chart), y) }
+            { fitted("lease-value", Point::new(column.left, y + 32.0), &value(chart), column.width) }
+        </g>
+    }
+}
+
+fn of_client(chart: &Chart<'_>, row: &Row<'_>) -> Status {
+    let (language, resource) = (chart.language, &chart.log.resource);
+    let Tenure { granted, believed, waits, .. } = row.tenures.last().copied().unwrap_or_default();
+    match (believed, granted) {
+        (Some(token), None) => Status::bad(
+            say!(language, "Thinks it holds {resource}"),
+            say!(language, "It still has token {token}."),
+        ),
+        (Some(token), Some(_)) => {
+            Status::new(say!(language, "Holds {resource}"), say!(language, "It has token {token}."))
+        }
+        (None, Some(_)) if !row.client.up => Status::bad(
+            tr!(language, "Has crashed").to_owned(),
+            tr!(language, "It has not unlocked.").to_owned(),
+        ),
+        _ if waits => Status::new(say!(language, "Waits for {resource}"), String::new()),
+        _ => {
+            let is_own = |it: &&&JudgedAccess| it.client.node() == Some(row.client.node);
+            let last = chart.accesses.iter().rfind(is_own);
+            let token = last.filter(|it| it.verdict == Verdict::Wrote).map(|it| it.access.token);
+            let detail = token.map(|token| say!(language, "It wrote with token {token}."));
+            Status::new(say!(language, "Does not hold {resource}"), detail.unwrap_or_default())
+        }
+    }
+}
+
+fn of_lease(chart: &Chart<'_>) -> Status {
+    let language = chart.language;
+    let mut holders =
+        chart.log.tenures.iter().zip(&chart.locks.clients).filter_map(|(all, client)| {
+            all.last().filter(|tenure| tenure.granted.is_some()).map(|it| (client.name, it.lease))
+        });
+    let Some((client, lease)) = holders.next() else {
+        let head = tr!(language, "Free", context = "a lock");
+        return Status::new(head.to_owned(), tr!(language, "Nobody holds it.").to_owned());
+    };
+    if holders.next().is_some() {
+        return Status::new(tr!(language, "Several holders").to_owned(), String::new());
+    }
+    let head = say!(language, "Held by {client}");
+    let Some(lease) = lease else {
+        return Status::bad(head, tr!(language, "No timer runs.").to_owned());
+    };
+    let duration = language.duration(lease.until_us.saturating_sub(chart.now_us) / 1_000 * 1_000);
+    let detail = if lease.until_us < chart.now_us + 1_000 {
+        tr!(language, "The time is up.").to_owned()
+    } else {
+        say!(language, "{duration} left.", context = "of a lease")
+    };
+    Status::new(head, detail)
+}
+
+/// Describes the last write or refusal if it was a fault, and else whether fencing is on.
+pub(super) fn of_store(chart: &Chart<'_>) -> Status {
+    let language = chart.language;
+    let is_news = |it: &&JudgedAccess| !matches!(it.verdict, Verdict::Read { .. });
+    let fencing = || {
+        let is_on = chart.locks.vault.fencing;
+        let head = if is_on { tr!(language, "Fencing is on") } else { tr!(language, "No fencing") };
+        Status::new(head.to_owned(), String::new())
+    };
+    let Some(nth) = chart.accesses.iter().rposition(is_news) else { return fencing() };
+    let (last, mut earlier) = (chart.accesses[nth], chart.accesses[..nth].iter());
+    let written = earlier.rfind(|it| it.verdict == Verdict::Wrote);
+    let writer = written.and_then(|it| chart.row_of(it.client)).map(|row| row.client.name);
+    let (token, seen) = (last.access.token, last.highest);
+    let is_lost = written.is_some_and(|written| is_overwritten(written, last));
+    let lost = writer.filter(|_| is_lost).map(|client| say!(language, "{client}’s write is lost."));
+    match last.verdict {
+        Verdict::Stale { seen } if token < seen => {
+            let kept = writer.map(|client| say!(language, "{client}’s write is kept."));
+            Status::bad(say!(language, "Refused: {token} < {seen}"), kept.unwrap_or_default())
+        }
+        Verdict::Wrote if is_let_in(last) => {
+            Status::bad(say!(language, "Let in: {token} < {seen}"), lost.unwrap_or_default())
+        }
+        Verdict::Wrote => Status { detail: lost.unwrap_or_default(), ..fencing() },
+        verdict => Status::bad(
+            tr!(language, "Refused", context = "by the store").to_owned(),
+            language.mishap(Why::Judged(verdict)).to_owned(),
+        ),
+    }
+}
+
+/// Describes the resource's value in the store.
+pub(super) fn value(chart: &Chart<'_>) -> String {
+    let shelf = chart.locks.vault.shelves.get(chart.places.subject.lock);
+    let (name, count) = (&chart.log.resource, shelf.map_or(0, |shelf| shelf.value));
+    if chart.counts_sales {
+        say!(chart.language, "{name}: {count} sold")
+    } else {
+        format!("{name} = {count}")
+    }
+}
