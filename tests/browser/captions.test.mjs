@@ -18,6 +18,7 @@ const MARKS = [
   ["stale-lease", 4, "[data-node=n1] .log", /←x=1/],
   ["lock-free", 3, ".stage", /entry 2 applied on 1 of 3 servers.*read, then write/],
   ["lock-free", 3, ".lane-legend", /^Rows: n1–n3, c1–c3, store/],
+  ["lock-paused-client", 4, "[data-node=vault]", /Refused: 1 < 2/],
   ["cache-bug-shared-written", 2, "[data-node=n1]", /hit → ok/],
   ["cache-invalidation-race", 1, ".links .beside-mark", /slow link/],
   ["detector-bug-accuser-counts-twice", 2, "[data-node=n1]", /3 reports, by n1 n2 $/],
