@@ -11,6 +11,8 @@ use crate::shared::words::number::real;
 
 /// The most tenures of one client that are drawn.
 const MAX_TENURES: usize = 48;
+/// The most tenures of one client outside a story: those of about three grants.
+const RECENT_TENURES: usize = 16;
 /// The lengths that the time axis takes in turn, in leases. At the last one it scrolls.
 const AXIS_LEASES: [u64; 4] = [2, 3, 4, 6];
 /// The lease that measures the time axis before any lock was held, in microseconds.
@@ -159,7 +161,7 @@ pub(super) fn period(run: &Run, log: &LockLog, clients: &[usize]) -> [u64; 2] {
     let longest_us = AXIS_LEASES[AXIS_LEASES.len() - 1] * lease_us;
     let earliest_us = now_us.saturating_sub(longest_us);
     // Busy clients shorten the axis to their latest tenures.
-    let kept = rows().filter_map(|row| row.get(row.len().checked_sub(MAX_TENURES)?));
+    let kept = rows().filter_map(|row| row.get(row.len().checked_sub(RECENT_TENURES)?));
     if let Some(from_us) = kept.map(|it| it.at_us).max().filter(|at_us| *at_us > earliest_us) {
         return [from_us, now_us.max(from_us + 1)];
     }
