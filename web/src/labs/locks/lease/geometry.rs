@@ -103,7 +103,7 @@ pub(super) fn layout(names: Names, lab: Lab, subject: Subject, room: Room, told:
         layout.height = if told && lab == Lab::System { 362.0 } else { 404.0 };
         let store = Area::new(8.0, layout.height - CARD - 3.0, layout.width - 16.0, CARD + 2.0);
         let plot = Area::new(72.0, 62.0, layout.width - 86.0, store.top - 62.0 - AXIS - 3.0);
-        let places = LeasePlaces::new(subject, plot, Area::new(8.0, 0.0, 58.0, store.top), None);
+        let places = LeasePlaces::new(subject, plot, Area::new(12.0, 0.0, 56.0, store.top), None);
         (places, store, Point::new(layout.width - 20.0, 19.0))
     };
     let server = |nth: u8| {

@@ -33,9 +33,11 @@ fn condition(language: Language, is_up: bool, is_paused: bool) -> Option<&'stati
 fn name_and_role(card: Area, name: &str, role: &str) -> Html {
     let inset = if card.width < 100.0 { 5.0 } else { 12.0 };
     let (x, room) = (inset - card.width / 2.0, (card.width - inset - 3.0).min(STORE_NAME));
+    // A question's badge covers the corner of a client's card.
+    let indent = if card.width < 100.0 && name.len() <= 2 { 12.0 } else { 0.0 };
     html! {
         <>
-            { title("lease-title", Point::new(x, -3.0), name, room) }
+            { title("lease-title", Point::new(x + indent, -3.0), name, room - indent) }
             { fitted("lease-detail", Point::new(x, 13.0), role, room) }
         </>
     }

@@ -54,12 +54,13 @@ pub(super) fn column(chart: &Chart<'_>) -> Html {
         html! { <g key={row.client.name.to_string()}>{ status }</g> }
     };
     let y = chart.places.store.centre().y - 6.0;
+    let value_at = Point::new(column.left, y + 32.0);
     html! {
         <g>
             <g>{ for chart.rows.iter().map(client) }</g>
             { draw(of_lease(chart), chart.places.lease.centre().y) }
             { draw(of_store(chart), y) }
-            { fitted("lease-value", Point::new(column.left, y + 32.0), &value(chart), column.width) }
+            { fitted("lease-value", value_at, &value(chart), column.width) }
         </g>
     }
 }
