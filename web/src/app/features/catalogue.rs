@@ -119,5 +119,6 @@ pub(crate) fn told_at(model: &Model, link: ShortLink, window: Surroundings) -> M
         playback::travel(&mut preview.run);
     }
     crate::player::map::arrange(&mut preview.run);
+    crate::labs::arrange(&mut preview.run);
     preview
 }

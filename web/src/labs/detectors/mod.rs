@@ -2,6 +2,8 @@
 
 pub mod form;
 pub(crate) mod geometry;
+mod history;
+mod picture;
 pub(crate) mod said;
 pub(crate) mod subject;
 #[cfg(test)]
@@ -23,9 +25,11 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+use crate::labs::detectors::geometry::Places;
+use crate::labs::detectors::subject::Subject;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Verb};
-use crate::shared::geometry::{LabStage, Layout, Room};
+use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::Group;
@@ -52,13 +56,27 @@ impl LabStage for DetectorsPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        let beats = session.config().detectors().is_some_and(|own| own.features.heartbeats);
-        let has_foot = subject::shows_incarnations(session) || subject::shows_reports(session);
-        Layout::of_detectors(session.names(), beats, has_foot, room)
+        geometry::lay_out(session, Subject::of_config(session), room)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
         Layout { told: true, ..self.layout(session, room) }
+    }
+
+    /// Keeps the subject of the picture.
+    fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
+        let subject = Places::of(shown).map(|places| places.subject.clone());
+        let subject = subject.unwrap_or_else(|| Subject::of_config(session));
+        Layout { told: shown.told, ..geometry::lay_out(session, subject, room) }
+    }
+
+    /// Removes the messages of the nodes that a pair's picture leaves out.
+    fn stage(&self, layout: &Layout, view: &mut LabView) {
+        view.messages.retain(|it| layout.talk(it.id.from.index(), it.id.to.index()));
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        geometry::arc(layout, from, to, beside)
     }
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
@@ -74,9 +92,13 @@ impl LabPage for DetectorsPage {
         language.detector_situation(&own(view).situation)
     }
 
-    /// Colours the timeline by the detector that the cards show.
+    /// Colours the timeline by the detector that the step is about.
     fn show_step(&self, run: &mut Run, step: usize) {
         update::deal(run, update::Regard::By(subject::sole(&run.captions, step)));
+    }
+
+    fn arrange(&self, run: &mut Run) {
+        picture::arrange(run);
     }
 
     fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
@@ -97,20 +119,26 @@ impl LabPage for DetectorsPage {
         (language.detector_group(group), emblem)
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        view::watch(shown, own(&shown.run.scene.view)).unwrap_or_default()
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        view::backdrop(shown, page).unwrap_or_default()
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::cast(shown, page, own(&shown.run.scene.view))
+        view::cast(shown, page).unwrap_or_default()
     }
 
+    /// Labels messages only above the grid. A pair's chart labels them along time.
     fn says(
         &self,
         shown: &Shown<'_>,
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
+        let is_pair = Places::of(&shown.run.scene.layout)?.subject.is_pair;
+        if is_pair { None } else { self.list_text(shown, message) }
+    }
+
+    fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         view::label(shown, own(&shown.run.scene.view), message).map(AttrValue::from)
     }
 

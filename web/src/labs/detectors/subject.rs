@@ -1,18 +1,124 @@
-//! Chooses the detectors and the pair of nodes that the picture shows.
+//! The subject of the picture: a pair of nodes or everyone, and the detectors.
 //!
 //! In the laboratory the user chooses. A story chooses through the queries in its questions and
-//! expectations, such as `opinion n1 n2 phi`.
+//! expectations: `opinion n1 n2 phi` shows that pair, and `accusers n2 swim` shows everyone.
 
-use lockstep_core::lab::{NodeName, Session};
-use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::detectors::protocol::bug::Bug;
+use lockstep_core::labs::detectors::protocol::message::Group;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use lockstep_core::scenario::{Caption, Question};
+use lockstep_core::sim::process::NodeId;
 
-use crate::labs::Shown;
-use crate::labs::detectors::geometry::FEW;
-use crate::shared::run::Selection;
+use crate::labs::detectors::own;
+use crate::shared::run::Run;
+
+/// The most branches that get a row of truth.
+const MAX_ROWS: u8 = 3;
+/// The duration from which a story is about rare events, and so looks further back.
+const LONG_RUN_US: u64 = 60_000_000;
+
+/// The contents of the picture, from which its layout follows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Subject {
+    /// Whether one pair is shown, and not everyone.
+    pub(super) is_pair: bool,
+    /// The observer, and the node that it watches.
+    pub(super) pair: (NodeId, NodeId),
+    /// The detectors that are drawn.
+    pub(super) by: Vec<Detector>,
+    /// The detectors whose verdicts stand beside a pair's chart.
+    pub(super) listed: Vec<Detector>,
+    /// The number of branches that should get a row of truth.
+    pub(super) branches: u8,
+    /// Whether the chart looks twice as far back as usual.
+    pub(super) is_long: bool,
+    /// The index of the last caption that has chosen the picture.
+    pub(super) step: Option<usize>,
+}
+
+impl Subject {
+    /// Returns the subject with which a run starts.
+    pub(super) fn of_config(session: &Session) -> Self {
+        let features = session.config().detectors().map(|own| own.features).unwrap_or_default();
+        let runs = |by: &Detector| match by {
+            Detector::Connection => false,
+            Detector::Swim => features.swim,
+            Detector::Lifeguard => features.lifeguard,
+            _ => features.heartbeats,
+        };
+        let by: Vec<Detector> = Detector::ALL.into_iter().filter(runs).collect();
+        Self {
+            is_pair: session.names().servers == 2,
+            pair: (NodeId(0), NodeId(1)),
+            listed: by.clone(),
+            by,
+            branches: 1,
+            is_long: false,
+            step: None,
+        }
+    }
+
+    /// Returns the group whose probes a pair's chart shows, or `None` if it shows heartbeats.
+    pub(super) fn group(&self) -> Option<Group> {
+        Group::ALL.into_iter().find(|group| self.by.first() == Some(&group.detector()))
+    }
+
+    /// Lists the drawn detectors that have a φ.
+    pub(super) fn curves(&self) -> impl Iterator<Item = Detector> {
+        Detector::BY_HEARTBEATS.into_iter().skip(1).filter(|by| self.by.contains(by))
+    }
+
+    /// Follows the run: its step, its running detectors and its branches.
+    pub(super) fn follow(&mut self, run: &Run) {
+        let is_begun = |it: &Caption| it.branch == run.scene.branch && it.at <= run.scene.moment;
+        let first = (!run.captions.is_empty()).then_some(0);
+        let step = run.captions.iter().rposition(is_begun).or(self.step).or(first);
+        // The laboratory opens with the picture of the story's step, and then keeps it.
+        if step != self.step && (run.is_told() || self.step.is_none()) {
+            self.step = step;
+            self.show_step(run);
+        }
+        self.choose_detectors(run);
+        self.branches = u8::try_from(run.scene.branches.len()).unwrap_or(u8::MAX).min(MAX_ROWS);
+        let is_slow = self.by.contains(&Detector::PhiCassandra) || run.until_us > LONG_RUN_US;
+        self.is_long = run.is_told() && is_slow;
+    }
+
+    /// Chooses the pair or the grid for the current step.
+    fn show_step(&mut self, run: &Run) {
+        let Some(step) = self.step.and_then(|step| run.captions.get(step)) else { return };
+        let names = run.session.names();
+        let mut all = queries(step).chain(run.captions.iter().flat_map(queries));
+        let named = all.find_map(|query| pair(names, query));
+        let counts_accusers = queries(step).any(|query| query.starts_with("accusers "));
+        self.is_pair = !counts_accusers && (named.is_some() || names.servers == 2);
+        self.pair = named.unwrap_or(self.pair);
+    }
+
+    fn choose_detectors(&mut self, run: &Run) {
+        let running = || own(&run.scene.view).metrics.iter().map(|metrics| metrics.by);
+        let step = self.step.and_then(|step| run.captions.get(step..=step));
+        let wanted = match step.map(named).unwrap_or_default()[..] {
+            _ if !run.is_told() => chosen(run).into_iter().collect(),
+            // The heartbeat detectors of a story share one chart.
+            [only] if !self.is_pair || !Detector::BY_HEARTBEATS.contains(&only) => vec![only],
+            _ => named(&run.captions),
+        };
+        // A broken connection is not a verdict of its own, so the default leaves it out.
+        let usual = |by: &Detector| *by != Detector::Connection || wanted.contains(by);
+        let all: Vec<Detector> = running().filter(usual).collect();
+        // While all nodes are down, no detector runs.
+        if all.is_empty() {
+            return;
+        }
+        self.by = running().filter(|by| wanted.contains(by)).collect();
+        if self.by.is_empty() {
+            self.by.clone_from(&all);
+        }
+        self.listed = if run.is_told() { self.by.clone() } else { all };
+    }
+}
 
 fn queries(caption: &Caption) -> impl Iterator<Item = &str> {
     let expected = caption.expect.iter().map(|(query, _)| query.as_str());
@@ -29,28 +135,9 @@ fn named(captions: &[Caption]) -> Vec<Detector> {
 }
 
 /// Returns the detector chosen in the laboratory, or `None` if all are shown.
-pub(super) fn chosen(shown: &Shown<'_>) -> Option<Detector> {
-    let place = usize::from(shown.run.focus.line).checked_sub(1)?;
+pub(super) fn chosen(run: &Run) -> Option<Detector> {
+    let place = usize::from(run.focus.line).checked_sub(1)?;
     Detector::ALL.get(place).copied()
-}
-
-/// Lists the detectors that are shown throughout the run.
-pub(super) fn of_run(shown: &Shown<'_>) -> Vec<Detector> {
-    let some = match shown.run.is_told() {
-        true => named(&shown.run.captions),
-        false => chosen(shown).into_iter().collect(),
-    };
-    // A broken connection is not a verdict of its own, so the default leaves it out.
-    let all = || Detector::ALL.into_iter().filter(|by| *by != Detector::Connection).collect();
-    if some.is_empty() { all() } else { some }
-}
-
-/// Returns the detectors that the cards show: the only one that the current step of a story names,
-/// or else those of the whole run.
-pub(super) fn of_step(shown: &Shown<'_>) -> Vec<Detector> {
-    let step = shown.step.filter(|_| shown.run.is_told());
-    let some = step.map(|step| named(std::slice::from_ref(step)));
-    some.filter(|some| some.len() == 1).unwrap_or_else(|| of_run(shown))
 }
 
 /// Returns the detector that a step of a story is about, if it or its whole story names only one.
@@ -71,48 +158,18 @@ pub(super) fn shows_incarnations(session: &Session) -> bool {
                 | Bug::RestartUnheard
         )
     };
-    session.config().detectors().is_some_and(|own| {
-        own.nodes <= FEW && (own.features.kept_number || own.bugs.iter().any(is_about_numbers))
-    })
-}
-
-/// Tells whether it matters whose reports of a suspicion a node has counted: a bug is about that.
-pub(super) fn shows_reports(session: &Session) -> bool {
-    let is_about_reports =
-        |bug: &Bug| matches!(bug, Bug::AccuserCountsTwice | Bug::MaxWithoutAccusers);
     let own = session.config().detectors();
-    own.is_some_and(|own| own.nodes <= FEW && own.bugs.iter().any(is_about_reports))
+    own.is_some_and(|own| own.features.kept_number || own.bugs.iter().any(is_about_numbers))
 }
 
-/// Tells whether cards show Lifeguard's health penalty. A story shows it only if it is about that.
-pub(super) fn shows_penalty(shown: &Shown<'_>) -> bool {
-    let mut all = shown.run.captions.iter().flat_map(queries);
-    !shown.run.is_told() || all.any(|query| query.starts_with("score "))
+/// Tells whether Lifeguard's health penalty is shown. A story shows it only if it is about that.
+pub(super) fn shows_penalty(run: &Run) -> bool {
+    let mut all = run.captions.iter().flat_map(queries);
+    !run.is_told() || all.any(|query| query.starts_with("score "))
 }
 
-/// Parses the observer and the observed node from a query.
-fn pair(query: &str) -> Option<(NodeName, NodeName)> {
-    let mut names = query.split(' ').skip(1).map(str::parse);
-    Some((names.next()?.ok()?, names.next()?.ok()?))
-}
-
-/// Picks an observer and its opinion of one peer. It prefers the selected node, then the pair that
-/// the story names, then the pair with the longest recent silence.
-pub(super) fn listener<'a>(
-    shown: &Shown<'_>,
-    view: &'a DetectorsView,
-) -> Option<(&'a NodeView, &'a ThoughtView)> {
-    let captions = shown.step.into_iter().chain(shown.run.captions.iter());
-    let told = captions.flat_map(queries).find_map(pair);
-    let all = view.nodes.iter().flat_map(|node| node.thinks.iter().map(move |one| (node, one)));
-    // `max_by_key` returns the last of equals, so reverse the order to get the first.
-    all.rev().max_by_key(|(node, thought)| {
-        let is_selected = shown.run.selection == Some(Selection::Node(node.node));
-        let gaps =
-            thought.trace.windows(2).map(|two| two[1].came_us.saturating_sub(two[0].came_us));
-        let longest_us = gaps.fold(thought.silent_us, u64::max);
-        // Count whole missed heartbeats, so that jitter does not change the choice.
-        let missed = (longest_us * 2 / view.features.beat_us.max(1)).saturating_sub(1) / 2;
-        (is_selected, told == Some((node.name, thought.about)), missed)
-    })
+/// Parses the observer and the watched node from a query.
+fn pair(names: Names, query: &str) -> Option<(NodeId, NodeId)> {
+    let mut nodes = query.split(' ').skip(1).map(|name| names.id(name.parse().ok()?));
+    Some((nodes.next()??, nodes.next()??))
 }

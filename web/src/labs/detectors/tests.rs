@@ -9,14 +9,12 @@ use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
-use crate::app::update::tests::{of_lab, open_file, page, seek, settle};
+use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
-use crate::app::view::rendered::Rendered;
 use crate::labs;
 use crate::labs::detectors::own;
-use crate::labs::detectors::subject::{chosen, of_step, shows_incarnations};
+use crate::labs::detectors::subject::chosen;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::cards::tile_text;
 use crate::labs::sweep::SweepAction;
 use crate::player::interventions::{Command, Deed};
 use crate::shared::run::Selection;
@@ -53,10 +51,10 @@ fn the_headline_says_who_has_noticed() {
 #[test]
 fn one_detector_is_looked_at_or_all() {
     let mut model = at(100_000);
-    assert_eq!(chosen(&model.shown()), None);
+    assert_eq!(chosen(&model.run), None);
     for by in Detector::ALL {
         update(&mut model, of_lab(Regard::By(Some(by))));
-        assert_eq!(chosen(&model.shown()), Some(by));
+        assert_eq!(chosen(&model.run), Some(by));
     }
     update(&mut model, of_lab(Regard::By(None)));
     assert_eq!(model.run.focus.line, 0);
@@ -112,16 +110,6 @@ fn story_at(name: &str, time_us: u64) -> Model {
 }
 
 #[test]
-fn a_tile_has_the_incarnation_and_the_suspicion_timer() {
-    let model = story_at("bug-raised-by-others", 650_000);
-    assert!(shows_incarnations(&model.run.session));
-    assert!(!shows_incarnations(&at(0).run.session));
-    let thought = &own(&model.run.scene.view).nodes[0].thinks[0];
-    let text = tile_text(Language::ENGLISH, thought, &[Detector::Swim], true);
-    assert!(text.starts_with("n2 #1 suspect, 0.") && text.ends_with(" s left"), "{text}");
-}
-
-#[test]
 fn the_disk_keeps_the_old_incarnation_that_a_bug_did_not_replace() {
     let model = story_at("bug-number-kept-once", 850_000);
     let n2 = &own(&model.run.scene.view).nodes[1];
@@ -141,31 +129,5 @@ fn the_chart_has_the_stale_heartbeat_that_a_bug_counted() {
 fn a_story_about_one_detector_colours_the_timeline_by_it() {
     let mut model = page();
     update(&mut model, Action::Open(Open::Link("story=detector-dead-slow-cut".to_owned())));
-    let shown = of_step(&model.shown());
-    assert_eq!(shown.len(), 1);
-    assert_eq!(chosen(&model.shown()), Some(shown[0]));
-}
-
-fn opened(link: &str) -> Model {
-    let mut model = page();
-    update(&mut model, Action::Open(Open::Link(link.to_owned())));
-    settle(&mut model);
-    model
-}
-
-#[test]
-fn a_card_shows_its_nodes_local_health_penalty() {
-    let mut model = opened("story=detector-bug-doubt-stays&step=3");
-    let card = |model: &Model| Rendered::of(model).text(".detector-card[data-node=n1]");
-    assert!(card(&model).contains("health penalty: 4 of 7"), "{}", card(&model));
-    seek(&mut model, 400_000);
-    assert!(card(&model).contains("thinks"), "{}", card(&model));
-}
-
-#[test]
-fn the_chart_shows_the_phi_by_which_a_node_with_a_planted_bug_judges() {
-    let shown = Rendered::of(&opened("story=detector-bug-floor-ignored&step=3"));
-    let (readings, chart) = (shown.texts(".watch .reading").concat(), shown.text(".watch"));
-    assert!(readings.contains("= 16.0"), "{readings}");
-    assert!(chart.contains("interval 100 ± 0 ms"), "{chart}");
+    assert_eq!(chosen(&model.run), Some(Detector::Timeout));
 }

@@ -7,17 +7,21 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use crate::labs::Request;
-use crate::labs::detectors::own;
+use crate::labs::detectors::{own, picture};
 use crate::player::interventions::{Deed, fire, selected_node};
 use crate::shared::run::{Reason, Run};
 
 /// An action in the failure detector lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Regard {
-    /// Shows one detector's opinions in the cards, the table and the lanes. `None` shows all.
+    /// Shows one detector's opinions in the picture, the table and the lanes. `None` shows all.
     By(Option<Detector>),
     /// Sends a request to a node.
     Tell(NodeId, Order),
+    /// Shows what the first node hears and thinks of the second.
+    Pair(NodeId, NodeId),
+    /// Switches to the picture of a pair, or else to that of everyone.
+    ShowPair(bool),
 }
 
 pub(crate) fn deal(run: &mut Run, deal: Regard) -> Option<Request> {
@@ -25,6 +29,14 @@ pub(crate) fn deal(run: &mut Run, deal: Regard) -> Option<Request> {
         Regard::By(by) => {
             let place = by.map_or(0, |by| by as usize + 1);
             run.focus.line = u8::try_from(place).unwrap_or(0);
+            None
+        }
+        Regard::Pair(observer, watched) => {
+            picture::choose(run, true, Some((observer, watched)));
+            None
+        }
+        Regard::ShowPair(is_pair) => {
+            picture::choose(run, is_pair, None);
             None
         }
         Regard::Tell(node, order) => {

@@ -82,7 +82,7 @@ pub(super) fn stage(layout: &Layout, view: &mut LabView) {
     if !lab.has_raft() {
         view.servers.clear();
     }
-    if lab == Lab::Locks {
+    if matches!(lab, Lab::Locks | Lab::Detectors) {
         STAGES.of(lab).stage(layout, view);
     }
 }

@@ -100,7 +100,7 @@ fn fence_anchor(layout: &Layout, fence: Area, text: &str) -> (Point, bool) {
 
 /// Returns the partition that the cut links form, if they form one.
 pub(crate) fn partition(view: &LabView, names: Names, layout: &Layout) -> Option<Partition> {
-    if view.cuts.is_empty() {
+    if view.cuts.is_empty() || !(0..layout.bodies()).all(|node| layout.shows(node)) {
         return None;
     }
     let number = |name| names.id(name).map_or(usize::MAX, NodeId::index);

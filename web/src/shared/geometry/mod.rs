@@ -96,8 +96,9 @@ impl Body {
     }
 }
 
-/// The body of a node that is not in the layer that is shown.
-const OFF_STAGE: Body = Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
+/// The body of a node that the picture does not show.
+pub(crate) const OFF_STAGE: Body =
+    Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
 
 /// The positions and sizes of a run's nodes.
 #[derive(Clone, Debug, PartialEq)]
@@ -409,12 +410,17 @@ impl Layout {
         }
     }
 
+    /// Tells whether the picture shows a node.
+    pub(crate) fn shows(&self, node: usize) -> bool {
+        self.place(node).x > OFF_STAGE.centre().x
+    }
+
     /// Returns whether two nodes exchange messages. Clients talk only to servers and the vault.
     #[must_use]
-    pub const fn talk(&self, one: usize, other: usize) -> bool {
+    pub fn talk(&self, one: usize, other: usize) -> bool {
         let (low, high) = if one < other { (one, other) } else { (other, one) };
         if let Some(speakers) = self.speakers {
-            return low < speakers;
+            return low < speakers && self.shows(low) && self.shows(high);
         }
         let servers = self.servers.len();
         let clients = servers + self.clients.len();

@@ -39,7 +39,7 @@ pub(super) const fn features_of(view: &DetectorsView, node: &NodeView) -> Featur
 }
 
 /// How near a silence is to what a detector allows, in thousandths.
-fn share(by: Detector, silence_us: u64, trace: &Trace, features: &Features) -> u64 {
+pub(super) fn share(by: Detector, silence_us: u64, trace: &Trace, features: &Features) -> u64 {
     match phi(by, silence_us, habit(by, trace), features) {
         Some(phi) => phi / u64::from(features.threshold.max(1)),
         None => silence_us * 1_000 / features.timeout_us.max(1),
@@ -52,36 +52,32 @@ pub(super) struct Plot<'a> {
     pub(super) thought: &'a ThoughtView,
     /// What the listener's steady clock shows.
     pub(super) now_us: u64,
+    /// The duration that the area's width stands for.
+    pub(super) span_us: u64,
     pub(super) features: &'a Features,
 }
 
 impl Plot<'_> {
-    /// How far it goes back: less far while the run is young.
-    pub(super) fn span_us(&self) -> u64 {
-        let longest_us = BEATS * self.features.beat_us;
-        self.now_us.clamp(longest_us / 3, longest_us)
-    }
-
     /// Returns the place of a time on the listener's clock.
-    pub(super) fn x(&self, at_us: u64) -> f64 {
-        let ago = fraction(0, self.span_us(), self.now_us.saturating_sub(at_us));
+    fn x(&self, at_us: u64) -> f64 {
+        let ago = fraction(0, self.span_us, self.now_us.saturating_sub(at_us));
         self.area.left + self.area.width * (1.0 - ago)
     }
 
     /// Where the heartbeats are that came.
-    pub(super) fn beats(&self) -> impl Iterator<Item = f64> {
+    fn beats(&self) -> impl Iterator<Item = f64> {
         let came = self.thought.trace.iter().map(|trace| trace.came_us);
-        came.filter(|came_us| came_us + self.span_us() >= self.now_us).map(|at_us| self.x(at_us))
+        came.filter(|came_us| came_us + self.span_us >= self.now_us).map(|at_us| self.x(at_us))
     }
 
     /// A detector's curve, as a path. Each silence is followed to its very end, so that no peak is
     /// cut off.
     pub(super) fn curve(&self, by: Detector) -> String {
-        let (from_us, traces) = (self.now_us.saturating_sub(self.span_us()), &self.thought.trace);
+        let (from_us, traces) = (self.now_us.saturating_sub(self.span_us), &self.thought.trace);
         let ends = traces.iter().skip(1).map(|next| next.came_us).chain([self.now_us]);
         let mut path = String::new();
         for (trace, end_us) in traces.iter().zip(ends).filter(|(_, end_us)| *end_us >= from_us) {
-            let step_us = (self.span_us() / PLACES).max(1);
+            let step_us = (self.span_us / PLACES).max(1);
             let times = successors(Some(trace.came_us.max(from_us)), |at_us| Some(at_us + step_us));
             for at_us in times.take_while(|at_us| *at_us < end_us).chain([end_us]) {
                 let silence_us = at_us.saturating_sub(trace.came_us);
@@ -103,7 +99,9 @@ pub(super) fn chart(
     now_us: u64,
     features: &Features,
 ) -> Html {
-    let plot = Plot { area: CURVES, thought, now_us, features };
+    // A young run is shown on a larger scale.
+    let span_us = now_us.clamp(BEATS * features.beat_us / 3, BEATS * features.beat_us);
+    let plot = Plot { area: CURVES, thought, now_us, span_us, features };
     let line = |by: Detector| {
         let d = plot.curve(by);
         html! { <path key={by.name()} class={classes!("curve", class(by))} {d} /> }

@@ -7,14 +7,11 @@ use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::registry::messages::OwnMessageView;
 
 use crate::labs::Shown;
+use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::subject;
-use crate::player::stage::message::half_width;
-use crate::shared::geometry::flight::place;
 
 /// With more messages than this in flight, few of them get a label.
 const MAX_LABELLED: usize = 6;
-/// How far a label may reach over the side of a card.
-const MAX_OVERLAP: f64 = 8.0;
 
 fn speech(message: &MessageView) -> Option<&SpeechView> {
     let Some(OwnMessageView::Speech(speech)) = &message.own else { return None };
@@ -39,10 +36,10 @@ pub(in crate::labs::detectors) fn label(
     if is_crowded && all.iter().find(is_alike)?.id != message.id {
         return None;
     }
-    // Where SWIM and Lifeguard both run, the labels follow the one that the cards show.
+    // Where SWIM and Lifeguard both run, the labels follow the one that is shown.
     let group = if own.is_lifeguard { Detector::Lifeguard } else { Detector::Swim };
     let is_gossip = !matches!(own.says, "heartbeat" | "job" | "done");
-    if is_gossip && !subject::of_step(shown).contains(&group) {
+    if is_gossip && !Places::of(&shown.run.scene.layout)?.subject.by.contains(&group) {
         return None;
     }
     let news = subject::shows_incarnations(&shown.run.session).then(|| {
@@ -54,7 +51,7 @@ pub(in crate::labs::detectors) fn label(
                 .map_or(claim.opinion.is_bad(), |it| it != (Some(claim.incarnation), claim.opinion))
         })
     });
-    let text = match (news.flatten(), own.accused.as_slice(), own.beat) {
+    Some(match (news.flatten(), own.accused.as_slice(), own.beat) {
         (Some((about, claim)), ..) => {
             let opinion = language.detector_opinion(claim.opinion);
             language.with_label(&own.says, &format!("{about} #{} {opinion}", claim.incarnation))
@@ -65,16 +62,5 @@ pub(in crate::labs::detectors) fn label(
         (None, [], Some(number)) => format!("{} #{number}", own.says),
         (None, [], None) => own.says.to_owned(),
         (None, accused, _) => language.accuses(&language.enumerated(accused)),
-    };
-    (!covers_card(shown, view, message, &text)).then_some(text)
-}
-
-/// Tells whether a label would hide the text of a card.
-fn covers_card(shown: &Shown<'_>, view: &DetectorsView, message: &MessageView, text: &str) -> bool {
-    let scene = &shown.run.scene;
-    let at = place(message, &scene.layout, scene.moment.time_us);
-    view.nodes.iter().map(|node| scene.layout.card(node.node.index())).any(|card| {
-        let reach = card.width / 2.0 + half_width(text) - MAX_OVERLAP;
-        (card.top..card.bottom()).contains(&at.y) && (at.x - card.middle()).abs() < reach
     })
 }

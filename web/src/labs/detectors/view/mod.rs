@@ -1,36 +1,46 @@
-//! The lab of failure detectors: what it has on the stage besides messages on their way, and its
-//! pages of the side panel.
+//! The failure detectors' picture, and their pages of the side panel.
 //!
-//! - `cards`: the nodes, each with what it thinks of all others;
-//! - `labels`: the labels of messages in flight;
-//! - `watch`: the heartbeats that one of them hears of another, and its suspicion as curves;
-//! - `opinions`: the same as a table, for one detector or all;
-//! - `inspect`: a node from the inside, with `chart`: how silent each other one is, for each rule;
-//! - `figures`: how well each detector does, and what is promised and what not;
-//! - `tradeoff`: what other settings would cost.
+//! The picture has the truth above a line and the belief below it.
+//!
+//! - `frame`: the titles, the nodes and the switch between the two pictures;
+//! - `everyone`: the grid of all opinions, with `labels` for the messages above it;
+//! - `pair`: one observer and one watched node along time. It consists of `truth`, `silence` and
+//!   `phi` for heartbeats, or of `probes` for SWIM, and of `verdicts`.
+//!
+//! The side panel has `opinions`, `inspect` with its `chart`, `figures` and `tradeoff`.
 
-pub(crate) mod cards;
+mod annotations;
 pub(crate) mod chart;
+mod everyone;
 pub(crate) mod figures;
+mod frame;
 pub(crate) mod inspect;
 pub(crate) mod labels;
 pub(crate) mod opinions;
+mod pair;
+mod phi;
+mod probes;
+mod silence;
+#[cfg(test)]
+mod tests;
 pub(crate) mod tradeoff;
-pub(crate) mod watch;
+mod truth;
+mod verdicts;
 
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Votes};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion, Votes};
 use lockstep_core::labs::detectors::view::ThoughtView;
 use yew::prelude::*;
 
-pub(super) use crate::labs::detectors::view::cards::cast;
 pub(super) use crate::labs::detectors::view::figures::{all_figures, figures, promises};
+pub(super) use crate::labs::detectors::view::frame::{backdrop, cast};
 pub(super) use crate::labs::detectors::view::inspect::of_node;
 pub(super) use crate::labs::detectors::view::labels::label;
 pub(super) use crate::labs::detectors::view::opinions::opinions;
-pub(super) use crate::labs::detectors::view::watch::watch;
 
 use crate::labs::Action;
+use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
 use crate::shared::words::{Text, text, tr};
 
 /// How much a node trusts another one.
@@ -57,6 +67,23 @@ impl Trust {
         (trust, bad, all)
     }
 
+    const fn of_opinion(opinion: Opinion) -> Self {
+        match opinion {
+            Opinion::Alive => Self::Whole,
+            Opinion::Suspect => Self::Some,
+            Opinion::Failed | Opinion::Forgotten => Self::None,
+        }
+    }
+
+    /// Returns the path of a tick, a question mark or a cross, relative to its centre.
+    const fn sign(self) -> &'static str {
+        match self {
+            Self::Whole => "m-4.5 0l3 3.5l6-7",
+            Self::Some => "m-3-2.5a3 3 0 1 1 3 3v1m0 3.5v.1",
+            Self::None => "m-4-4l8 8m0-8l-8 8",
+        }
+    }
+
     const fn class(self) -> &'static str {
         match self {
             Self::Whole => "trusted",
@@ -77,14 +104,24 @@ const fn class(by: Detector) -> &'static str {
     }
 }
 
-/// What the tiles mean.
+/// Draws a rectangle with corners of this radius.
+fn rect(class: &'static str, area: Area, radius: f64) -> Html {
+    let [x, y, width, height, rx] =
+        [area.left, area.top, area.width.max(0.0), area.height.max(0.0), radius].map(tenths);
+    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
+}
+
+/// Draws the legend of the opinions' signs.
 pub(super) fn legend(page: &Page<Action>) -> Html {
     let item = |(trust, word): (Trust, Text)| {
         let text = page.language.translate(word);
         html! {
             <li key={text}>
                 <svg class="mark" viewBox="0 0 26 18" aria-hidden="true">
-                    { cards::tile(trust, "n1", 26.0) }
+                    <g class={classes!("opinion", trust.class())}>
+                        { rect("tile", Area::new(1.0, 1.0, 24.0, 16.0), 8.0) }
+                        <path class="sign" d={format!("M13 9{}", trust.sign())} />
+                    </g>
                 </svg>
                 { text }
             </li>

@@ -29,7 +29,7 @@ pub(in crate::labs::detectors) fn opinions(
         let name = name.to_string();
         html! { <th key={name.clone()} scope="col">{ name }</th> }
     };
-    let by = chosen(shown);
+    let by = chosen(shown.run);
     let row = |node: &NodeView| {
         let cell = |about: &NodeName| {
             let thought = node.thinks.iter().find(|thought| thought.about == *about);
@@ -77,10 +77,10 @@ pub(in crate::labs::detectors) fn opinions(
     }
 }
 
-/// Which detector is looked at: on the cards, in the table and on the timeline's lanes.
+/// Which detector is looked at: in the picture, in the table and on the timeline's lanes.
 pub(super) fn choice(shown: &Shown<'_>, page: &Page<Action>, view: &DetectorsView) -> Html {
     let language = page.language;
-    let chosen = chosen(shown);
+    let chosen = chosen(shown.run);
     let button = |by: Option<Detector>| {
         let text = by.map_or_else(|| tr!(language, "all"), |by| language.detector_name(by));
         let look = page.on::<MouseEvent>(Action::from(Regard::By(by)));

@@ -1,0 +1,147 @@
+//! The parts that both pictures have: the two halves with their titles, the nodes and the switch.
+
+use lockstep_core::labs::detectors::view::NodeView;
+use yew::prelude::*;
+
+use crate::labs::detectors::geometry::{GUTTER, Places};
+use crate::labs::detectors::own;
+use crate::labs::detectors::update::Regard;
+use crate::labs::detectors::view::{Trust, everyone, pair, rect};
+use crate::labs::{Action, Shown, figure};
+use crate::player::stage::drawn::{fitted, fitted_bold, width, word};
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
+
+/// The path of the sign of a pause, relative to its centre.
+pub(super) const PAUSE: &str = "m-2.2-4v8m4.4-8v8";
+/// The path of the sign of a stuck worker.
+pub(super) const STUCK: &str = "m0-4.5v5m0 3.5v.1";
+
+/// Draws everything that lies below the nodes and the messages.
+pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
+    let (places, language) = (Places::of(&shown.run.scene.layout)?, shown.language);
+    let (subject, whole, line) = (&places.subject, places.whole, places.truth.bottom());
+    let names = shown.run.session.names();
+    let (contents, [truth, belief]) = match subject.is_pair {
+        true => {
+            let (observer, watched) = (names.name(subject.pair.0), names.name(subject.pair.1));
+            let titles = language.pair_subtitles(observer, watched, subject.group().is_some());
+            (pair::draw(shown, page, places)?, titles)
+        }
+        false => (everyone::grid(shown, page, places), language.grid_subtitles(&subject.by)),
+    };
+    let mut divider = String::new();
+    strokes::level(&mut divider, 0.0, whole.width, line);
+    // In the chart of probes, the observer stands on the line.
+    let is_on_line = subject.is_pair && subject.group().is_some() && !places.has_gutter;
+    let left = if is_on_line { places.belief.left } else { 8.0 };
+    let [truth_title, belief_title] = language.half_titles();
+    let room = if places.has_gutter { GUTTER } else { places.switch().left };
+    let free =
+        if subject.is_pair && !places.is_narrow { places.verdicts.left } else { whole.width };
+    Some(html! {
+        <g class="detectors">
+            { rect("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
+            <path class="divider" d={divider} />
+            { title(places, Point::new(8.0, 21.0), [truth_title, &truth], room) }
+            { title(places, Point::new(left, line + 21.0), [belief_title, &belief], free) }
+            { contents }
+        </g>
+    })
+}
+
+/// Draws a half's title and subtitle: above each other in the gutter, or else in a line that ends
+/// before `right`.
+pub(super) fn title(places: &Places, at: Point, [title, subtitle]: [&str; 2], right: f64) -> Html {
+    let (below, right) = match places.has_gutter {
+        true => (Point::new(at.x, at.y + 18.0), GUTTER + 6.0),
+        false => (Point::new(at.x + width(title) * 1.2 + 8.0, at.y), right - 4.0),
+    };
+    let has_room = places.has_gutter || below.x + width(subtitle) * 0.9 <= right;
+    html! {
+        <g>
+            { word("title", at, title) }
+            if has_room {
+                { fitted("quiet", below, subtitle, right - below.x) }
+            }
+        </g>
+    }
+}
+
+/// Draws the nodes and the switch.
+pub(in crate::labs::detectors) fn cast(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
+    let scene = &shown.run.scene;
+    let places = Places::of(&scene.layout)?;
+    let nodes = own(&scene.view).nodes.iter().filter(|it| scene.layout.shows(it.node.index()));
+    Some(html! {
+        <g class="detectors">
+            <g>{ for nodes.map(|it| node(shown, page, places, it)) }</g>
+            { switch(page, places) }
+        </g>
+    })
+}
+
+/// Draws a node as a disc with the sign of its fault. Above the grid, a word names its state.
+fn node(shown: &Shown<'_>, page: &Page<Action>, places: &Places, node: &NodeView) -> Html {
+    let layout = &shown.run.scene.layout;
+    let card = layout.card(node.node.index());
+    let radius = card.width / 2.0;
+    let (class, sign) = match node {
+        NodeView { up: false, .. } => ("down", Trust::None.sign()),
+        NodeView { paused: true, .. } => ("paused", PAUSE),
+        NodeView { works: false, .. } => ("stuck", STUCK),
+        _ => ("running", ""),
+    };
+    let room = places.truth.column(0, shown.run.session.names().servers).width - 4.0;
+    let state = shown.language.detector_state(node, room > 140.0);
+    let has_word = !places.subject.is_pair && width(&state) <= room * 1.1;
+    let corner = tenths(radius * 0.8);
+    let content = html! {
+        <>
+            <circle class="hit" r={tenths(radius + 4.0)} />
+            <circle class="body" r={tenths(radius)} />
+            { word("name middle", Point::new(0.0, 5.0), &node.name.to_string()) }
+            if !sign.is_empty() {
+                <circle class="badge" cx={corner.clone()} cy={format!("-{corner}")} r="8" />
+                <path class="sign" d={format!("M{corner}-{corner}{sign}")} />
+            }
+            if has_word {
+                { fitted("state middle", Point::new(0.0, radius + 15.0), &state, room) }
+            }
+        </>
+    };
+    figure::node(shown, page, node.node, (classes!("detector-node", class), card.centre()), content)
+}
+
+/// Draws the switch between the pair and everyone.
+fn switch(page: &Page<Action>, places: &Places) -> Html {
+    let area = places.switch();
+    let button = |is_pair: bool, area: Area| {
+        let action = || Action::from(Regard::ShowPair(is_pair));
+        let (text, centre) = (page.language.detector_picture(is_pair), area.centre());
+        html! {
+            <g
+                class="choice"
+                role="button"
+                tabindex="0"
+                aria-pressed={(is_pair == places.subject.is_pair).to_string()}
+                onclick={page.on::<MouseEvent>(action())}
+                onkeydown={page.on_key(action())}
+            >
+                { rect("hit", Area::around(centre, (area.width, 42.0)), 0.0) }
+                { rect("tile", area, 7.0) }
+                { fitted_bold("middle", Point::new(centre.x, centre.y + 4.0), text, area.width - 4.0) }
+            </g>
+        }
+    };
+    let half = area.width / 2.0;
+    html! {
+        <g class="pictures screen-only">
+            { rect("track", area, 7.0) }
+            { button(true, Area { width: half, ..area }) }
+            { button(false, Area { left: area.left + half, width: half, ..area }) }
+        </g>
+    }
+}

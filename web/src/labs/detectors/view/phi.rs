@@ -1,0 +1,77 @@
+//! The curves of φ, which climb towards their threshold while no heartbeat comes.
+
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use yew::prelude::*;
+
+use crate::labs::detectors::view::annotations::{Annotations, half_width};
+use crate::labs::detectors::view::chart::{Plot, TOP, features_of, share};
+use crate::labs::detectors::view::pair::Pair;
+use crate::labs::detectors::view::{class, frame};
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::real;
+
+/// The number of silences that are tried to find the place of a curve's name.
+const SAMPLES: u64 = 48;
+
+/// Draws the curves below the observer's lane, if a φ detector is shown.
+pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
+    let (places, thought) = (pair.places, pair.thought?);
+    let shown = || places.subject.curves().filter(|by| thought.by(*by).is_some());
+    shown().next()?;
+    let (top, chart) = (places.heard().bottom() + 4.0, places.belief);
+    let area = Area::new(chart.left, top, pair.x(pair.now_us) - chart.left, chart.bottom() - top);
+    let y = |share: f64| area.bottom() - area.height * (share / TOP).min(1.0);
+    let features = features_of(pair.view, pair.observer);
+    let (now_us, span_us) = (pair.observer.now_us, pair.now_us - pair.from_us);
+    let plot = Plot { area, thought, now_us, span_us, features: &features };
+    let [mut limit, mut alarms] = [const { String::new() }; 2];
+    strokes::level(&mut limit, chart.left, chart.left + chart.width, y(1.0));
+    let text = pair.language.threshold(features.threshold);
+    let sides = [-10.0, 10.0].map(|drop| Point::new(chart.left, y(1.0) + drop));
+    labels.put("limit-label", &sides, &text);
+    let mut curves = Vec::new();
+    for by in shown() {
+        for span in
+            pair.spans(by).iter().filter(|it| it.opinion.is_bad() && it.from_us > pair.from_us)
+        {
+            strokes::mark(&mut alarms, (pair.x(span.from_us), y(1.0)), "h0");
+        }
+        let level = |silent_us| {
+            let last = thought.trace.last();
+            last.map_or(0.0, |last| real(share(by, silent_us, last, &features)) / 1_000.0)
+        };
+        // Each curve is named at a height of its own, once it has got there.
+        let named_at = match by {
+            Detector::Phi => 0.72,
+            Detector::PhiAkka => 0.5,
+            _ => 0.22,
+        };
+        let mut silences = (1..=SAMPLES).map(|nth| thought.silent_us * nth / SAMPLES);
+        if let Some(silent_us) = silences.find(|silent_us| level(*silent_us) >= named_at) {
+            let name = pair.language.detector_name(by);
+            let x = pair.x((pair.now_us + silent_us).saturating_sub(thought.silent_us));
+            let side = half_width(name) + 6.0;
+            let places = [-side, side].map(|side| Point::new(x + side, y(named_at) - 5.0));
+            labels.put("tag curve-name", &places, name);
+        }
+        let mut tip = String::new();
+        strokes::mark(&mut tip, (pair.x(pair.now_us), y(level(thought.silent_us))), "h0");
+        curves.push(html! {
+            <g key={by.name()}>
+                <path class={classes!("curve", class(by))} d={plot.curve(by)} />
+                <path class={classes!("tip", class(by))} d={tip} />
+            </g>
+        });
+    }
+    let at = Point::new(8.0, area.top + 18.0);
+    let subtitle = if places.has_gutter { pair.language.phi_subtitle() } else { "" };
+    Some(html! {
+        <g class="phi">
+            { frame::title(places, at, ["φ", subtitle], 0.0) }
+            <path class="limit" d={limit} />
+            <g>{ for curves }</g>
+            <path class="alarms" d={alarms} />
+        </g>
+    })
+}

@@ -1,0 +1,196 @@
+//! SWIM along time: a lane for each node, the probes and the gossip between them, and below them
+//! the observer's opinion with its suspicion timer.
+
+use lockstep_core::labs::detectors::protocol::message::Group;
+use yew::prelude::*;
+
+use crate::labs::detectors::geometry::MAX_LANES;
+use crate::labs::detectors::history::log::Hop;
+use crate::labs::detectors::subject;
+use crate::labs::detectors::view::annotations::{Annotations, half_width};
+use crate::labs::detectors::view::pair::Pair;
+use crate::labs::detectors::view::{Trust, rect, truth};
+use crate::player::stage::drawn::{arrow, fitted};
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Lane, Point};
+
+/// The most labels of one text.
+const MAX_ALIKE: usize = 2;
+
+/// The importance of a message, from the greatest to the least.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    /// It carries a claim about the watched node that matters.
+    News,
+    /// It belongs to the observer's probe of the watched node.
+    Probe,
+    /// The observer sends or receives it for another reason.
+    Aside,
+}
+
+/// Draws the lanes, the messages and the opinion.
+pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Html {
+    let Some(group) = pair.places.subject.group() else { return Html::default() };
+    let (places, count) = (pair.places, pair.shown.run.session.names().servers);
+    let band = opinion(pair, group, labels);
+    let layout = &pair.shown.run.scene.layout;
+    let mut lanes = Vec::new();
+    for node in pair.view.nodes.iter().filter(|node| layout.shows(node.node.index())) {
+        let lane = truth::faults(pair, pair.log, node, places.lane(node.node, count), labels);
+        lanes.push(html! { <g key={node.node.0}>{ lane }</g> });
+    }
+    let mut shared = String::new();
+    if let Some(other) = pair.view.nodes.iter().find(|node| !layout.shows(node.node.index())) {
+        let y = places.lane(other.node, MAX_LANES + 1);
+        strokes::level(&mut shared, places.truth.left, pair.x(pair.now_us), y);
+        labels.put("tag", &[Point::new(0.0, y)], &pair.language.shared_lane(count - 2));
+    }
+    let top = places.lane(pair.watched.node, count);
+    let row = match places.is_narrow {
+        true => places.truth,
+        false => Area::around(Point::new(0.0, top), (0.0, 0.0)),
+    };
+    let roles = [Role::News, Role::Probe, Role::Aside];
+    let [news, probes, aside] = roles.map(|role| messages(pair, role, labels));
+    html! {
+        <g class="probes">
+            <g>{ for lanes }</g>
+            <path class="life" d={shared} />
+            { aside }
+            { probes }
+            { news }
+            { band }
+            { truth::state(pair, row) }
+            { incarnation(pair, group, top).unwrap_or_default() }
+        </g>
+    }
+}
+
+/// Writes the watched node's own incarnation below its state, if the run is about incarnations.
+fn incarnation(pair: &Pair<'_>, group: Group, lane_y: f64) -> Option<Html> {
+    let (node, places) = (pair.watched, pair.places);
+    let current = node.up.then_some(node.incarnations[group as usize]);
+    let text = pair.language.incarnation(current, node.stored_incarnations[group as usize])?;
+    let (at, room) = match places.is_narrow {
+        true => (Point::new(places.truth.left + 2.0, places.truth.top + 30.0), places.truth.width),
+        false => (Point::new(places.verdicts.left, lane_y + 24.0), places.verdicts.width),
+    };
+    let is_shown = subject::shows_incarnations(&pair.shown.run.session);
+    is_shown.then(|| fitted("own-incarnation", at, &text, room))
+}
+
+/// Returns the role of a message whose drawn part ends at `end_us`, or `None` to leave it out.
+fn role(pair: &Pair<'_>, hop: &Hop, end_us: u64) -> Option<Role> {
+    let (observer, watched) = pair.places.subject.pair;
+    let is_late = end_us - hop.sent.time_us > pair.unit_us / 4 && !hop.is_lost;
+    let is_coming = hop.id.to == observer && pair.past(hop.end).is_none();
+    let accuses = hop.claim.is_some_and(|claim| claim.opinion.is_bad());
+    let has_convinced = hop.is_news && pair.past(hop.read).is_some();
+    let is_news = has_convinced || hop.is_refutation || is_coming && (is_late || accuses);
+    if is_news && hop.claim.is_some() {
+        Some(Role::News)
+    } else if hop.is_probe || is_late && hop.id.from == watched {
+        Some(Role::Probe)
+    } else {
+        [hop.id.from, hop.id.to].contains(&observer).then_some(Role::Aside)
+    }
+}
+
+/// Draws the messages of one role as arrows. The newest get their labels first.
+fn messages(pair: &Pair<'_>, wanted: Role, labels: &mut Annotations) -> Html {
+    let count = pair.shown.run.session.names().servers;
+    let [mut lines, mut heads, mut lost] = [const { String::new() }; 3];
+    let mut said: Vec<String> = Vec::new();
+    for hop in pair.log.hops.iter().rev() {
+        let ends = [hop.id.from, hop.id.to].map(|node| pair.places.lane(node, count));
+        let Some((lane, end_us)) = pair.course(hop, ends) else { continue };
+        if role(pair, hop, end_us) != Some(wanted) || (ends[0] - ends[1]).abs() < 1.0 {
+            continue;
+        }
+        if hop.is_lost && pair.past(hop.end).is_some() {
+            strokes::line(&mut lines, (lane.from.x, lane.from.y), (lane.to.x, lane.to.y));
+            strokes::mark(&mut lost, (lane.to.x, lane.to.y), Trust::None.sign());
+        } else {
+            let (line, head) = arrow([lane.from, lane.at(0.5), lane.to], (8.0, 3.5));
+            lines.push_str(&line);
+            heads.push_str(&head);
+        }
+        let Some((class, text)) = label(pair, hop, wanted) else { continue };
+        if said.iter().filter(|other| **other == text).count() < MAX_ALIKE {
+            labels.put(class, &beside(lane, hop, &text), &text);
+            said.push(text);
+        }
+    }
+    let class = match wanted {
+        Role::News => "hops news",
+        Role::Probe => "hops",
+        Role::Aside => "hops aside",
+    };
+    html! {
+        <g {class}>
+            <path class="shafts" d={lines} />
+            <path class="heads" d={heads} />
+            <path class="lost" d={lost} />
+        </g>
+    }
+}
+
+/// Returns the class and the text of a message's label.
+fn label(pair: &Pair<'_>, hop: &Hop, role: Role) -> Option<(&'static str, String)> {
+    let (language, node) = (pair.language, pair.watched.name);
+    match (role, hop.claim) {
+        (Role::News, Some(claim)) if hop.is_refutation => {
+            Some(("tag trusted", language.refutes(node, claim.incarnation)))
+        }
+        (Role::News, Some(claim)) => {
+            let opinion = language.detector_opinion(claim.opinion);
+            let text = match subject::shows_incarnations(&pair.shown.run.session) {
+                true => format!("{node} #{} {opinion}", claim.incarnation),
+                false => format!("{node} {opinion}"),
+            };
+            let class = match Trust::of_opinion(claim.opinion) {
+                Trust::Whole => "tag trusted",
+                Trust::Some => "tag doubted",
+                Trust::None => "tag given-up",
+            };
+            Some((class, language.with_label(&hop.name, &text)))
+        }
+        (Role::Aside, _) => hop
+            .is_lost
+            .then(|| ("tag", hop.name.to_owned()))
+            .filter(|_| pair.past(hop.end).is_some()),
+        _ => Some(("tag", hop.name.to_owned())),
+    }
+}
+
+/// Lists the places for a message's label. Requests prefer the left side, and replies the right.
+fn beside(lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
+    let side = (half_width(text) + 2.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
+    let place = |side: f64, share: f64| Point::new(lane.at(share).x + side, lane.at(share).y);
+    let shares = [0.3, 0.7, 0.5, 0.15, 0.85];
+    [side, -side].into_iter().flat_map(|side| shares.map(|share| place(side, share))).collect()
+}
+
+/// Draws the observer's opinions as a band. A suspicion fills the time up to its deadline.
+fn opinion(pair: &Pair<'_>, group: Group, labels: &mut Annotations) -> Html {
+    let (area, language) = (pair.places.belief, pair.language);
+    let (y, height) = (area.centre().y + 8.0, (area.height - 36.0).clamp(18.0, 48.0));
+    let own = pair.thought.and_then(|thought| thought.by(group.detector()));
+    let timer = own.and_then(|own| own.suspicion_left_us).map(|left_us| {
+        let due_us = pair.now_us + left_us;
+        let left = pair.bar([pair.now_us, due_us], y, height);
+        let deadline = pair.deadline(due_us, left, &language.suspicion_timer(left_us), labels);
+        html! { <>{ rect("time-left", left, 0.0) }{ deadline }</> }
+    });
+    let mut bars = Vec::new();
+    for span in pair.spans(group.detector()).into_iter().rev().filter(|_| own.is_some()) {
+        let bar = pair.bar([span.from_us, span.to_us], y, height);
+        let text = language.detector_opinion(span.opinion);
+        if 2.0 * half_width(text) <= bar.width {
+            labels.put("band-word", &[bar.centre()], text);
+        }
+        let class = classes!("band", Trust::of_opinion(span.opinion).class());
+        bars.push(html! { <g key={bars.len()} {class}>{ rect("tile", bar, 0.0) }</g> });
+    }
+    html! { <g><g>{ for bars }</g>{ timer.unwrap_or_default() }</g> }
+}

@@ -1,0 +1,125 @@
+//! The heartbeats that the observer hears, the silence since the last one, and the timeout.
+
+use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use yew::prelude::*;
+
+use crate::labs::detectors::view::annotations::{Annotations, half_width};
+use crate::labs::detectors::view::pair::Pair;
+use crate::labs::detectors::view::{rect, truth};
+use crate::player::stage::drawn::arrow;
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Point};
+
+/// Draws the observer's lane. `sent_y` is the height of the watched node's line.
+pub(super) fn draw(pair: &Pair<'_>, sent_y: f64, labels: &mut Annotations) -> Html {
+    let lane = pair.places.heard();
+    let (y, height) = (lane.centre().y, (lane.height - 40.0).clamp(18.0, 52.0));
+    let below = y + height / 2.0 + 13.0;
+    let timeout = timeout(pair, (y, height), labels).unwrap_or_default();
+    let line = truth::faults(pair, pair.log, pair.observer, y, labels);
+    let silence = silence(pair, (y, height), labels).unwrap_or_default();
+    let alarms = alarms(pair, (y, height), labels);
+    let late = late_messages(pair, [sent_y + 4.0, y - height / 2.0], labels);
+    let (shape, mut heard, mut unread) = (truth::pulse(height * 0.8), String::new(), String::new());
+    let (mut gaps, mut last_us) = (Vec::new(), None);
+    for hop in pair.log.hops.iter().filter(|hop| hop.beat.is_some() && !hop.is_lost) {
+        let (path, time_us) = match (pair.past(hop.read), pair.past(hop.end)) {
+            (Some(read_us), _) => {
+                let before_us = last_us.unwrap_or(read_us);
+                if read_us > (before_us + pair.unit_us * 3 / 2).max(pair.from_us) {
+                    gaps.push(rect("old-silence", pair.bar([before_us, read_us], y, height), 0.0));
+                }
+                last_us = Some(read_us.max(before_us));
+                (&mut heard, read_us)
+            }
+            (None, Some(came_us)) => (&mut unread, came_us),
+            (None, None) => continue,
+        };
+        if time_us >= pair.from_us {
+            strokes::mark(path, (pair.x(time_us), y), &shape);
+        }
+    }
+    if pair.view.features.heartbeats {
+        let text = pair.language.heartbeat_every(pair.unit_us);
+        labels.put("quiet", &[Point::new(lane.left, below)], &text);
+    }
+    html! {
+        <g class="heard">
+            { line }
+            <g>{ for gaps }</g>
+            { silence }
+            { alarms }
+            { timeout }
+            { late }
+            <path class="pulses unread" d={unread} />
+            <path class="pulses beats" d={heard} />
+        </g>
+    }
+}
+
+/// Draws the bar that grows while no heartbeat comes.
+fn silence(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -> Option<Html> {
+    let silent_us = pair.thought.filter(|_| pair.view.features.heartbeats)?.silent_us;
+    let bar = pair.bar([pair.now_us.saturating_sub(silent_us), pair.now_us], y, height);
+    if silent_us > pair.unit_us * 3 / 2 {
+        let text = pair.language.silent_for(silent_us);
+        let below = Point::new(bar.middle(), bar.bottom() + 13.0);
+        let places = [bar.centre(), below];
+        let skipped = usize::from(2.0 * half_width(&text) > bar.width);
+        labels.put("tag silent", &places[skipped..], &text);
+    }
+    Some(rect("silent-bar", bar, 0.0))
+}
+
+/// Draws the time that is left of the timeout, and its deadline.
+fn timeout(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -> Option<Html> {
+    let thought = pair.thought.filter(|_| pair.places.subject.by.contains(&Detector::Timeout))?;
+    let allowed_us = thought.by(Detector::Timeout)?.allowed_us?;
+    let due_us = (pair.now_us + allowed_us).saturating_sub(thought.silent_us);
+    let left = pair.bar([pair.now_us, due_us], y, height);
+    let deadline = pair.deadline(due_us, left, &pair.language.timeout_of(allowed_us), labels);
+    Some(html! { <>{ rect("time-left", left, 0.0) }{ deadline }</> })
+}
+
+/// Colours the periods in which the first detector holds the node failed, and names false ones.
+fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -> Html {
+    let spans = pair.places.subject.by.first().map(|by| pair.spans(*by)).unwrap_or_default();
+    let mut bars = Vec::new();
+    for span in spans.iter().rev().filter(|span| span.opinion.is_bad()) {
+        let bar = pair.bar([span.from_us, span.to_us], y, height);
+        if !pair.was_down(span.from_us) && span.from_us > 0 {
+            let places = [bar.bottom() + 13.0, bar.top - 14.0].map(|y| Point::new(bar.middle(), y));
+            labels.put("limit-label alarm", &places, pair.language.false_positive());
+        }
+        bars.push(rect("failed-bar", Area { width: bar.width.max(2.0), ..bar }, 0.0));
+    }
+    html! { <g>{ for bars }</g> }
+}
+
+/// Draws the jobs, and the heartbeats that are late, as arrows between the two lines.
+fn late_messages(pair: &Pair<'_>, ends: [f64; 2], labels: &mut Annotations) -> Html {
+    let (mut lines, mut heads) = (String::new(), String::new());
+    let mut named = Vec::new();
+    for hop in pair.log.hops.iter().filter(|hop| !hop.is_lost || pair.past(hop.end).is_none()) {
+        let ends = if hop.id.from == pair.watched.node { ends } else { [ends[1], ends[0]] };
+        let Some((lane, end_us)) = pair.course(hop, ends) else { continue };
+        if hop.beat.is_some() && end_us - hop.sent.time_us <= pair.unit_us / 2 {
+            continue;
+        }
+        let (line, head) = arrow([lane.from, lane.at(0.5), lane.to], (7.0, 3.5));
+        lines.push_str(&line);
+        heads.push_str(&head);
+        // Only the first message of each kind gets a label.
+        if !named.contains(&hop.name) {
+            named.push(hop.name);
+            let text = hop.beat.map_or(hop.name.to_owned(), |it| format!("{} #{it}", hop.name));
+            let side = half_width(&text) + 5.0;
+            let beside =
+                |(share, side): (f64, f64)| Point::new(lane.at(share).x + side, lane.at(share).y);
+            let places = [(1.0, side), (0.6, side), (0.3, -side), (0.6, -side)].map(beside);
+            let is_flying = pair.past(hop.end).is_none();
+            labels.put("tag", &places[usize::from(!is_flying)..], &text);
+        }
+    }
+    html! { <g class="hops late"><path class="shafts" d={lines} /><path class="heads" d={heads} /></g> }
+}

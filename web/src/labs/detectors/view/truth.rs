@@ -1,0 +1,178 @@
+//! The truth about the watched node: the heartbeats that it sends in each branch, and its faults.
+
+use lockstep_core::labs::detectors::view::NodeView;
+use lockstep_core::sim::time::Moment;
+use yew::prelude::*;
+
+use crate::labs::detectors::history::log::{Log, Stamp};
+use crate::labs::detectors::history::spells::Fault;
+use crate::labs::detectors::view::annotations::{Annotations, half_width};
+use crate::labs::detectors::view::frame::{PAUSE, STUCK};
+use crate::labs::detectors::view::pair::Pair;
+use crate::labs::detectors::view::{Trust, rect};
+use crate::player::stage::drawn::fitted_bold;
+use crate::player::timeline::strokes;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::run;
+use crate::shared::words::number::tenths;
+
+/// The path of the sign of a cut link, relative to its centre.
+const CUT: &str = "m-4 4l3-8m2 8l3-8";
+
+/// Returns the path of a pulse of this height, relative to the middle of its foot.
+pub(super) fn pulse(height: f64) -> String {
+    let [up, down, back] = [height, height * 1.25, height * 0.25].map(tenths);
+    format!("m-4 0l3-{up}l3.5 {down}l2-{back}")
+}
+
+/// Draws a row for each log. Also returns the height of the current branch's line.
+pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (Html, f64) {
+    let (mut rows, mut current_y) = (Vec::new(), 0.0);
+    for (nth, log) in (0..).zip(logs) {
+        let area = pair.places.row(nth);
+        // On a phone, the row's name stands above its pulses.
+        let top = area.top + if pair.places.is_narrow { 16.0 } else { 0.0 };
+        let height = ((area.bottom() - top) * 0.42).min(36.0);
+        let y = (top + area.bottom() + height) / 2.0 - 6.0;
+        if log.key == pair.log.key {
+            current_y = y;
+        }
+        let drawn = html! {
+            <>
+                { faults(pair, log, pair.watched, y, labels) }
+                { pulses(pair, log, (y, height), labels) }
+            </>
+        };
+        rows.push(match logs.len() {
+            1 => html! { <g key={log.key.branch} class="truth-row">{ drawn }{ state(pair, area) }</g> },
+            _ => choice(pair, log, area, drawn),
+        });
+    }
+    (html! { <g>{ for rows }</g> }, current_y)
+}
+
+/// Returns the start of a row's name, and its room: right of the row, or on a phone above it.
+fn name_place(pair: &Pair<'_>, row: Area) -> (Point, f64) {
+    let verdicts = pair.places.verdicts;
+    match pair.places.is_narrow {
+        true => (Point::new(row.left + 2.0, row.top + 14.0), row.width),
+        false => (Point::new(verdicts.left, row.centre().y + 5.0), verdicts.width),
+    }
+}
+
+/// Says in words how the watched node is.
+pub(super) fn state(pair: &Pair<'_>, row: Area) -> Html {
+    let is_cut = pair.shown.run.scene.view.cuts.contains(&(pair.watched.name, pair.observer.name));
+    let text = pair.language.watched_state(pair.watched, is_cut.then_some(pair.observer.name));
+    let (at, room) = name_place(pair, row);
+    fitted_bold("fact", at, &text, room)
+}
+
+/// Makes a row the button that switches to its branch.
+fn choice(pair: &Pair<'_>, log: &Log, row: Area, drawn: Html) -> Html {
+    let (branch, page, is_current) = (log.key.branch, pair.page, log.key == pair.log.key);
+    let names = pair.shown.run.branch_names(pair.language);
+    let (at, room) = name_place(pair, row);
+    let [cx, cy] = [at.x + 7.0, at.y - 4.5].map(tenths);
+    let left = row.left - 5.0;
+    let whole = Area::new(left, row.top, pair.places.whole.width - left - 2.0, row.height - 1.0);
+    let (switch, name) = (run::Action::Branch(branch), names.get(branch).copied().unwrap_or(""));
+    html! {
+        <g
+            key={branch}
+            class="truth-row branch"
+            role="button"
+            tabindex="0"
+            aria-pressed={is_current.to_string()}
+            onclick={page.act::<MouseEvent>(switch)}
+            onkeydown={page.act_on_key(switch)}
+        >
+            { rect("tile", whole, 8.0) }
+            { drawn }
+            <circle class="radio" cx={cx.clone()} cy={cy.clone()} r="6" />
+            <circle class="radio-dot" {cx} {cy} r="3" />
+            { fitted_bold("fact", Point::new(at.x + 20.0, at.y), name, room - 26.0) }
+        </g>
+    }
+}
+
+/// Draws the heartbeats that were sent, crosses out the lost ones, and numbers the last one.
+fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Annotations) -> Html {
+    let has_happened = |stamp: Stamp| match log.key == pair.log.key {
+        true => pair.past(Some(stamp)).is_some(),
+        false => stamp.time_us <= pair.now_us,
+    };
+    let (shape, mut sent, mut lost, mut last) = (pulse(height), String::new(), String::new(), None);
+    let beats =
+        log.hops.iter().filter(|hop| hop.beat.is_some() && hop.sent.time_us >= pair.from_us);
+    for hop in beats.take_while(|hop| has_happened(hop.sent)) {
+        let x = pair.x(hop.sent.time_us);
+        strokes::mark(&mut sent, (x, y), &shape);
+        if hop.is_lost && hop.end.is_some_and(has_happened) {
+            strokes::mark(&mut lost, (x - 1.0, y - height + 3.0), Trust::None.sign());
+        }
+        last = hop.beat.filter(|_| hop.sent.time_us + pair.unit_us >= pair.now_us);
+    }
+    if let Some(text) = last.map(|number| format!("#{number}")) {
+        let x = pair.x(pair.now_us) + half_width(&text) + 4.0;
+        if x + half_width(&text) < pair.x(pair.to_us) {
+            labels.put("quiet number", &[Point::new(x, y - 2.0)], &text);
+        }
+    }
+    html! { <><path class="pulses" d={sent} /><path class="lost" d={lost} /></> }
+}
+
+/// Draws a node's line at `y` up to the present, with its faults. The line breaks while the node
+/// does not run.
+pub(super) fn faults(
+    pair: &Pair<'_>,
+    log: &Log,
+    node: &NodeView,
+    y: f64,
+    labels: &mut Annotations,
+) -> Html {
+    let is_current = log.key == pair.log.key;
+    let moment = if is_current { pair.shown.run.scene.moment } else { Moment::after(pair.now_us) };
+    let is_seen = |to: Option<Moment>| to.is_none_or(|to| to.time_us > pair.from_us);
+    let spells = log.spells.iter().filter(|it| it.node == node.node && it.from < moment);
+    let [mut line, mut gaps, mut signs] = [const { String::new() }; 3];
+    let mut runs_from = pair.x(pair.from_us);
+    for spell in spells.filter(|spell| is_seen(spell.to)) {
+        let lasts = spell.lasts_at(moment);
+        let to_us = spell.to.filter(|_| !lasts).map_or(pair.now_us, |to| to.time_us);
+        let (left, right) = (pair.x(spell.from.time_us), pair.x(to_us));
+        let stops = spell.fault <= Fault::Paused;
+        let y = if stops { y } else { y + 11.0 };
+        if stops {
+            strokes::level(&mut line, runs_from, left, y);
+            runs_from = right;
+        }
+        strokes::level(&mut gaps, (left + 18.0).min(right), right, y);
+        let sign = match spell.fault {
+            Fault::Down => Trust::None.sign(),
+            Fault::Paused => PAUSE,
+            Fault::Cut => CUT,
+            Fault::Stuck => STUCK,
+        };
+        strokes::mark(&mut signs, (left + 10.0, y), sign);
+        let ago_us = lasts.then(|| pair.now_us - spell.from.time_us);
+        let text =
+            pair.language.spell_name(spell.fault, ago_us, (lasts && is_current).then_some(node));
+        let half = half_width(&text);
+        if lasts || left + 18.0 + 2.0 * half <= right {
+            let at = Point::new(left + 18.0 + half, y);
+            // Near the end of the chart, the label moves off the line so that it covers no sign.
+            let fits = at.x + half <= pair.x(pair.to_us) + 6.0;
+            let at = if fits { at } else { Point::new(at.x, y + 15.0) };
+            labels.put("tag fault-note", &[at], &text);
+        }
+    }
+    strokes::level(&mut line, runs_from, pair.x(pair.now_us), y);
+    html! {
+        <>
+            <path class="life" d={line} />
+            <path class="gap" d={gaps} />
+            <path class="fault-sign" d={signs} />
+        </>
+    }
+}
