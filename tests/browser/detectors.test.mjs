@@ -16,10 +16,10 @@ const crash = {
 const load = async (page, scenario = crash) => {
   await open(page);
   await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
-  await page.waitForSelector(".detector-card");
+  await page.waitForSelector(".detector-node");
 };
 
-const node = (page, name) => page.locator(`.detector-card[data-node=${name}]`);
+const node = (page, name) => page.locator(`.detector-node[data-node=${name}]`);
 
 test("one detector after the other finds a crash out @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
@@ -34,18 +34,25 @@ test("one detector after the other finds a crash out @quick", () =>
     assert.deepEqual(failed, ["connection", "phi"]);
     await seek(page, 4.9);
     assert.equal(await page.locator("#headline").innerText(), "n3 is down, detected by all");
-    assert.equal(await page.locator(".detector-card .given-up").count(), 3);
+    assert.equal(await page.locator(".everyone .given-up").count(), 3);
     await shoot(page, "detectors-crash");
+    await page.getByRole("button", { name: "n2 thinks that n3 is failed" }).click();
+    assert.match(await page.locator("[data-watch='n2>n3'] .silent").textContent(), /silent for 2\.9 s/);
+    await page.locator("[data-by=swim]").click();
+    await page.locator(".probes .band.given-up").waitFor();
+    await page.getByRole("button", { name: "Everyone" }).click();
+    await node(page, "n1").dragTo(node(page, "n4"));
+    await page.locator(".stage .cut").waitFor();
   }));
 
-test("no message label hides the text of a card", () =>
+test("no message label hides a text of the picture", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=detector-sick-accuser&step=3" });
-    await node(page, "n3").getByText("n2 suspect").waitFor();
+    await page.getByRole("button", { name: "n3 thinks that n2 is suspect" }).waitFor();
     await settled(page);
     const boxes = (selector) =>
       page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-    const [labels, texts] = [await boxes(".message .pill-body"), await boxes(".detector-card text")];
+    const [labels, texts] = [await boxes(".message .pill-body"), await boxes(".detectors text")];
     assert.ok(labels.length > 0);
     const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
     assert.deepEqual(labels.filter((label) => texts.some((text) => overlap(label, text))), []);

@@ -112,11 +112,12 @@ test("heartbeats stop, and φ climbs past its threshold by one rule after the ot
   inStories(projector, async (page) => {
     const read = () => {
       const limit = document.querySelector(".watch .limit").getBBox();
-      const curves = [...document.querySelectorAll(".watch > g > .curve")];
+      const curves = [...document.querySelectorAll(".watch .phi .curve")];
       const beats = document.querySelector(".watch .beats").getBBox();
+      const now = document.querySelector(".watch .now").getBBox();
       return {
         above: curves.filter((curve) => curve.getBBox().y < limit.y).map((curve) => curve.classList[1]),
-        isSilent: beats.x + beats.width < limit.x + limit.width * 0.9,
+        isSilent: beats.x + beats.width < limit.x + (now.x - limit.x) * 0.9,
       };
     };
     assert.deepEqual(await atStep(page, "detector-three-eights", 1, read), { above: [], isSilent: false });

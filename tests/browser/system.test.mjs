@@ -30,7 +30,7 @@ test("a crash is seen in every row, and in each layer alone", () =>
     assert.match(await node(page, "n1").textContent(), /SWIM n2 n3×/);
     await assertAccessible(page);
     const { digest } = await state(page);
-    for (const [place, drawn] of [".system", ".server", ".locker", ".coherence", ".queue-node", ".detector-card"].entries()) {
+    for (const [place, drawn] of [".system", ".server", ".locker", ".coherence", ".queue-node", ".detector-node"].entries()) {
       await (await layers(page)).nth(place).click();
       await page.waitForSelector(`.stage ${drawn}`);
       assert.equal((await state(page)).digest, digest);

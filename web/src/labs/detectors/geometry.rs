@@ -16,6 +16,8 @@ pub(super) const MAX_LANES: u8 = 4;
 /// The width of the column of titles, and the least width of a drawing that has one.
 pub(super) const GUTTER: f64 = 140.0;
 const GUTTER_FROM: f64 = 780.0;
+/// The most height that the picture needs. A higher room enlarges it instead.
+const AMPLE_HEIGHT: f64 = 330.0;
 /// The width of the column of verdicts.
 const VERDICTS: f64 = 200.0;
 /// The least height of a row of truth, and that of a verdict below the chart.
@@ -57,7 +59,7 @@ fn of_nodes(nodes: u8, mut subject: Subject, room: Room) -> Layout {
     }
     let frame = Layout::frame(nodes, room.form);
     let is_narrow = room.form == Form::Narrow;
-    let (width, height) = if is_narrow { (frame.width, 0.0) } else { room.filled(520.0, LOWEST) };
+    let (width, height) = if is_narrow { (frame.width, 0.0) } else { wide_size(room) };
     let has_gutter = width >= GUTTER_FROM;
     let whole = Area::new(0.0, 0.0, width, if has_gutter { height } else { height.max(290.0) });
     let mut places = Places {
@@ -83,6 +85,16 @@ fn of_nodes(nodes: u8, mut subject: Subject, room: Room) -> Layout {
         lab: Lab::Detectors,
         own: Some(Own::new(places)),
         ..frame
+    }
+}
+
+/// Returns the size of a wide drawing. It is enlarged only as far as its titles keep their gutter.
+fn wide_size(room: Room) -> (f64, f64) {
+    let [width, height] = room.size_px.map_or([f64::MAX; 2], |size| size.map(f64::from));
+    let least_width = if width >= GUTTER_FROM { GUTTER_FROM } else { 520.0 };
+    match height >= AMPLE_HEIGHT {
+        true => room.filled_by_few(least_width, AMPLE_HEIGHT),
+        false => room.filled(least_width, LOWEST),
     }
 }
 
@@ -178,7 +190,13 @@ impl Places {
         let has_probes = self.subject.group().is_some();
         let has_curves = self.subject.curves().next().is_some();
         let line = self.head() + self.truth_height(nodes, has_curves);
-        let left = if self.has_gutter { GUTTER + 56.0 } else { 54.0 };
+        let left = if self.has_gutter {
+            GUTTER + 56.0
+        } else if has_probes {
+            62.0
+        } else {
+            54.0
+        };
         if self.is_narrow {
             let below = if has_probes {
                 70.0
@@ -199,7 +217,7 @@ impl Places {
             self.divide((left, self.whole.width - left - 8.0), line, bottom);
         } else {
             let (right, height) = (self.whole.width - VERDICTS - 4.0, self.whole.height);
-            self.verdicts = Area::new(right, line + 2.0, VERDICTS, height - line - 4.0);
+            self.verdicts = Area::new(right, line + 4.0, VERDICTS, height - line - 4.0);
             self.divide((left, right - left - 18.0), line, height - AXIS);
         }
         let (observer, watched) = self.subject.pair;

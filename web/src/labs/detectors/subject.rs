@@ -31,7 +31,7 @@ pub(super) struct Subject {
     pub(super) listed: Vec<Detector>,
     /// The number of branches that should get a row of truth.
     pub(super) branches: u8,
-    /// Whether the chart looks twice as far back as usual.
+    /// Whether the chart looks further back than usual.
     pub(super) is_long: bool,
     /// The index of the last caption that has chosen the picture.
     pub(super) step: Option<usize>,

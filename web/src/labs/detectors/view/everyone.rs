@@ -7,14 +7,13 @@ use yew::prelude::*;
 
 use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::{Trust, rect};
+use crate::labs::detectors::view::{Trust, opinion_classes, rect};
 use crate::labs::detectors::{own, subject};
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, fitted_bold, width, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
 
 /// The least width of a cell with a word, and the least height of one with two lines.
 const WORD_FROM: f64 = 64.0;
@@ -68,11 +67,20 @@ impl Grid<'_> {
     /// Draws an opinion as a button that opens its pair.
     fn cell(&self, [observer, about]: [&NodeView; 2], thought: &ThoughtView, area: Area) -> Html {
         let (language, page, centre) = (self.shown.language, self.page, area.centre());
-        let (worst, trust, holders) = summary(language, thought, &self.by);
-        let said = language.detector_opinion(worst);
-        let remark = holders.or_else(|| self.remark(thought, about, trust));
-        let remark =
-            remark.filter(|it| area.height >= TWO_LINES_FROM && width(it) <= area.width * 1.08);
+        let (worst, trust, holders) = summary(thought, &self.by);
+        let opinion = language.detector_opinion(worst);
+        let remark = holders.map(|(some, all)| language.some_of(some, all));
+        let remark = remark.or_else(|| self.remark(thought, about, trust));
+        let fits =
+            |text: &String| area.height >= TWO_LINES_FROM && width(text) <= area.width * 1.08;
+        let remark = remark.filter(fits);
+        // A cell of one line shows a disagreement as the share of the worst opinion.
+        let share = holders.filter(|_| remark.is_none()).map(|(some, all)| format!("{some}/{all}"));
+        let said = share.as_deref().unwrap_or(opinion);
+        let class = match trust {
+            Trust::Some => classes!(trust.class()),
+            _ => opinion_classes(worst),
+        };
         let has_word = area.width >= WORD_FROM;
         let has_sign = !has_word || area.width >= width(said) * 1.25 + 28.0;
         let y = centre.y - if remark.is_some() { 7.0 } else { 0.0 };
@@ -82,15 +90,16 @@ impl Grid<'_> {
             strokes::mark(&mut sign, (centre.x - shift, y), trust.sign());
         }
         let at = Point::new(centre.x + if has_sign { 9.0 } else { 0.0 }, y + 4.5);
+        let label = format!("{} {opinion}", language.thinks_that(observer.name, about.name));
         let open = || Action::from(Regard::Pair(observer.node, about.node));
         html! {
             <g
                 key={about.node.0}
-                class={classes!("opinion", trust.class(), (worst == Opinion::Forgotten).then_some("forgotten"))}
+                class={classes!("opinion", class)}
                 role="button"
                 tabindex="0"
-                aria-label={format!("{} {said}", language.thinks_that(observer.name, about.name))}
-                data-pair={format!("{}>{}", observer.name, about.name)}
+                aria-label={label}
+                data-pair={pair_name(observer, about)}
                 onclick={page.on::<MouseEvent>(open())}
                 onkeydown={page.on_key(open())}
             >
@@ -137,7 +146,7 @@ impl Grid<'_> {
             fitted(class, Point::new(centre.x, centre.y + drop), text, area.width)
         };
         html! {
-            <g key={about.node.0} class="no-opinion" data-pair={format!("{}>{}", observer.name, about.name)}>
+            <g key={about.node.0} class="no-opinion" data-pair={pair_name(observer, about)}>
                 if let Some((name, value)) = lines {
                     { line("quiet middle", -3.0, name) }
                     { line("row-head middle", 13.0, &value) }
@@ -149,21 +158,19 @@ impl Grid<'_> {
     }
 }
 
-/// Returns the worst opinion of some detectors, their joint trust and, if they differ, the holders
-/// of that opinion.
-fn summary(
-    language: Language,
-    thought: &ThoughtView,
-    by: &[Detector],
-) -> (Opinion, Trust, Option<String>) {
+/// Names a cell for scripts.
+fn pair_name(observer: &NodeView, about: &NodeView) -> String {
+    format!("{}>{}", observer.name, about.name)
+}
+
+/// Returns the worst opinion of some detectors, their joint trust and, if they differ, how many of
+/// how many hold that opinion.
+fn summary(thought: &ThoughtView, by: &[Detector]) -> (Opinion, Trust, Option<(usize, usize)>) {
     let opinions = || thought.opinions.iter().filter(|one| by.contains(&one.by));
     let worst = opinions().map(|one| one.opinion).max().unwrap_or(Opinion::Alive);
     let holders = || opinions().filter(|one| one.opinion == worst);
     let is_split = worst.is_bad() && opinions().any(|one| one.opinion < Opinion::Failed);
     let trust = if is_split { Trust::Some } else { Trust::of_opinion(worst) };
-    let text = match (holders().count(), opinions().count()) {
-        (some, all) if some == all => None,
-        (some, all) => Some(language.some_of(some, all)),
-    };
-    (worst, trust, text)
+    let counts = (holders().count(), opinions().count());
+    (worst, trust, Some(counts).filter(|(some, all)| some != all))
 }

@@ -8,7 +8,7 @@ use crate::labs::detectors::own;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::{Trust, everyone, pair, rect};
 use crate::labs::{Action, Shown, figure};
-use crate::player::stage::drawn::{fitted, fitted_bold, width, word};
+use crate::player::stage::drawn::{fitted, width, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::ui::Page;
@@ -132,16 +132,16 @@ fn switch(page: &Page<Action>, places: &Places) -> Html {
             >
                 { rect("hit", Area::around(centre, (area.width, 42.0)), 0.0) }
                 { rect("tile", area, 7.0) }
-                { fitted_bold("middle", Point::new(centre.x, centre.y + 4.0), text, area.width - 4.0) }
+                { word("middle", Point::new(centre.x, centre.y + 4.0), text) }
             </g>
         }
     };
-    let half = area.width / 2.0;
+    let first = 60.0;
     html! {
         <g class="pictures screen-only">
             { rect("track", area, 7.0) }
-            { button(true, Area { width: half, ..area }) }
-            { button(false, Area { left: area.left + half, width: half, ..area }) }
+            { button(true, Area { width: first, ..area }) }
+            { button(false, Area { left: area.left + first, width: area.width - first, ..area }) }
         </g>
     }
 }

@@ -104,6 +104,12 @@ const fn class(by: Detector) -> &'static str {
     }
 }
 
+/// Returns the classes that colour an opinion.
+fn opinion_classes(opinion: Opinion) -> Classes {
+    let is_forgotten = opinion == Opinion::Forgotten;
+    classes!(Trust::of_opinion(opinion).class(), is_forgotten.then_some("forgotten"))
+}
+
 /// Draws a rectangle with corners of this radius.
 fn rect(class: &'static str, area: Area, radius: f64) -> Html {
     let [x, y, width, height, rx] =

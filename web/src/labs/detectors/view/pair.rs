@@ -21,6 +21,8 @@ use crate::shared::words::number::{fraction, real};
 
 /// The least distance between two ticks of the time axis.
 const TICKS_APART: f64 = 56.0;
+/// The share of its way at which a lost message is crossed out. No lane lies there.
+const LOST_AT: f64 = 0.8;
 
 /// The inputs of the chart's parts.
 pub(super) struct Pair<'a> {
@@ -55,14 +57,14 @@ pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> O
     let (run, subject) = (shown.run, &places.subject);
     let (view, now_us) = (own(&run.scene.view), run.scene.moment.time_us);
     let has_probes = subject.group().is_some();
+    let unit_us = if has_probes { view.features.period_us } else { view.features.beat_us };
     // The chart reaches into the future, where the deadlines are.
-    let (unit_us, past, ahead) = match subject.by.contains(&Detector::Timeout) {
-        _ if has_probes => (view.features.period_us, 4, 2),
-        true => (view.features.beat_us, 13, 6),
-        false => (view.features.beat_us, 13, 1),
+    let ahead = if subject.by.contains(&Detector::Timeout) { 6 } else { 2 };
+    let (past_us, ahead_us) = match has_probes {
+        true => (3 * unit_us, 3 * unit_us / 2),
+        false => (unit_us * if subject.is_long { 23 } else { 13 }, unit_us * ahead),
     };
-    let past = if subject.is_long && !has_probes { 2 * past } else { past };
-    let from_us = now_us.saturating_sub(past * unit_us);
+    let from_us = now_us.saturating_sub(past_us);
     let logs = history::read(run, places, from_us);
     let observer = view.nodes.get(subject.pair.0.index())?;
     let watched = view.nodes.get(subject.pair.1.index())?;
@@ -79,7 +81,7 @@ pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> O
         unit_us,
         from_us,
         now_us,
-        to_us: from_us + (past + ahead) * unit_us,
+        to_us: from_us + past_us + ahead_us,
     };
     let mut labels = Annotations::new(places.belief);
     let axis = pair.axis(&mut labels);
@@ -150,9 +152,7 @@ impl Pair<'_> {
         let sent_us = self.past(Some(hop.sent))?;
         let (end_us, share) = match self.past(hop.end) {
             Some(end_us) if end_us < self.from_us => return None,
-            Some(end_us) if hop.is_lost => {
-                (end_us, fraction(sent_us, hop.due_us, end_us).clamp(0.5, 0.8))
-            }
+            Some(end_us) if hop.is_lost => (end_us, LOST_AT),
             Some(end_us) => (end_us, 1.0),
             // The view knows of later delays.
             None => match self.shown.run.scene.view.messages.iter().find(|it| it.id == hop.id) {
@@ -182,6 +182,7 @@ impl Pair<'_> {
             labels.put("limit-label", &above, &format!("{text} →"));
         } else if due_us >= self.from_us {
             labels.put("limit-label", &above, text);
+            labels.reserve(Area::around(Point::new(x, bar.centre().y), (2.0, bar.height)));
             strokes::line(&mut line, (x, bar.top - 5.0), (x, bar.bottom() + 5.0));
         }
         html! { <path class="deadline" d={line} /> }

@@ -8,7 +8,7 @@ use crate::labs::detectors::view::chart::{Plot, TOP, features_of, share};
 use crate::labs::detectors::view::pair::Pair;
 use crate::labs::detectors::view::{class, frame};
 use crate::player::timeline::strokes;
-use crate::shared::geometry::{Area, Point};
+use crate::shared::geometry::{Area, Lane, Point};
 use crate::shared::words::number::real;
 
 /// The number of silences that are tried to find the place of a curve's name.
@@ -35,7 +35,9 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
         for span in
             pair.spans(by).iter().filter(|it| it.opinion.is_bad() && it.from_us > pair.from_us)
         {
-            strokes::mark(&mut alarms, (pair.x(span.from_us), y(1.0)), "h0");
+            let at = Point::new(pair.x(span.from_us), y(1.0));
+            strokes::mark(&mut alarms, (at.x, at.y), "h0");
+            labels.avoid(Lane::straight(at, Point::new(at.x, area.bottom())));
         }
         let level = |silent_us| {
             let last = thought.trace.last();
@@ -52,8 +54,9 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
             let name = pair.language.detector_name(by);
             let x = pair.x((pair.now_us + silent_us).saturating_sub(thought.silent_us));
             let side = half_width(name) + 6.0;
-            let places = [-side, side].map(|side| Point::new(x + side, y(named_at) - 5.0));
-            labels.put("tag curve-name", &places, name);
+            let places = [(-side, -5.0), (side, 6.0), (-side - 30.0, -5.0)];
+            let places = places.map(|(side, drop)| Point::new(x + side, y(named_at) + drop));
+            labels.put("curve-name", &places, name);
         }
         let mut tip = String::new();
         strokes::mark(&mut tip, (pair.x(pair.now_us), y(level(thought.silent_us))), "h0");

@@ -9,13 +9,10 @@ use crate::labs::detectors::history::log::Hop;
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{Trust, rect, truth};
+use crate::labs::detectors::view::{Trust, opinion_classes, rect, truth};
 use crate::player::stage::drawn::{arrow, fitted};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Lane, Point};
-
-/// The most labels of one text.
-const MAX_ALIKE: usize = 2;
 
 /// The importance of a message, from the greatest to the least.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,6 +23,13 @@ enum Role {
     Probe,
     /// The observer sends or receives it for another reason.
     Aside,
+}
+
+/// A message in the chart.
+struct Arrow<'a> {
+    hop: &'a Hop,
+    role: Role,
+    lane: Lane,
 }
 
 /// Draws the lanes, the messages and the opinion.
@@ -50,8 +54,9 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Html {
         true => places.truth,
         false => Area::around(Point::new(0.0, top), (0.0, 0.0)),
     };
+    let arrows = arrows(pair, count, labels);
     let roles = [Role::News, Role::Probe, Role::Aside];
-    let [news, probes, aside] = roles.map(|role| messages(pair, role, labels));
+    let [news, probes, aside] = roles.map(|role| messages(pair, &arrows, role, labels));
     html! {
         <g class="probes">
             <g>{ for lanes }</g>
@@ -96,17 +101,25 @@ fn role(pair: &Pair<'_>, hop: &Hop, end_us: u64) -> Option<Role> {
     }
 }
 
-/// Draws the messages of one role as arrows. The newest get their labels first.
-fn messages(pair: &Pair<'_>, wanted: Role, labels: &mut Annotations) -> Html {
-    let count = pair.shown.run.session.names().servers;
-    let [mut lines, mut heads, mut lost] = [const { String::new() }; 3];
-    let mut said: Vec<String> = Vec::new();
-    for hop in pair.log.hops.iter().rev() {
-        let ends = [hop.id.from, hop.id.to].map(|node| pair.places.lane(node, count));
-        let Some((lane, end_us)) = pair.course(hop, ends) else { continue };
-        if role(pair, hop, end_us) != Some(wanted) || (ends[0] - ends[1]).abs() < 1.0 {
-            continue;
+/// Lists the messages in the window, the newest first, and keeps labels off the important ones.
+fn arrows<'a>(pair: &Pair<'a>, nodes: u8, labels: &mut Annotations) -> Vec<Arrow<'a>> {
+    let arrow = |hop: &'a Hop| {
+        let ends = [hop.id.from, hop.id.to].map(|node| pair.places.lane(node, nodes));
+        let (lane, end_us) = pair.course(hop, ends).filter(|_| (ends[0] - ends[1]).abs() > 1.0)?;
+        let role = role(pair, hop, end_us).filter(|it| *it != Role::Aside || nodes <= MAX_LANES)?;
+        if role != Role::Aside {
+            labels.avoid(lane);
         }
+        Some(Arrow { hop, role, lane })
+    };
+    pair.log.hops.iter().rev().filter_map(arrow).collect()
+}
+
+/// Draws the arrows of one role. Of those that say the same, only the newest gets a label.
+fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annotations) -> Html {
+    let [mut lines, mut heads, mut lost] = [const { String::new() }; 3];
+    let mut said = Vec::new();
+    for &Arrow { hop, lane, .. } in all.iter().filter(|arrow| arrow.role == wanted) {
         if hop.is_lost && pair.past(hop.end).is_some() {
             strokes::line(&mut lines, (lane.from.x, lane.from.y), (lane.to.x, lane.to.y));
             strokes::mark(&mut lost, (lane.to.x, lane.to.y), Trust::None.sign());
@@ -116,9 +129,14 @@ fn messages(pair: &Pair<'_>, wanted: Role, labels: &mut Annotations) -> Html {
             heads.push_str(&head);
         }
         let Some((class, text)) = label(pair, hop, wanted) else { continue };
-        if said.iter().filter(|other| **other == text).count() < MAX_ALIKE {
+        // News is told once, and the steps of a probe once with the observer and once without.
+        let gist = match wanted {
+            Role::News => (class, hop.claim, None),
+            _ => (hop.name, None, Some([hop.id.from, hop.id.to].contains(&pair.observer.node))),
+        };
+        if !said.contains(&gist) {
             labels.put(class, &beside(lane, hop, &text), &text);
-            said.push(text);
+            said.push(gist);
         }
     }
     let class = match wanted {
@@ -140,7 +158,7 @@ fn label(pair: &Pair<'_>, hop: &Hop, role: Role) -> Option<(&'static str, String
     let (language, node) = (pair.language, pair.watched.name);
     match (role, hop.claim) {
         (Role::News, Some(claim)) if hop.is_refutation => {
-            Some(("tag trusted", language.refutes(node, claim.incarnation)))
+            Some(("tag trusted refutation", language.refutes(node, claim.incarnation)))
         }
         (Role::News, Some(claim)) => {
             let opinion = language.detector_opinion(claim.opinion);
@@ -155,17 +173,18 @@ fn label(pair: &Pair<'_>, hop: &Hop, role: Role) -> Option<(&'static str, String
             };
             Some((class, language.with_label(&hop.name, &text)))
         }
-        (Role::Aside, _) => hop
-            .is_lost
-            .then(|| ("tag", hop.name.to_owned()))
-            .filter(|_| pair.past(hop.end).is_some()),
+        (Role::Aside, _) => {
+            let is_of_pair = [hop.id.from, hop.id.to].contains(&pair.watched.node);
+            let is_lost = hop.is_lost && pair.past(hop.end).is_some();
+            (is_of_pair && is_lost).then(|| ("tag", hop.name.to_owned()))
+        }
         _ => Some(("tag", hop.name.to_owned())),
     }
 }
 
 /// Lists the places for a message's label. Requests prefer the left side, and replies the right.
 fn beside(lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
-    let side = (half_width(text) + 2.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
+    let side = (half_width(text) + 5.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
     let place = |side: f64, share: f64| Point::new(lane.at(share).x + side, lane.at(share).y);
     let shares = [0.3, 0.7, 0.5, 0.15, 0.85];
     [side, -side].into_iter().flat_map(|side| shares.map(|share| place(side, share))).collect()
@@ -189,7 +208,7 @@ fn opinion(pair: &Pair<'_>, group: Group, labels: &mut Annotations) -> Html {
         if 2.0 * half_width(text) <= bar.width {
             labels.put("band-word", &[bar.centre()], text);
         }
-        let class = classes!("band", Trust::of_opinion(span.opinion).class());
+        let class = classes!("band", opinion_classes(span.opinion));
         bars.push(html! { <g key={bars.len()} {class}>{ rect("tile", bar, 0.0) }</g> });
     }
     html! { <g><g>{ for bars }</g>{ timer.unwrap_or_default() }</g> }

@@ -10,7 +10,7 @@ use crate::player::stage::drawn::arrow;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
 
-/// Draws the observer's lane. `sent_y` is the height of the watched node's line.
+/// Draws the observer's lane. Messages leave the truth at `sent_y`.
 pub(super) fn draw(pair: &Pair<'_>, sent_y: f64, labels: &mut Annotations) -> Html {
     let lane = pair.places.heard();
     let (y, height) = (lane.centre().y, (lane.height - 40.0).clamp(18.0, 52.0));
@@ -19,8 +19,9 @@ pub(super) fn draw(pair: &Pair<'_>, sent_y: f64, labels: &mut Annotations) -> Ht
     let line = truth::faults(pair, pair.log, pair.observer, y, labels);
     let silence = silence(pair, (y, height), labels).unwrap_or_default();
     let alarms = alarms(pair, (y, height), labels);
-    let late = late_messages(pair, [sent_y + 4.0, y - height / 2.0], labels);
-    let (shape, mut heard, mut unread) = (truth::pulse(height * 0.8), String::new(), String::new());
+    let late = late_messages(pair, [sent_y, y - height / 2.0], labels);
+    let (shape, mut heard, mut unread) =
+        (truth::pulse(pair, (height * 0.6).max(16.0)), String::new(), String::new());
     let (mut gaps, mut last_us) = (Vec::new(), None);
     for hop in pair.log.hops.iter().filter(|hop| hop.beat.is_some() && !hop.is_lost) {
         let (path, time_us) = match (pair.past(hop.read), pair.past(hop.end)) {
@@ -63,10 +64,10 @@ fn silence(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -
     let bar = pair.bar([pair.now_us.saturating_sub(silent_us), pair.now_us], y, height);
     if silent_us > pair.unit_us * 3 / 2 {
         let text = pair.language.silent_for(silent_us);
-        let below = Point::new(bar.middle(), bar.bottom() + 13.0);
-        let places = [bar.centre(), below];
-        let skipped = usize::from(2.0 * half_width(&text) > bar.width);
-        labels.put("tag silent", &places[skipped..], &text);
+        let half = half_width(&text);
+        let below = Point::new(bar.middle().min(bar.left + bar.width - half), bar.bottom() + 13.0);
+        let places = [bar.centre(), Point::new(bar.left + half + 6.0, y), below];
+        labels.put("silent", &places[if 2.0 * half + 6.0 > bar.width { 2 } else { 0 }..], &text);
     }
     Some(rect("silent-bar", bar, 0.0))
 }
@@ -91,6 +92,10 @@ fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) ->
             let places = [bar.bottom() + 13.0, bar.top - 14.0].map(|y| Point::new(bar.middle(), y));
             labels.put("limit-label alarm", &places, pair.language.false_positive());
         }
+        let word = pair.language.detector_opinion(span.opinion);
+        if 2.0 * half_width(word) + 6.0 <= bar.width {
+            labels.put("band-word", &[bar.centre()], word);
+        }
         bars.push(rect("failed-bar", Area { width: bar.width.max(2.0), ..bar }, 0.0));
     }
     html! { <g>{ for bars }</g> }
@@ -99,7 +104,7 @@ fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) ->
 /// Draws the jobs, and the heartbeats that are late, as arrows between the two lines.
 fn late_messages(pair: &Pair<'_>, ends: [f64; 2], labels: &mut Annotations) -> Html {
     let (mut lines, mut heads) = (String::new(), String::new());
-    let mut named = Vec::new();
+    let mut has_named_beat = false;
     for hop in pair.log.hops.iter().filter(|hop| !hop.is_lost || pair.past(hop.end).is_none()) {
         let ends = if hop.id.from == pair.watched.node { ends } else { [ends[1], ends[0]] };
         let Some((lane, end_us)) = pair.course(hop, ends) else { continue };
@@ -109,17 +114,21 @@ fn late_messages(pair: &Pair<'_>, ends: [f64; 2], labels: &mut Annotations) -> H
         let (line, head) = arrow([lane.from, lane.at(0.5), lane.to], (7.0, 3.5));
         lines.push_str(&line);
         heads.push_str(&head);
-        // Only the first message of each kind gets a label.
-        if !named.contains(&hop.name) {
-            named.push(hop.name);
+        // Of a queue of heartbeats, only the first gets a label.
+        if hop.beat.is_none() || !std::mem::replace(&mut has_named_beat, true) {
             let text = hop.beat.map_or(hop.name.to_owned(), |it| format!("{} #{it}", hop.name));
             let side = half_width(&text) + 5.0;
             let beside =
                 |(share, side): (f64, f64)| Point::new(lane.at(share).x + side, lane.at(share).y);
-            let places = [(1.0, side), (0.6, side), (0.3, -side), (0.6, -side)].map(beside);
+            let places = [(1.0, side), (0.4, side), (0.4, -side), (0.0, -side)].map(beside);
             let is_flying = pair.past(hop.end).is_none();
             labels.put("tag", &places[usize::from(!is_flying)..], &text);
         }
     }
-    html! { <g class="hops late"><path class="shafts" d={lines} /><path class="heads" d={heads} /></g> }
+    html! {
+        <g class="hops late">
+            <path class="shafts" d={lines} />
+            <path class="heads" d={heads} />
+        </g>
+    }
 }

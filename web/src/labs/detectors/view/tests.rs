@@ -44,7 +44,10 @@ fn three_truths_stand_above_one_silence() {
 
 #[test]
 fn each_branch_numbers_its_own_heartbeats() {
-    assert_eq!(texts(&opened("detector-dead-slow-cut", 4), ".watch .number"), ["#1", "#11", "#21"]);
+    assert_eq!(
+        texts(&opened("detector-dead-slow-cut", 4), ".watch .number"),
+        ["#1", "#11 #12", "#21"]
+    );
 }
 
 #[test]

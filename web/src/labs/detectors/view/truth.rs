@@ -20,22 +20,23 @@ use crate::shared::words::number::tenths;
 const CUT: &str = "m-4 4l3-8m2 8l3-8";
 
 /// Returns the path of a pulse of this height, relative to the middle of its foot.
-pub(super) fn pulse(height: f64) -> String {
-    let [up, down, back] = [height, height * 1.25, height * 0.25].map(tenths);
-    format!("m-4 0l3-{up}l3.5 {down}l2-{back}")
+pub(super) fn pulse(pair: &Pair<'_>, height: f64) -> String {
+    let step = ((pair.x(pair.from_us + pair.unit_us) - pair.x(pair.from_us)) / 7.0).min(3.0);
+    let [step, up, down, back] = [step, height, height * 1.25, height * 0.25].map(tenths);
+    format!("m-{step} 0l{step}-{up}l{step} {down}l1.5-{back}")
 }
 
-/// Draws a row for each log. Also returns the height of the current branch's line.
+/// Draws a row for each log. Also returns the height from which messages leave the truth.
 pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (Html, f64) {
-    let (mut rows, mut current_y) = (Vec::new(), 0.0);
+    let (mut rows, mut sent_y) = (Vec::new(), pair.places.truth.bottom());
     for (nth, log) in (0..).zip(logs) {
         let area = pair.places.row(nth);
         // On a phone, the row's name stands above its pulses.
         let top = area.top + if pair.places.is_narrow { 16.0 } else { 0.0 };
         let height = ((area.bottom() - top) * 0.42).min(36.0);
         let y = (top + area.bottom() + height) / 2.0 - 6.0;
-        if log.key == pair.log.key {
-            current_y = y;
+        if logs.len() == 1 {
+            sent_y = y + 4.0;
         }
         let drawn = html! {
             <>
@@ -44,11 +45,13 @@ pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (
             </>
         };
         rows.push(match logs.len() {
-            1 => html! { <g key={log.key.branch} class="truth-row">{ drawn }{ state(pair, area) }</g> },
+            1 => html! {
+                <g key={log.key.branch} class="truth-row">{ drawn }{ state(pair, area) }</g>
+            },
             _ => choice(pair, log, area, drawn),
         });
     }
-    (html! { <g>{ for rows }</g> }, current_y)
+    (html! { <g>{ for rows }</g> }, sent_y)
 }
 
 /// Returns the start of a row's name, and its room: right of the row, or on a phone above it.
@@ -96,13 +99,18 @@ fn choice(pair: &Pair<'_>, log: &Log, row: Area, drawn: Html) -> Html {
     }
 }
 
-/// Draws the heartbeats that were sent, crosses out the lost ones, and numbers the last one.
+/// Draws the heartbeats that were sent, and crosses out the lost ones. The first ones after a
+/// fault get their numbers, which tell the faults apart.
 fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Annotations) -> Html {
     let has_happened = |stamp: Stamp| match log.key == pair.log.key {
         true => pair.past(Some(stamp)).is_some(),
         false => stamp.time_us <= pair.now_us,
     };
-    let (shape, mut sent, mut lost, mut last) = (pulse(height), String::new(), String::new(), None);
+    let (shape, mut sent, mut lost) = (pulse(pair, height), String::new(), String::new());
+    let ends = log.spells.iter().filter(|it| it.node == pair.watched.node).filter_map(|it| it.to);
+    let mut ends_us = ends.map(|end| end.time_us).filter(|end_us| *end_us <= pair.now_us);
+    let recovered_us = ends_us.rfind(|end_us| pair.now_us - end_us < 2 * pair.unit_us);
+    let mut numbers = Vec::new();
     let beats =
         log.hops.iter().filter(|hop| hop.beat.is_some() && hop.sent.time_us >= pair.from_us);
     for hop in beats.take_while(|hop| has_happened(hop.sent)) {
@@ -111,12 +119,15 @@ fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Anno
         if hop.is_lost && hop.end.is_some_and(has_happened) {
             strokes::mark(&mut lost, (x - 1.0, y - height + 3.0), Trust::None.sign());
         }
-        last = hop.beat.filter(|_| hop.sent.time_us + pair.unit_us >= pair.now_us);
+        if recovered_us.is_some_and(|recovered_us| hop.sent.time_us >= recovered_us) {
+            numbers.extend(hop.beat.map(|number| format!("#{number}")));
+        }
     }
-    if let Some(text) = last.map(|number| format!("#{number}")) {
+    if !numbers.is_empty() {
+        let text = numbers.join(" ");
         let x = pair.x(pair.now_us) + half_width(&text) + 4.0;
         if x + half_width(&text) < pair.x(pair.to_us) {
-            labels.put("quiet number", &[Point::new(x, y - 2.0)], &text);
+            labels.put("number", &[Point::new(x, y - 2.0)], &text);
         }
     }
     html! { <><path class="pulses" d={sent} /><path class="lost" d={lost} /></> }
@@ -137,7 +148,9 @@ pub(super) fn faults(
     let spells = log.spells.iter().filter(|it| it.node == node.node && it.from < moment);
     let [mut line, mut gaps, mut signs] = [const { String::new() }; 3];
     let mut runs_from = pair.x(pair.from_us);
-    for spell in spells.filter(|spell| is_seen(spell.to)) {
+    // The chart of probes shows a cut by the messages that it loses.
+    let has_cuts = log.key.group.is_none();
+    for spell in spells.filter(|it| is_seen(it.to) && (has_cuts || it.fault != Fault::Cut)) {
         let lasts = spell.lasts_at(moment);
         let to_us = spell.to.filter(|_| !lasts).map_or(pair.now_us, |to| to.time_us);
         let (left, right) = (pair.x(spell.from.time_us), pair.x(to_us));

@@ -11,7 +11,7 @@ use crate::labs::detectors::subject;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::chart::{features_of, habit};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{Trust, class, rect};
+use crate::labs::detectors::view::{class, opinion_classes, rect};
 use crate::player::stage::drawn::{fitted, fitted_bold, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -68,7 +68,7 @@ fn button(pair: &Pair<'_>, by: Detector, area: Area, content: Html) -> Html {
             onclick={pair.page.on::<MouseEvent>(choose())}
             onkeydown={pair.page.on_key(choose())}
         >
-            { rect("hit", Area::new(area.left - 4.0, area.top - 2.0, area.width + 2.0, area.height), 8.0) }
+            { rect("hit", Area { left: area.left - 4.0, top: area.top - 2.0, ..area }, 8.0) }
             { content }
         </g>
     }
@@ -99,7 +99,7 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
         _ if area.width > 300.0 => {
             Point::new(area.left + 200.0, name_at.y + LINE * f64::from(nth - 1))
         }
-        _ => Point::new(area.left, name_at.y + LINE * f64::from(nth + 1) + 1.0),
+        _ => Point::new(area.left, name_at.y + LINE * f64::from(nth + 1) + 5.0),
     };
     let mut lines = details(pair, thought, opinion);
     if is_large {
@@ -116,11 +116,9 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
             pill.bottom() + 3.0,
         );
     }
-    let is_forgotten = opinion.opinion == Opinion::Forgotten;
-    let trust = Trust::of_opinion(opinion.opinion).class();
     html! {
         <>
-            <g class={classes!("opinion", trust, is_forgotten.then_some("forgotten"))}>
+            <g class={classes!("opinion", opinion_classes(opinion.opinion))}>
                 { rect("tile", pill, pill.height / 2.0) }
                 { said }
             </g>
