@@ -89,7 +89,10 @@ impl Subject {
     fn show_step(&mut self, run: &Run) {
         let Some(step) = self.step.and_then(|step| run.captions.get(step)) else { return };
         let names = run.session.names();
-        let mut all = queries(step).chain(run.captions.iter().flat_map(queries));
+        // Of several pairs, a step is about the one that the story's question asks for.
+        let is_asked = |query: &&str| run.captions.iter().any(|it| asked(it) == Some(*query));
+        let of_story = run.captions.iter().flat_map(queries);
+        let mut all = queries(step).filter(is_asked).chain(queries(step)).chain(of_story);
         let named = all.find_map(|query| pair(names, query));
         let counts_accusers = queries(step).any(|query| query.starts_with("accusers "));
         self.is_pair = !counts_accusers && (named.is_some() || names.servers == 2);
@@ -120,9 +123,14 @@ impl Subject {
     }
 }
 
+/// Returns the query of a caption's question.
+fn asked(caption: &Caption) -> Option<&str> {
+    caption.ask.as_ref().and_then(Question::query).map(String::as_str)
+}
+
+/// Lists the queries of a caption's question and expectations.
 fn queries(caption: &Caption) -> impl Iterator<Item = &str> {
-    let expected = caption.expect.iter().map(|(query, _)| query.as_str());
-    caption.ask.iter().filter_map(Question::query).map(AsRef::as_ref).chain(expected)
+    asked(caption).into_iter().chain(caption.expect.iter().map(|(query, _)| query.as_str()))
 }
 
 /// Lists the detectors that these captions name, in their usual order.

@@ -90,6 +90,7 @@ impl Grid<'_> {
             strokes::mark(&mut sign, (centre.x - shift, y), trust.sign());
         }
         let at = Point::new(centre.x + if has_sign { 9.0 } else { 0.0 }, y + 4.5);
+        let below = Point::new(centre.x, y + 19.0);
         let label = format!("{} {opinion}", language.thinks_that(observer.name, about.name));
         let open = || Action::from(Regard::Pair(observer.node, about.node));
         html! {
@@ -109,7 +110,7 @@ impl Grid<'_> {
                     { fitted_bold("said middle", at, said, area.width - 6.0) }
                 }
                 if let Some(remark) = remark {
-                    { fitted("middle", Point::new(centre.x, y + 19.0), &remark, area.width - 4.0) }
+                    { fitted("second-line middle", below, &remark, area.width - 4.0) }
                 }
             </g>
         }

@@ -43,11 +43,11 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
             let last = thought.trace.last();
             last.map_or(0.0, |last| real(share(by, silent_us, last, &features)) / 1_000.0)
         };
-        // Each curve is named at a height of its own, once it has got there.
-        let named_at = match by {
-            Detector::Phi => 0.72,
-            Detector::PhiAkka => 0.5,
-            _ => 0.22,
+        // Each curve is named at a height of its own, once it has climbed that far.
+        let (name_class, named_at) = match by {
+            Detector::Phi => ("curve-name by-phi", 0.7),
+            Detector::PhiAkka => ("curve-name by-phi-akka", 0.8),
+            _ => ("curve-name by-phi-cassandra", 0.2),
         };
         let mut silences = (1..=SAMPLES).map(|nth| thought.silent_us * nth / SAMPLES);
         if let Some(silent_us) = silences.find(|silent_us| level(*silent_us) >= named_at) {
@@ -56,7 +56,7 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
             let side = half_width(name) + 6.0;
             let places = [(-side, -5.0), (side, 6.0), (-side - 30.0, -5.0)];
             let places = places.map(|(side, drop)| Point::new(x + side, y(named_at) + drop));
-            labels.put("curve-name", &places, name);
+            labels.put(name_class, &places, name);
         }
         let mut tip = String::new();
         strokes::mark(&mut tip, (pair.x(pair.now_us), y(level(thought.silent_us))), "h0");

@@ -119,6 +119,9 @@ fn arrows<'a>(pair: &Pair<'a>, nodes: u8, labels: &mut Annotations) -> Vec<Arrow
 fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annotations) -> Html {
     let [mut lines, mut heads, mut lost] = [const { String::new() }; 3];
     let mut said = Vec::new();
+    // If nothing concerns the watched node, the other probes are named.
+    let is_idle = all.iter().all(|arrow| arrow.role == Role::Aside);
+    let label_role = if is_idle { Role::Probe } else { wanted };
     for &Arrow { hop, lane, .. } in all.iter().filter(|arrow| arrow.role == wanted) {
         if hop.is_lost && pair.past(hop.end).is_some() {
             strokes::line(&mut lines, (lane.from.x, lane.from.y), (lane.to.x, lane.to.y));
@@ -128,14 +131,14 @@ fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annot
             lines.push_str(&line);
             heads.push_str(&head);
         }
-        let Some((class, text)) = label(pair, hop, wanted) else { continue };
+        let Some((class, text)) = label(pair, hop, label_role) else { continue };
         // News is told once, and the steps of a probe once with the observer and once without.
         let gist = match wanted {
             Role::News => (class, hop.claim, None),
             _ => (hop.name, None, Some([hop.id.from, hop.id.to].contains(&pair.observer.node))),
         };
         if !said.contains(&gist) {
-            labels.put(class, &beside(lane, hop, &text), &text);
+            labels.put(class, &beside(pair, lane, hop, &text), &text);
             said.push(gist);
         }
     }
@@ -183,10 +186,12 @@ fn label(pair: &Pair<'_>, hop: &Hop, role: Role) -> Option<(&'static str, String
 }
 
 /// Lists the places for a message's label. Requests prefer the left side, and replies the right.
-fn beside(lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
+fn beside(pair: &Pair<'_>, lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
+    let has_arrived = pair.past(hop.end).is_some_and(|_| !hop.is_lost);
     let side = (half_width(text) + 5.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
     let place = |side: f64, share: f64| Point::new(lane.at(share).x + side, lane.at(share).y);
-    let shares = [0.3, 0.7, 0.5, 0.15, 0.85];
+    // The label of a message that has not arrived stands near its end.
+    let shares = if has_arrived { [0.3, 0.7, 0.5, 0.15, 0.85] } else { [0.9, 0.7, 0.5, 0.3, 0.15] };
     [side, -side].into_iter().flat_map(|side| shares.map(|share| place(side, share))).collect()
 }
 

@@ -86,6 +86,11 @@ fn the_messages_that_a_caption_names_have_labels() {
 }
 
 #[test]
+fn a_step_that_answers_a_question_keeps_its_pair() {
+    assert_says(&opened("detector-one-way", 3), "[data-watch='n2>n1'] .said", "suspect");
+}
+
+#[test]
 fn a_cell_opens_its_pair_until_the_next_step() {
     let mut model = opened("detector-sick-accuser", 3);
     assert_says(&model, "[data-pair='n3>n2']", "suspect");
