@@ -22,7 +22,7 @@ const MARKS = [
   ["cache-bug-shared-written", 2, "[data-node=n1]", /hit → ok/],
   ["cache-invalidation-race", 1, ".links .beside-mark", /slow link/],
   ["detector-bug-accuser-counts-twice", 2, "[data-watch='n1>n4'] .readings", /3 reports, by n1 n2 $/],
-  ["exam-detection-time", 4, ".watch .fault-note", /crashed 0\.4 s ago/],
+  ["exam-detection-time", 4, ".watch .lasting", /crashed 0\.4 s ago/],
   ["paxos-bug-vote-keeps-promise", 2, "[data-ballot='1.1']", /^Y promise too late/],
   ["paxos-bug-vote-keeps-promise", 3, "[data-ballot='1.5'] .lost", /X/],
   ["paxos-bug-promise-forgotten", 2, "[data-ballot='1.3'] .lost", /promise/],

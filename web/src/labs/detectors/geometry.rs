@@ -306,7 +306,8 @@ mod tests {
                 let what = format!("{nodes} {subject:?} {room:?}");
                 let layout = of_nodes(nodes, subject, room);
                 let places = Places::of(&layout).expect("the layout has places");
-                let mut areas = layout.drawn();
+                let shown = (0..layout.bodies()).filter(|node| layout.shows(*node));
+                let mut areas: Vec<Area> = shown.map(|node| layout.card(node)).collect();
                 areas.extend([places.belief, places.verdicts, places.switch()]);
                 areas.extend(is_pair.then_some(places.truth));
                 assert_apart(&areas, (layout.width, layout.height), &what);

@@ -5,7 +5,7 @@ use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
 use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
-use lockstep_core::labs::detectors::protocol::note::Note;
+use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::note::Note as AnyNote;
@@ -73,6 +73,9 @@ pub(crate) struct Change {
     /// `None` stands for all detectors, when the observer starts.
     pub(crate) by: Option<Detector>,
     pub(crate) opinion: Opinion,
+    /// The opinion that the event implies for the time before it. The chart uses it where the log
+    /// has no earlier change.
+    pub(crate) before: Opinion,
 }
 
 /// The log of one branch. It may reach beyond the cursor.
@@ -103,9 +106,12 @@ impl Log {
         key: Key,
         period: [u64; 2],
     ) -> Self {
-        let [from_us, now_us] = period;
+        let [shown_us, now_us] = period;
+        let span_us = now_us.saturating_sub(shown_us);
+        // Gossip of a failure does not tell whether a suspicion was running, so look for one.
+        let from_us = shown_us.saturating_sub(if key.group.is_some() { 3 * span_us } else { 0 });
         // Start earlier than needed, so that scrubbing backwards seldom starts again.
-        let early_us = from_us.saturating_sub(now_us.saturating_sub(from_us));
+        let early_us = from_us.saturating_sub(span_us);
         let first = session.density(key.branch).steps_before(early_us);
         let (first, early_us) = if first < SHORT_RUN { (0, 0) } else { (first, early_us) };
         let known = known.filter(|log| log.from_us <= from_us && log.reader.steps() >= first);
@@ -146,7 +152,8 @@ impl Log {
         let cause = event.causes.first().copied();
         match &event.what {
             What::Started if event.node == self.key.pair.0 => {
-                self.changes.push(Change { at, by: None, opinion: Opinion::Alive });
+                let opinion = Opinion::Alive;
+                self.changes.push(Change { at, by: None, opinion, before: opinion });
             }
             What::Sent { id, due_us, message } => {
                 if let Some(packet) = self.packet(*id, message) {
@@ -245,7 +252,12 @@ impl Log {
             _ => return,
         };
         if let Some(opinion) = opinion.filter(|_| node == observer) {
-            self.changes.push(Change { at, by: note.detector(), opinion });
+            let before = match note {
+                Note::Cleared(..) | Note::Failed(.., Evidence::NoObjection(_)) => Opinion::Suspect,
+                Note::Recovered(..) | Note::Forgotten(..) => Opinion::Failed,
+                _ => Opinion::Alive,
+            };
+            self.changes.push(Change { at, by: note.detector(), opinion, before });
         }
         if self.key.group.map(Group::detector) == note.detector() {
             let step = at.event.step();

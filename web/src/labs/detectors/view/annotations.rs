@@ -29,7 +29,7 @@ pub(super) fn half_width(text: &str) -> f64 {
 impl Annotations {
     /// Creates an empty set of labels that stay within the width of `chart`.
     pub(super) fn new(chart: Area) -> Self {
-        let ends = [chart.left - 4.0, chart.left + chart.width + 6.0];
+        let ends = [chart.left - 4.0, chart.left + chart.width + 4.0];
         Self { ends, taken: Vec::new(), avoided: Vec::new(), drawn: Vec::new() }
     }
 
@@ -47,7 +47,9 @@ impl Annotations {
     /// Centres a label on the first free one of `places` that covers the fewest lines. A class that
     /// begins with `tag` gets a plate, which hides the lines behind it.
     pub(super) fn put(&mut self, class: &'static str, places: &[Point], text: &str) {
-        let (half, [left, right]) = (half_width(text), self.ends);
+        let is_bold = !class.starts_with("tag") && class != "quiet";
+        let (half, [left, right]) =
+            (half_width(text) * if is_bold { 1.06 } else { 1.0 }, self.ends);
         let around = |at: &Point| {
             let x = at.x.min(right - half).max(left + half);
             Area::around(Point::new(x, at.y), (2.0 * half, HEIGHT))

@@ -91,7 +91,11 @@ impl Grid<'_> {
         }
         let at = Point::new(centre.x + if has_sign { 9.0 } else { 0.0 }, y + 4.5);
         let below = Point::new(centre.x, y + 19.0);
-        let label = format!("{} {opinion}", language.thinks_that(observer.name, about.name));
+        let thinks = language.thinks_that(observer.name, about.name);
+        let label = match share.as_ref().or(remark.as_ref()) {
+            Some(detail) => format!("{thinks} {opinion} {detail}"),
+            None => format!("{thinks} {opinion}"),
+        };
         let open = || Action::from(Regard::Pair(observer.node, about.node));
         html! {
             <g

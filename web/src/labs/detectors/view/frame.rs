@@ -55,18 +55,20 @@ pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action
 /// Draws a half's title and subtitle: above each other in the gutter, or else in a line that ends
 /// before `right`.
 pub(super) fn title(places: &Places, at: Point, [title, subtitle]: [&str; 2], right: f64) -> Html {
-    let (below, right) = match places.has_gutter {
-        true => (Point::new(at.x, at.y + 18.0), GUTTER + 6.0),
-        false => (Point::new(at.x + width(title) * 1.2 + 8.0, at.y), right - 4.0),
-    };
-    let has_room = places.has_gutter || below.x + width(subtitle) * 0.9 <= right;
+    if places.has_gutter {
+        let below = Point::new(at.x, at.y + 18.0);
+        return html! {
+            <g>{ word("title", at, title) }{ fitted("quiet", below, subtitle, GUTTER - 2.0) }</g>
+        };
+    }
+    let has_room = at.x + width(title) * 1.5 + 8.0 + width(subtitle) * 0.92 <= right;
     html! {
-        <g>
-            { word("title", at, title) }
+        <text x={tenths(at.x)} y={tenths(at.y)}>
+            <tspan class="title">{ format!("{title} ") }</tspan>
             if has_room {
-                { fitted("quiet", below, subtitle, right - below.x) }
+                <tspan class="quiet" dx="3">{ format!("{subtitle} ") }</tspan>
             }
-        </g>
+        </text>
     }
 }
 

@@ -21,6 +21,8 @@ use crate::shared::words::number::{fraction, real};
 
 /// The least distance between two ticks of the time axis.
 const TICKS_APART: f64 = 56.0;
+/// The width of the belief's title and subtitle, where they stand in the chart.
+const TITLE_WIDTH: f64 = 200.0;
 /// The share of its way at which a lost message is crossed out. No lane lies there.
 const LOST_AT: f64 = 0.8;
 
@@ -84,6 +86,9 @@ pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> O
         to_us: from_us + past_us + ahead_us,
     };
     let mut labels = Annotations::new(places.belief);
+    if !places.has_gutter {
+        labels.reserve(Area::new(0.0, places.truth.bottom() + 6.0, TITLE_WIDTH, 19.0));
+    }
     let axis = pair.axis(&mut labels);
     let parts = match has_probes {
         true => probes::draw(&pair, &mut labels),
@@ -127,21 +132,22 @@ impl Pair<'_> {
         spells.any(|spell| spell.fault == Fault::Down && spell.lasts_at(Moment::after(time_us)))
     }
 
-    /// Lists a detector's opinions in the window, oldest first. The first may begin before it.
+    /// Lists a detector's opinions in the window, oldest first.
     pub(super) fn spans(&self, by: Detector) -> Vec<Span> {
         let changes = self.log.changes.iter().rev().filter(|it| it.by.is_none_or(|it| it == by));
         let (mut spans, mut to_us) = (Vec::new(), self.now_us);
+        let mut first = self.thought.and_then(|it| it.by(by)).map(|now| now.opinion);
         for change in changes.filter(|change| self.past(Some(change.at)).is_some()) {
-            let from_us = change.at.time_us;
+            let from_us = change.at.time_us.max(self.from_us);
             spans.insert(0, Span { from_us, to_us, opinion: change.opinion });
-            to_us = from_us;
-            if from_us <= self.from_us {
-                break;
+            if from_us == self.from_us {
+                return spans;
             }
+            (to_us, first) = (from_us, Some(change.before));
         }
-        // The log of a long run may begin after the last change.
-        if let (true, Some(now)) = (spans.is_empty(), self.thought.and_then(|it| it.by(by))) {
-            spans.push(Span { from_us: 0, to_us, opinion: now.opinion });
+        // The log of a long run may begin after the change that led to the first opinion.
+        if let Some(opinion) = first {
+            spans.insert(0, Span { from_us: self.from_us, to_us, opinion });
         }
         spans
     }

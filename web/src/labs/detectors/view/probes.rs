@@ -110,6 +110,9 @@ fn arrows<'a>(pair: &Pair<'a>, nodes: u8, labels: &mut Annotations) -> Vec<Arrow
         if role != Role::Aside {
             labels.avoid(lane);
         }
+        if hop.is_lost && pair.past(hop.end).is_some() {
+            labels.reserve(Area::around(lane.to, (8.0, 8.0)));
+        }
         Some(Arrow { hop, role, lane })
     };
     pair.log.hops.iter().rev().filter_map(arrow).collect()

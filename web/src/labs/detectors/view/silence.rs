@@ -88,7 +88,7 @@ fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) ->
     let mut bars = Vec::new();
     for span in spans.iter().rev().filter(|span| span.opinion.is_bad()) {
         let bar = pair.bar([span.from_us, span.to_us], y, height);
-        if !pair.was_down(span.from_us) && span.from_us > 0 {
+        if !pair.was_down(span.from_us) {
             let places = [bar.bottom() + 13.0, bar.top - 14.0].map(|y| Point::new(bar.middle(), y));
             labels.put("limit-label alarm", &places, pair.language.false_positive());
         }

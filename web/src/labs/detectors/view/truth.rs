@@ -177,7 +177,11 @@ pub(super) fn faults(
             // Near the end of the chart, the label moves off the line so that it covers no sign.
             let fits = at.x + half <= pair.x(pair.to_us) + 6.0;
             let at = if fits { at } else { Point::new(at.x, y + 15.0) };
-            labels.put("tag fault-note", &[at], &text);
+            labels.put(
+                if lasts { "tag fault-note lasting" } else { "tag fault-note" },
+                &[at],
+                &text,
+            );
         }
     }
     strokes::level(&mut line, runs_from, pair.x(pair.now_us), y);
