@@ -10,7 +10,7 @@ use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
 
 use crate::app::words::stated;
-use crate::labs::page;
+use crate::labs::head;
 use crate::shared::run::Scene;
 use crate::shared::words::{Language, say, sentences};
 
@@ -74,7 +74,7 @@ impl Told {
         });
         Self {
             steps: scene.steps(),
-            headline: page(scene.lab).head(language, &scene.view).0,
+            headline: head(scene.lab, language, scene).0,
             servers: scene.view.servers.iter().map(|server| (server.name, state(server))).collect(),
             cuts: scene.view.cuts.len(),
             disks: language.disk_faults(&scene.view, names),

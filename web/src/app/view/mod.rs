@@ -69,7 +69,9 @@ pub(crate) fn said(model: &Model, language: Language) -> String {
         return story::sentence(&model.run, telling, language);
     }
     let caption = model.run.said(language).map(str::to_owned);
-    caption.unwrap_or_else(|| lab_page(model).head(language, &model.run.scene.view).0)
+    caption.unwrap_or_else(|| {
+        crate::labs::head(model.run.scene.layout.lab, language, &model.run.scene).0
+    })
 }
 
 /// Returns the page's context within a component.

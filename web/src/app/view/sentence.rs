@@ -1,5 +1,5 @@
-//! The laboratory's sentence: a failed check, else the step at which the run rests, else the
-//! situation.
+//! The laboratory's sentence: a failed check, else the lab's latest outcome, else the step at which
+//! the run rests, else the situation.
 
 use yew::prelude::*;
 
@@ -31,7 +31,9 @@ impl Sentence {
     /// Chooses the texts for the run as it stands.
     pub(crate) fn of(model: &Model, language: Language) -> Self {
         let (run, view) = (&model.run, &model.run.scene.view);
-        let (headline, remark) = lab_page(model).head(language, view);
+        let outcome = lab_page(model).outcome(language, &run.scene);
+        let has_outcome = outcome.is_some();
+        let (headline, remark) = outcome.unwrap_or_else(|| lab_page(model).head(language, view));
         let (checks, names) = (&run.scene.checks, run.session.names());
         let harm = language.main_harm_by_liars(checks, names);
         let lies = match &harm {
@@ -44,6 +46,10 @@ impl Sentence {
         if let Some(failure) = run.first_failure(language).or(harm) {
             let remark = stated(language, &headline, &lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
+        }
+        if has_outcome {
+            let headline = stated(language, &headline, "");
+            return Self { headline, remark, below, ..Self::default() };
         }
         // By hand, the situation is the result of a round that has left nothing to deliver.
         let is_settled = view.manual && view.messages.is_empty();

@@ -142,7 +142,7 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Stri
     if let Some(sentence) = telling.sentence(run, language) {
         return sentence.to_owned();
     }
-    let (headline, remark) = labs::page(run.scene.layout.lab).head(language, &run.scene.view);
+    let (headline, remark) = labs::head(run.scene.layout.lab, language, &run.scene);
     let situation = stated(language, &headline, &remark);
     let lazy_ui = lazy_ui().filter(|_| telling.is_left(run));
     lazy_ui.and_then(|it| it.after_move(run, language, &situation)).unwrap_or(situation)

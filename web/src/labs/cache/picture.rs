@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::cache::geometry::CachePlaces;
@@ -41,7 +42,8 @@ pub(super) fn arrange(run: &mut Run) {
         Some(true) => Picture::Transient,
         None if is_about_stable_states(run) => Picture::States,
         None if run.is_told() => Picture::Cards,
-        None => Picture::Transient,
+        None if is_about_transient_states(run) => Picture::Transient,
+        None => Picture::States,
     };
     if places.picture != wanted {
         let own = Some(Own::new(CachePlaces { picture: wanted, ..places.clone() }));
@@ -65,6 +67,19 @@ fn is_about_stable_states(run: &Run) -> bool {
     let is_own =
         !matches!(run.origin, Origin::Gallery(_)) && steps().all(|it| it.expect.is_empty());
     is_own || INTRODUCTIONS_US.iter().any(|times_us| times_us.iter().all(has_step))
+}
+
+/// Tells whether a caption names a transient state.
+fn is_about_transient_states(run: &Run) -> bool {
+    let names =
+        |text: &str| CacheState::ALL.iter().any(|it| !it.is_stable() && text.contains(it.name()));
+    run.captions.iter().any(|step| step.english.contains('_') && names(&step.english))
+}
+
+/// Tells whether transient states are shown by their names: where the reader has asked for them,
+/// or the story is about them.
+pub(crate) fn names_transient_states(run: &Run) -> bool {
+    run.focus.is_detailed.unwrap_or_else(|| is_about_transient_states(run))
 }
 
 /// Tells whether a step asks for the state of a copy.

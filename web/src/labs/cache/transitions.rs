@@ -4,14 +4,19 @@
 //! being in the stable state that it set out from until it reaches the next one.
 
 use lockstep_core::analysis::timeline_data::about;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::{Machine, Own};
 use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
+use lockstep_core::labs::cache::protocol::message::Message::Coherence;
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
+use lockstep_core::labs::cache::protocol::state::DirectoryState;
 use lockstep_core::raft;
+use lockstep_core::raft::message::Message;
 use lockstep_core::sim::process::NodeId;
+
+use crate::labs::cache::words::bus::message_name;
 
 /// The kinds of messages that the protocol has for a line. The whole system has others too.
 const COHERENCE: [MessageKind; 10] = [
@@ -42,6 +47,14 @@ pub(crate) enum Cause {
     Other,
 }
 
+impl Cause {
+    /// Tells whether an event is the request of another cache.
+    pub(crate) const fn is_request(event: CacheEvent) -> bool {
+        use CacheEvent::{ForwardGetM, ForwardGetS, Invalidate, SnoopGetM, SnoopGetS};
+        matches!(event, ForwardGetS | ForwardGetM | Invalidate | SnoopGetS | SnoopGetM)
+    }
+}
+
 /// One cache's move along an arrow. A hit that changes no state has equal ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Transition {
@@ -68,11 +81,7 @@ impl Transition {
     pub(crate) fn of_cell(from: CacheState, event: CacheEvent, to: CacheState) -> Option<Self> {
         let (from, to) = (stable(from), stable(to));
         let cause = match event {
-            CacheEvent::ForwardGetS
-            | CacheEvent::ForwardGetM
-            | CacheEvent::Invalidate
-            | CacheEvent::SnoopGetS
-            | CacheEvent::SnoopGetM => Cause::Other,
+            _ if Cause::is_request(event) => Cause::Other,
             CacheEvent::LeaseOver => Cause::Lease,
             _ if to == I => Cause::Eviction,
             _ if to == M => Cause::Write,
@@ -102,6 +111,18 @@ pub(crate) const fn stable(state: CacheState) -> CacheState {
     }
 }
 
+/// Returns the name of a directory's state, or of the stable state that it is headed for.
+pub(crate) fn stable_name(state: DirectoryState) -> &'static str {
+    if state.is_stable() { state.name() } else { DirectoryState::S.name() }
+}
+
+/// Tells whether a message carries the words of a line.
+fn has_data(message: &Message<Machine>) -> bool {
+    let Message::Parcel(payload) = message else { return false };
+    let said = payload.cache_packet().and_then(|packet| packet.message());
+    matches!(said, Some(Coherence { what, .. }) if what.words().is_some())
+}
+
 /// The last operation on one line, together with the operations that it overlaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Activity {
@@ -121,7 +142,7 @@ impl Activity {
                 What::Sent { message, .. } if COHERENCE.contains(&message_kind(message)) => {
                     let about = about(message).filter(|about| about.line == line);
                     if let (Some(messages), Some(about)) = (&mut activity.messages, about) {
-                        messages.push(about.says);
+                        messages.push(message_name(about.says, has_data(message), false));
                     }
                 }
                 What::Noted(raft::note::Note::Own(Own::Cache(note))) => match *note {

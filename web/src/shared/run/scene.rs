@@ -80,6 +80,8 @@ pub struct Scene {
     pub events: Rc<[Event]>,
     /// The lab's own data about recent events.
     pub own: Option<Own>,
+    /// The lab's own data about earlier events, which each scene hands on to the next.
+    pub kept: Option<Own>,
     /// The clients' operations, if they are shown.
     pub operations: Listed,
 }
@@ -106,7 +108,8 @@ impl Scene {
     /// Builds the scene at the cursor, reusing this scene's layout and operations.
     #[must_use]
     pub fn next(&self, session: &Session, narration: Narration) -> Self {
-        Self::seen(session, Rc::clone(&self.layout), self.operations.clone(), narration)
+        let next = Self::seen(session, Rc::clone(&self.layout), self.operations.clone(), narration);
+        Self { kept: self.kept.clone(), ..next }
     }
 
     /// Returns the number of steps up to the cursor.
@@ -141,6 +144,7 @@ impl Scene {
             branch: session.current_branch(),
             events: lately.iter().filter(|event| event.id.step() == last).cloned().collect(),
             own: own.lately_seen(&lately),
+            kept: None,
             operations,
             layout,
         }

@@ -114,8 +114,8 @@ impl Language {
     /// Names a kind of cache message. A kind groups several of the primer's message names.
     fn coherence_kind(self, kind: MessageKind) -> &'static str {
         match kind {
-            MessageKind::LineRequest => tr!(self, "request (Get)"),
-            MessageKind::LinePut => tr!(self, "copy released (Put)"),
+            MessageKind::LineRequest => tr!(self, "request for a line"),
+            MessageKind::LinePut => tr!(self, "copy released"),
             MessageKind::PutAck => "Put-Ack",
             MessageKind::Forward => tr!(self, "forward (Fwd)"),
             MessageKind::Invalidate => tr!(self, "invalidation (Inv)"),

@@ -12,13 +12,16 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
-use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell, directory_cell};
+use lockstep_core::labs::cache::protocol::table::{
+    Cell, Interconnect, Variant, cache_cell, directory_cell,
+};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::{LineState, Look, state_named, states, variant};
 use crate::labs::cache::moves_of;
 use crate::labs::cache::view::{state_class, tile};
+use crate::labs::cache::words::bus::shown_name;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::arrow;
 use crate::player::stage::message::translate;
@@ -243,6 +246,7 @@ fn half(state: LineState) -> (f64, f64) {
 fn StateDiagram(props: &Props) -> Html {
     let page = &props.page;
     let Props { variant, of_directory, area, line, node, here, current, last, .. } = props;
+    let is_bus = variant.interconnect == Interconnect::Bus;
     let earlier = props.earlier.then_some("earlier");
     let head = format!("{} · {node}: {}", Line(*line), current.name());
     // Translators: {head} is a line, a node and its state, such as "x · n1: M".
@@ -261,7 +265,8 @@ fn StateDiagram(props: &Props) -> Html {
         });
         let way = bent((spot(from), half(from)), (spot(to), half(to)));
         let (line, tip) = arrow(way, HEAD);
-        let names = events.join(", ");
+        let names: Vec<_> = events.iter().map(|event| shown_name(event, is_bus)).collect();
+        let names = names.join(", ");
         html! {
             <g
                 key={format!("{}>{}", from.name(), to.name())}
@@ -279,7 +284,7 @@ fn StateDiagram(props: &Props) -> Html {
     };
     let happened = last.map(|(from, event, to)| {
         let [begin, via, end] = bent((spot(from), half(from)), (spot(to), half(to)));
-        let text = props.recovered.unwrap_or(event);
+        let text = props.recovered.unwrap_or_else(|| shown_name(event, is_bus));
         let room = real(columns(text) as u64) * 3.7;
         let tiles = vertices.iter().map(|state| (spot(*state), half(*state)));
         let names = here.iter().map(|(state, names)| {

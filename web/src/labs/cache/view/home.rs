@@ -1,4 +1,4 @@
-//! A home on the stage: its directory and the memory behind it; or the bus, with memory only.
+//! The card of a home, with its directory and memory, or that of the memory on a bus.
 
 use std::rc::Rc;
 
@@ -13,14 +13,14 @@ use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::{COLUMNS_FROM, HOME_HEAD};
 use crate::labs::cache::view::{more, shortened, tile, words};
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, width};
-use crate::shared::geometry::{Form, Layout, Point};
+use crate::player::stage::drawn::{fitted, letters, width};
+use crate::shared::geometry::{Layout, Point};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths, whole};
 use crate::shared::words::{Language, columns, say, text, tr};
 
-/// The cards of all homes, or the bus.
+/// Draws the cards of all homes, or of the memory on the bus.
 pub(crate) fn cards(
     shown: &Shown<'_>,
     page: &Page<Action>,
@@ -65,13 +65,13 @@ pub(crate) fn cards(
         card(home.node, home.name, (home.up, home.paused), head, lines.cloned().collect())
     };
     let bus = |bus: &BusView| {
-        let head = [serving(language, bus), queue(language, bus, layout.form)];
+        let head = [String::new(), String::new()];
         card(bus.node, NodeName::Bus, (bus.up, bus.paused), head, cache.lines.clone())
     };
     html! { <>{ for cache.homes.iter().map(home).chain(cache.bus.iter().map(bus)) }</> }
 }
 
-/// What may have been lost here.
+/// Lists the lines that a home has reported as possibly lost.
 fn lost(language: Language, home: &HomeView) -> String {
     let one = |loss: &lockstep_core::labs::cache::view::LossView| {
         language.with_aside(&loss.line, &loss.node)
@@ -85,31 +85,6 @@ fn lost(language: Language, home: &HomeView) -> String {
     }
 }
 
-/// Who is served on the bus.
-fn serving(language: Language, bus: &BusView) -> String {
-    match &bus.serving {
-        Some((who, what, line)) => {
-            // Translators: {what} is a request, such as GetM.
-            say!(language, "serving {who}: {what} {line}")
-        }
-        None => tr!(language, "idle", context = "a processor or bus").to_owned(),
-    }
-}
-
-/// Lists the caches that wait for the bus or, if there are none, those that it waits for.
-fn queue(language: Language, bus: &BusView, form: Form) -> String {
-    let names =
-        |names: &[NodeName]| names.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
-    let (word, listed) = match (bus.waiting.is_empty(), form) {
-        (true, Form::Wide) => (text!("not yet answered"), &bus.unanswered),
-        _ => (text!("waiting"), &bus.waiting),
-    };
-    if listed.is_empty() {
-        return String::new();
-    }
-    language.with_label(&language.translate(word), &names(listed))
-}
-
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct Props {
     page: Page<Action>,
@@ -118,7 +93,7 @@ struct Props {
     layout: Rc<Layout>,
     /// Whether it is up, and whether it is paused.
     condition: (bool, bool),
-    /// What stands beside its name, and at the right.
+    /// The texts beside its name and at the right.
     head: [String; 2],
     lines: Vec<LineView>,
     /// The label of each line's memory, by line number.
@@ -130,8 +105,8 @@ struct Props {
 }
 
 impl Props {
-    /// The lines that are shown: all, where there is room; else the chosen one and those about
-    /// which there is most to say.
+    /// Lists the lines to show, in order. If not all fit, the chosen line is preferred, then those
+    /// that are busy, cached or stale.
     fn shown(&self) -> Vec<&LineView> {
         let rows = self.layout.cache().map_or(0, |places| places.home_rows);
         let mut all: Vec<&LineView> = self.lines.iter().collect();
@@ -152,7 +127,7 @@ impl Props {
     }
 }
 
-/// A home, or the bus. Its head is one button; each of its lines is another.
+/// Draws a home, or the memory on a bus. Its head and each of its lines are buttons.
 #[component]
 fn HomeCard(props: &Props) -> Html {
     let page = &props.page;
@@ -164,10 +139,12 @@ fn HomeCard(props: &Props) -> Html {
         (_, true) => Some(("paused", text!("paused"))),
         _ => None,
     };
-    let is_bus = matches!(name, NodeName::Bus);
+    let title = match name {
+        NodeName::Bus => tr!(page.language, "memory").to_owned(),
+        _ => name.to_string(),
+    };
     let class = classes!(
         "home-card",
-        is_bus.then_some("bus"),
         state.map(|(class, _)| class),
         selected.then_some("selected"),
         armed.then_some("armed"),
@@ -197,11 +174,8 @@ fn HomeCard(props: &Props) -> Html {
                     height={tenths(area.height)}
                     rx="10"
                 />
-                if is_bus {
-                    <rect class="wire" width={tenths(area.width)} height="24" rx="10" />
-                }
-                <text class="name" x="10" y="17.5">{ format!("{name} ") }</text>
-                <text class="beside" x={if is_bus { "42" } else { "34" }} y="17">
+                <text class="name" x="10" y="17.5">{ format!("{title} ") }</text>
+                <text class="beside" x="34" y="17">
                     { format!("{} ", shortened(beside, room.saturating_sub(6))) }
                 </text>
                 { fitted("aside", Point::new(area.width - 10.0, 17.0), &aside, left) }
@@ -212,12 +186,12 @@ fn HomeCard(props: &Props) -> Html {
     }
 }
 
-/// Where the columns of a wide home begin: who has a copy, what memory holds, who waits.
+/// Returns the left edges of a wide home's columns: holders, memory and stalled requests.
 fn column_starts(width: f64) -> [f64; 3] {
     [54.0, width * 0.36, width * 0.72]
 }
 
-/// Who has a copy, by the directory.
+/// Names the caches that have a copy, according to the directory.
 pub(crate) fn holders(language: Language, line: &LineView) -> String {
     let sharers = line.sharers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
     match line.owner {
@@ -228,7 +202,7 @@ pub(crate) fn holders(language: Language, line: &LineView) -> String {
     }
 }
 
-/// A line: its state in the directory, who has it, what memory holds, who waits.
+/// Draws a line's row: its name, its state in the directory and its texts.
 fn line_row(
     page: &Page<Action>,
     props: &Props,
@@ -272,10 +246,30 @@ fn line_row(
     }
 }
 
-/// What stands in a row besides its tile: who has the line, what memory holds, who waits.
+/// Draws a row of the memory on a bus, which ends at `end`: the line's words and its owner.
+fn memory_texts(language: Language, line: &LineView, owner: &str, end: Point) -> Vec<Html> {
+    let room = letters((end.x - 48.0 - width(owner)) * 0.96);
+    vec![
+        html! {
+            <text key="words" class="words" x="32" y={tenths(end.y)}>
+                { words(language, &line.memory, &line.stale, room) }
+            </text>
+        },
+        html! {
+            <text key="owner" class="aside owner" x={tenths(end.x - 10.0)} y={tenths(end.y)}>
+                { format!("{owner} ") }
+            </text>
+        },
+    ]
+}
+
+/// Draws the texts of a row: the line's holders, its words in memory and its stalled requests.
 fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: bool) -> Vec<Html> {
     let page = &props.page;
     let holders = holders(page.language, line);
+    if props.name == NodeName::Bus {
+        return memory_texts(page.language, line, &holders, Point::new(width, middle + 4.0));
+    }
     let stalled = line.stalled.iter().map(|(who, what)| format!("{who} {what}"));
     let stalled = page.language.enumerated(stalled);
     let waits = tr!(page.language, "waiting");
@@ -302,7 +296,7 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
         let (x, y) = (tenths(x), tenths(y));
         html! { <text key={class} {class} {x} {y}>{ format!("{text} ") }</text> }
     };
-    // Where the whole phrase has no room, the names alone say who has the line.
+    // Without room for the whole phrase, only the holders' names are shown.
     let who = |room: usize| {
         let names = line.owner.iter().chain(&line.sharers).map(ToString::to_string);
         let names = names.collect::<Vec<_>>().join(" ");
@@ -324,7 +318,7 @@ fn texts(props: &Props, line: &LineView, (width, middle): (f64, f64), is_wide: b
             all.insert(0, text("who", 52.0, y, who(room)));
             all.push(text("waits", 52.0 + real(used as u64) * 7.2, y, stalled));
         } else {
-            // Who waits matters more than who has it.
+            // Stalled requests matter more than holders.
             all.insert(0, text("waits", 52.0, y, shortened(&stalled, room)));
         }
         all

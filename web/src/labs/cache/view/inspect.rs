@@ -1,4 +1,4 @@
-//! A cache, a home or the bus from the inside, and what can be asked of a processor.
+//! The inspector of a cache, a home or the bus.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::labs::cache::CacheView;
@@ -10,15 +10,18 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::{Look, state_named};
+use crate::labs::cache::picture::names_transient_states;
 use crate::labs::cache::verbs::fresh_value;
 use crate::labs::cache::view::{node, state_text, words_said};
+use crate::labs::cache::words::bus::shown_name;
+use crate::labs::cache::words::transient::state_label;
 use crate::labs::{Action, Shown, timers};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
 use crate::shared::words::{say, tr};
 use crate::tools::inspect::view as inspect;
 
-/// A cache, a home or the bus.
+/// Draws the inspector of a cache, a home or the bus.
 pub(crate) fn of_node(
     shown: &Shown<'_>,
     page: &Page<Action>,
@@ -43,7 +46,7 @@ const fn condition(up: bool, paused: bool, or: LaneState) -> LaneState {
     }
 }
 
-/// A name in words, and a value.
+/// Draws a labelled value.
 fn fact(name: &'static str, value: String) -> Html {
     html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
 }
@@ -58,11 +61,15 @@ fn of_cache(
     let line = shown.run.focus.line;
     let copy = one.copies.iter().find(|copy| copy.line == line);
     let state = copy.map_or("I", |copy| copy.state);
+    let is_named = names_transient_states(shown.run);
     let lane = condition(one.up, one.paused, state_named(state).into());
     let remark = match (one.up, one.paused) {
         (false, _) => tr!(page.language, "down").to_owned(),
         (_, true) => tr!(page.language, "paused").to_owned(),
-        _ => node::said(page, one, &Line(line).to_string(), copy),
+        _ => {
+            let state = state_label(state_named(state), cache.variant.exclusive, is_named);
+            node::said(page, one, language.with_label(&Line(line), &state), copy)
+        }
     };
     let mut facts = Vec::new();
     if let Some(now) = &one.operation {
@@ -101,13 +108,13 @@ fn of_cache(
                 { for one.leases.iter().map(lease) }
             </dl>
             { asks(page, cache, one, line, copy) }
-            { copies(page, cache, one) }
+            { copies(page, cache, one, is_named) }
             { timers(shown.run, page, one.node) }
         </div>
     }
 }
 
-/// What a processor can be asked, about the chosen line.
+/// Draws a button for each operation on the chosen line.
 fn asks(
     page: &Page<Action>,
     cache: &CacheView,
@@ -150,12 +157,13 @@ fn asks(
     }
 }
 
-/// Its copies, the next to make room first.
-fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView) -> Html {
+/// Lists a cache's copies, the next to be evicted first.
+fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView, is_named: bool) -> Html {
     let mut copies: Vec<&CopyView> = one.copies.iter().collect();
     arrange(&mut copies, |copy| (copy.age.into(), 0));
     let row = |copy: &CopyView| {
         let line = page.on::<MouseEvent>(Action::from(Look::Line(copy.line)));
+        let label = state_label(copy.status, cache.variant.exclusive, is_named);
         let acks = copy.acks.map(|acks| page.language.acks_left(acks));
         let stalled = copy.stalled.iter().map(|what| format!("‖ {what}"));
         let rest: Vec<String> = acks.into_iter().chain(stalled).collect();
@@ -164,7 +172,7 @@ fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView) -> Html {
                 <th scope="row">
                     <button class="plain" onclick={line}>{ copy.name.clone() }</button>
                 </th>
-                <td>{ state_text(copy.state) }</td>
+                <td>{ state_text(copy.state, &label) }</td>
                 <td class="value">{ words_said(page, &copy.words, &copy.stale) }</td>
                 <td class="word">{ rest.join(" · ") }</td>
             </tr>
@@ -182,8 +190,9 @@ fn copies(page: &Page<Action>, cache: &CacheView, one: &CacheNodeView) -> Html {
     }
 }
 
-/// The lines of a memory: state, who has it, words, who waits.
-fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>) -> Html {
+/// Lists the lines of a memory, with their states, holders, words and stalled requests.
+fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>, is_named: bool) -> Html {
+    let state = |name: &str| state_text(name, if is_named { name } else { &name[..1] });
     let row = |line: &LineView| {
         let choose = page.on::<MouseEvent>(Action::from(Look::Line(line.line)));
         let owner = line.owner.map(|owner| page.language.line_owner(owner));
@@ -195,7 +204,7 @@ fn lines<'a>(page: &Page<Action>, all: impl Iterator<Item = &'a LineView>) -> Ht
                 <th scope="row">
                     <button class="plain" onclick={choose}>{ line.name.clone() }</button>
                 </th>
-                <td>{ for line.state.map(state_text) }</td>
+                <td>{ for line.state.map(state) }</td>
                 <td class="word">{ holders.join(" ") }</td>
                 <td class="value">{ words_said(page, &line.memory, &line.stale) }</td>
                 <td class="word">{ waits.collect::<Vec<_>>().join(", ") }</td>
@@ -228,7 +237,7 @@ fn of_home(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, home: &Hom
                 tr!(language, "directory"),
             ) }
             <ul class="waits-for">{ for home.losses.iter().map(loss) }</ul>
-            { lines(page, own) }
+            { lines(page, own, names_transient_states(shown.run)) }
             { timers(shown.run, page, home.node) }
         </div>
     }
@@ -241,7 +250,8 @@ fn of_bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, bus: &BusVi
         all.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
     };
     let serving = bus.serving.as_ref();
-    let serving = serving.map(|(who, what, line)| format!("{who}: {what} {line}"));
+    let serving =
+        serving.map(|(who, what, line)| format!("{who}: {} {line}", shown_name(what, true)));
     let nothing = || tr!(language, "nothing").to_owned();
     let facts = [
         fact(tr!(language, "serving"), serving.unwrap_or_else(nothing)),
@@ -252,7 +262,7 @@ fn of_bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, bus: &BusVi
         <div class="inspect">
             { inspect::title(page, state_icon(state), "bus".to_owned(), "") }
             <dl class="facts words">{ for facts }</dl>
-            { lines(page, cache.lines.iter()) }
+            { lines(page, cache.lines.iter(), false) }
             { timers(shown.run, page, bus.node) }
         </div>
     }

@@ -1,4 +1,4 @@
-//! The key below the cards. It explains the transient states that are in the picture. Beside the
+//! The key below the cards. It explains the transient states that the picture names. Beside the
 //! four states it otherwise lists the messages of the last operation.
 
 use lockstep_core::labs::cache::CacheView;
@@ -7,7 +7,8 @@ use yew::prelude::*;
 use crate::labs::Shown;
 use crate::labs::cache::activity_of;
 use crate::labs::cache::geometry::{CachePlaces, KEY_LINE};
-use crate::labs::cache::picture::Picture;
+use crate::labs::cache::picture::{Picture, names_transient_states};
+use crate::labs::cache::words::bus::shown_name;
 use crate::player::stage::drawn::{fitted, width};
 use crate::shared::geometry::Point;
 
@@ -18,7 +19,9 @@ const COLUMN: f64 = 300.0;
 pub(super) fn key(shown: &Shown<'_>, cache: &CacheView, places: &CachePlaces) -> Html {
     let (language, area) = (shown.language, places.key);
     let mut states = Vec::new();
-    for copy in cache.caches.iter().flat_map(|one| &one.copies) {
+    let copies = cache.caches.iter().flat_map(|one| &one.copies);
+    let is_named = names_transient_states(shown.run);
+    for copy in copies.filter(|_| is_named) {
         if !copy.status.is_stable() && !states.contains(&copy.status) {
             states.push(copy.status);
         }
@@ -28,7 +31,9 @@ pub(super) fn key(shown: &Shown<'_>, cache: &CacheView, places: &CachePlaces) ->
         && let Some(messages) = activity.and_then(|activity| activity.messages.as_deref())
     {
         let at = Point::new(area.left + 2.0, area.top + KEY_LINE);
-        return fitted("state-key", at, &language.messages_taken(messages), area.width - 2.0);
+        let messages: Vec<_> =
+            messages.iter().map(|it| shown_name(it, cache.variant.bus)).collect();
+        return fitted("state-key", at, &language.messages_taken(&messages), area.width - 2.0);
     }
     let (mut x, mut y) = (0.0, KEY_LINE);
     let entries = states.into_iter().map_while(|state| {

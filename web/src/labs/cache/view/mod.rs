@@ -1,20 +1,22 @@
-//! The cache lab: what it has on the stage besides messages, and its pages of the side panel.
+//! The cache lab's picture and its tabs in the side panel.
 //!
-//! - `node`: a cache, with its lines as lettered tiles;
+//! - `node`: a cache's card, with a lettered tile for each line;
 //! - `lease`: the bar below a cache;
-//! - `key`: what the transient states in a story's picture mean;
-//! - `home`: a home's directory and memory, or the bus;
+//! - `home`: the card of a home, or of the memory on a bus;
+//! - `bus`: the line of a snooping bus;
+//! - `key`: the text below the cards;
 //! - `bar`: the switches for the line and the picture;
 //! - `mesi`: the four stable states of the chosen line, with a token for each cache;
-//! - `diagram`: all states of the chosen line, and how it comes from one to another;
-//! - `transactions`: what is under way, and what has lately come to its end;
-//! - `trail`: the messages of the one that is followed;
-//! - `table`: the transitions as the core has them, filling in as they are seen;
-//! - `inspect`: a cache, a home or the bus from the inside;
-//! - `figures`: how well the caches serve.
+//! - `diagram`: all states of the chosen line, and their transitions;
+//! - `transactions`: the open and the recently finished transactions;
+//! - `trail`: the messages of the followed transaction;
+//! - `table`: the protocol's transition tables;
+//! - `inspect`: the inspector of a cache, a home or the bus;
+//! - `figures`: the metrics.
 
 pub(crate) mod access;
 mod bar;
+pub(crate) mod bus;
 pub(crate) mod diagram;
 pub(crate) mod figures;
 pub(crate) mod home;
@@ -46,6 +48,7 @@ pub(crate) use crate::labs::cache::view::trail::followed;
 
 use crate::labs::cache::coherence::{LineState, Move};
 use crate::labs::cache::moves_of;
+use crate::labs::cache::words::bus::message_name;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::shortened;
 use crate::player::stage::links::line;
@@ -55,7 +58,7 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, columns, tr};
 
-/// Caches, homes or the bus, the state diagram and what is under way.
+/// Draws the cards, the state diagram and the list of transactions.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Html {
     let layout = &shown.run.scene.layout;
     let flags = |node: NodeId| {
@@ -63,7 +66,7 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
         (selected, shown.interventions.concerns(shown.run, node))
     };
     let chosen = chosen_node(shown, cache);
-    // What belongs together is tied together by the ways that it takes.
+    // The lanes of the highlighted transaction's messages are drawn.
     let lit = shown.lit_transaction();
     let messages = shown.run.scene.view.messages.iter();
     let of_lit = messages.filter(|message| lit.is_some() && transaction(shown.run, message) == lit);
@@ -93,23 +96,23 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
     }
 }
 
-/// More messages than this say what they say only where their transaction stands out.
+/// The most messages that all have labels. Beyond it, only the highlighted transaction's do.
 const MAX_SAYING: usize = 14;
-/// The words of a longer line are not written on a message.
+/// The most words in a message's label.
 const MAX_WORDS_SAID: u8 = 2;
 /// The card width from which neighbouring messages have room to name their receivers.
 const ROOMY_CARD: f64 = 200.0;
 /// The card width below which a story's messages have room only for their kind and line.
 const TIGHT_CARD: f64 = 100.0;
 
-/// The transaction that a message belongs to.
+/// Returns the transaction that a message belongs to.
 pub(crate) fn transaction(run: &Run, message: &MessageView) -> Option<Transaction> {
     let about = message.coherence()?;
     let requester = run.session.names().id(about.requester)?;
     Some(Transaction { requester, number: about.number })
 }
 
-/// What is written on a message.
+/// Returns a message's label.
 pub(crate) fn says(
     shown: &Shown<'_>,
     message: &MessageView,
@@ -130,14 +133,15 @@ pub(crate) fn says(
     };
     let is_tight = layout.told && card_width < TIGHT_CARD;
     let is_short = !is_tight && view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
+    let says = message_name(about.says, about.words.is_some(), shown.run.session.names().bus);
     let mut text = match &about.words {
-        // More would cover the messages beside it; whoever selects it reads them.
-        Some(words) if is_short => format!("{} {}={words}", about.says, about.name),
-        _ => format!("{} {}", about.says, about.name),
+        // More words would cover the neighbouring messages. The inspector has them all.
+        Some(words) if is_short => format!("{says} {}={words}", about.name),
+        _ => format!("{says} {}", about.name),
     };
     if layout.told && !is_tight && about.acks > 0 {
         let acks = shown.language.awaited(CacheState::SM_A, Some(about.acks));
-        text = shown.language.with_clause(&if is_roomy { &text } else { about.says }, &acks);
+        text = shown.language.with_clause(&if is_roomy { &text } else { says }, &acks);
     }
     text = shortened(&text, 22);
     if is_roomy {
@@ -146,8 +150,8 @@ pub(crate) fn says(
     Some(text.into())
 }
 
-/// The cache whose state of the chosen line the diagram shows: the selected one; else the one in
-/// which something has happened to it last.
+/// Returns the cache that the state diagram is about: the selected one, or else the one with the
+/// latest transition of the chosen line.
 fn chosen_node(shown: &Shown<'_>, cache: &CacheView) -> NodeId {
     let nodes = || cache.caches.iter().map(|one| one.node);
     if let Some(Selection::Node(node)) = shown.run.selection
@@ -161,8 +165,8 @@ fn chosen_node(shown: &Shown<'_>, cache: &CacheView) -> NodeId {
     last.map(|one| one.node).or_else(|| nodes().next()).unwrap_or(NodeId(0))
 }
 
-/// What a state looks like: colour, and for one on its way, that of where it came from, in a broken
-/// frame of the colour of where it goes.
+/// Returns the classes of a state's tile. A transient state has the colour of its origin, in a
+/// dashed frame with the colour of its destination.
 fn state_class(state: &str) -> Classes {
     let mut letters = state.chars().filter(|letter| "MESI".contains(*letter));
     let class = |letter: char| match letter {
@@ -176,14 +180,14 @@ fn state_class(state: &str) -> Classes {
         Some('M') => "transient to-m",
         Some('E') => "transient to-e",
         Some('S') => "transient to-s",
-        // The home's one waits for data, and is shared then.
+        // A directory in `S_D` is headed for S.
         None | Some(_) if state == "S_D" => "transient to-s",
         _ => "transient to-i",
     });
     classes!("tile", from, to)
 }
 
-/// A state as a tile on the stage: its letter, on its colour. `x`, `y`: its left upper corner.
+/// Draws a state as a lettered tile, with its upper left corner at `x` and `y`.
 fn tile(state: &'static str, x: &str, y: &str) -> Html {
     let (x, y) = (x.to_owned(), y.to_owned());
     let letter = state.get(..1).unwrap_or("I");
@@ -195,12 +199,12 @@ fn tile(state: &'static str, x: &str, y: &str) -> Html {
     }
 }
 
-/// A state in a text.
-fn state_text(state: &'static str) -> Html {
-    html! { <code class={classes!(state_class(state), "text")}>{ state }</code> }
+/// Draws a state's tile within a text.
+fn state_text(state: &str, label: &str) -> Html {
+    html! { <code class={classes!(state_class(state), "text")}>{ label }</code> }
 }
 
-/// Words in a text of the stage. `room`: for so many letters.
+/// Draws a line's words, in at most `room` letters.
 fn words(language: Language, words: &[Word], stale: &[bool], room: usize) -> Html {
     let parts = worded(language, words, stale, room);
     let part = |(nth, (text, class)): (usize, (String, &'static str))| {
@@ -209,9 +213,8 @@ fn words(language: Language, words: &[Word], stale: &[bool], room: usize) -> Htm
     html! { <>{ for parts.into_iter().enumerate().map(part) }<tspan key="end">{ " " }</tspan></> }
 }
 
-/// The parts of such a text, each with its class. Words that are out of date have another colour,
-/// and the last of them that is shown is said to be; where there is too little room even for that
-/// word, they are struck out.
+/// Splits a line's words into parts, each with its class. The last stale word is followed by
+/// "(stale)". Without room for that, stale words are struck out.
 fn worded(
     language: Language,
     words: &[Word],
@@ -224,7 +227,7 @@ fn worded(
     let says = stale.contains(&true) && first + columns(&sign) <= room;
     let mut left = if says { room - columns(&sign) } else { room };
     let mut parts = Vec::new();
-    // The sign goes to the last part that is out of date, or that stands for one which is.
+    // The last part that is stale, or that stands for a stale word.
     let mut last = None;
     for (nth, word) in words.iter().enumerate() {
         let text = word.to_string();
@@ -253,7 +256,7 @@ fn worded(
     parts
 }
 
-/// Words where there is no room for signs: those that are out of date are said to be.
+/// Returns a line's words as plain text, with "(stale)" after each stale one.
 fn words_said(page: &Page<Action>, words: &[Word], stale: &[bool]) -> String {
     let word = |(nth, word): (usize, &Word)| {
         let is_stale = stale.get(nth).copied().unwrap_or(false);
@@ -267,8 +270,7 @@ fn words_said(page: &Page<Action>, words: &[Word], stale: &[bool]) -> String {
     words.iter().enumerate().map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// That a card has no room for so many lines, and where they are: at its foot. A press on the card
-/// leads there.
+/// Draws the number of lines that a card leaves out, at its foot.
 fn more(page: &Page<Action>, layout: &Layout, left_out: usize, area: Area) -> Option<Html> {
     if left_out == 0 || !layout.cache()?.counts_hidden_lines() {
         return None;
@@ -293,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_out_of_date_is_said_to_be_where_there_is_room() {
+    fn a_stale_word_is_labelled_where_there_is_room() {
         assert_eq!(text(&[0], &[true], 20), "0 (stale)");
         assert_eq!(text(&[7], &[false], 20), "7");
         assert_eq!(text(&[1, 2, 3], &[true, false, false], 20), "1 (stale) 2 3");
@@ -309,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_out_of_date_that_is_not_shown_is_told_of_too() {
+    fn a_hidden_stale_word_is_labelled_too() {
         let words = [141, 122, 173, 144];
         assert_eq!(text(&words, &[false, false, false, true], 18), "141 122 … (stale)");
         assert_eq!(text(&words, &[true, false, false, false], 18), "141 (stale) 122 …");

@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
+use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView, VariantView};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::SLIM;
+use crate::labs::cache::picture::names_transient_states;
 use crate::labs::cache::view::{lease, more, tile, words, words_said};
 use crate::labs::cache::words::transient::ends;
 use crate::labs::{Action, Shown};
@@ -24,7 +26,7 @@ use crate::shared::words::{Language, say, text, tr};
 /// The number of accesses from which a card counts hits and misses.
 const MIN_ACCESSES_COUNTED: u64 = 10;
 
-/// The cards of caches, with what the drawing needs to know of each.
+/// Draws a cache's card.
 pub(crate) fn card(
     shown: &Shown<'_>,
     page: &Page<Action>,
@@ -45,7 +47,8 @@ pub(crate) fn card(
             layout={Rc::clone(&shown.run.scene.layout)}
             lines={u8::try_from(cache.lines.len()).unwrap_or(u8::MAX)}
             line={shown.run.focus.line}
-            exclusive={cache.variant.exclusive}
+            variant={cache.variant}
+            is_named={names_transient_states(shown.run)}
             {selected}
             {armed}
             chosen={one.node == chosen}
@@ -58,12 +61,13 @@ struct Props {
     page: Page<Action>,
     cache: CacheNodeView,
     layout: Rc<Layout>,
-    /// How many lines memory has.
+    /// The number of lines in memory.
     lines: u8,
-    /// The chosen one.
+    /// The chosen line.
     line: u8,
-    /// Whether the protocol has the state E.
-    exclusive: bool,
+    variant: VariantView,
+    /// Whether transient states are shown by their names.
+    is_named: bool,
     selected: bool,
     armed: bool,
     /// Whether the state diagram is about this cache.
@@ -71,8 +75,8 @@ struct Props {
 }
 
 impl Props {
-    /// The lines that are shown: all, where there is room for all; else the chosen one, and of the
-    /// copies those that were used last, each at its place in the order of lines.
+    /// Lists the lines to show, in order. If not all fit, these are the chosen line and the most
+    /// recently used copies.
     fn shown(&self) -> Vec<u8> {
         let rows = self.layout.cache().map_or(0, |places| places.rows);
         if usize::from(self.lines) <= rows {
@@ -88,8 +92,7 @@ impl Props {
     }
 }
 
-/// A cache. Its head is one button; each of its lines is another. Their names for who listens are
-/// what can be read on them. (Spaces that end texts keep words apart.)
+/// Draws a cache. Its head and each of its lines are buttons, named by their visible texts.
 #[component]
 fn CacheCard(props: &Props) -> Html {
     let page = &props.page;
@@ -124,7 +127,7 @@ fn CacheCard(props: &Props) -> Html {
     };
     let aside = if trouble.is_some() || is_compact { "aside" } else { "aside was-told" };
     let shown = props.shown();
-    // A line of which there is no copy is not missed.
+    // Hidden lines count only if the cache has a copy.
     let left_out = cache.copies.iter().filter(|copy| !shown.contains(&copy.line)).count();
     let more = more(page, layout, left_out, area);
     html! {
@@ -190,12 +193,12 @@ pub(crate) fn usage(
     [counts, rate, slots].into_iter().flatten().find(|text| width(text) <= room)
 }
 
-/// How many places are taken: what is being given up takes none.
+/// Counts the slots in use. A copy that is being evicted takes none.
 fn taken(cache: &CacheNodeView) -> usize {
     cache.copies.iter().filter(|copy| !copy.state.ends_with("I_A")).count()
 }
 
-/// What its processor does or did last, and what came of that.
+/// Returns the processor's current or last operation, and its result.
 fn operation(language: Language, cache: &CacheNodeView) -> [String; 2] {
     match (&cache.operation, &cache.last) {
         (Some(now), _) => [now.operation.clone(), language.under_way(cache.waiting)],
@@ -206,7 +209,7 @@ fn operation(language: Language, cache: &CacheNodeView) -> [String; 2] {
     }
 }
 
-/// What an operation came to: what was read, and whether the copy served that.
+/// Returns an operation's result: hit or miss, and the value read.
 pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     let outcome = match one.outcome {
         "differed" => Some(tr!(language, "not swapped")),
@@ -232,7 +235,7 @@ pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     say!(language, "{said} → {value}", context = "result of a cache access")
 }
 
-/// A line: its name, the tile, and what is to be said of it.
+/// Draws a line's row: its name, its tile and its texts.
 fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact: bool) -> Html {
     let Props { cache, layout, .. } = props;
     let area = layout.card(cache.node.index());
@@ -247,7 +250,7 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
     let choose = Action::from(Look::Line(line));
     let (name_x, tile_x, text_x) = if is_compact { ("6", 17.0, 40.0) } else { ("10", 24.0, 49.0) };
     let middle = pitch / 2.0;
-    // Who goes next is said where there is room for that beside the words.
+    // The next line to be evicted is marked only on a wide card.
     let next_out = (is_next_out && area.width >= 240.0).then(|| {
         let text = tr!(page.language, "next to evict");
         fitted("aside", Point::new(area.width - 8.0, middle + 4.0), text, area.width - 120.0)
@@ -283,8 +286,8 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
     }
 }
 
-/// What stands beside a tile: the words; for a state on its way, its name with where it leads, and
-/// below that what it waits for.
+/// Draws the texts beside a tile: the words and, in a transient state, its ends and the awaited
+/// messages.
 fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> Html {
     let Props { page, layout, .. } = props;
     let held = |y: f64, room: f64| {
@@ -294,10 +297,12 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
     if copy.status.is_stable() {
         return held(middle + 4.0, room);
     }
-    let (from, to) = ends(copy.status, props.exclusive);
+    let (from, to) = ends(copy.status, props.variant.exclusive);
     let lacks_key = layout.told && layout.cache().is_some_and(|places| places.key.height <= 0.0);
-    // Words have what is left beside the name.
     let name = match room {
+        _ if !props.is_named && from == to => String::new(),
+        70.0.. if !props.is_named => format!("{from} → {to}"),
+        _ if !props.is_named => format!("{from}→{to}"),
         110.0.. if from != to => format!("{}: {from} → {to}", copy.state),
         _ if lacks_key && from != to => format!("{from}→{to}"),
         _ => copy.state.to_owned(),
@@ -314,7 +319,7 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
         true => (middle + 2.0, Point::new(6.0, middle + 21.0)),
         false => (middle - 2.0, Point::new(x, middle + 10.0)),
     };
-    let awaited = waiting(page.language, copy, room + x - below.x);
+    let awaited = waiting(page.language, copy, props.variant.bus, room + x - below.x);
     html! {
         <g>
             <g>{ for (for_words > 0.0).then(|| held(first, for_words)) }</g>
@@ -325,8 +330,10 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
 }
 
 /// Says what a transient copy waits for and which request it stalls, as fully as `room` allows.
-fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
-    let bare = language.awaited(copy.status, copy.acks);
+fn waiting(language: Language, copy: &CopyView, is_bus: bool, room: f64) -> String {
+    // A writer on a bus waits for no acknowledgements, just like a reader.
+    let state = if is_bus && copy.status.awaits_data() { CacheState::IS_D } else { copy.status };
+    let bare = language.awaited(state, copy.acks);
     // Translators: {bare} names messages, such as "2 Acks".
     let awaited = say!(language, "awaits {bare}");
     let last = if copy.status.awaits_data() { "Data".to_owned() } else { bare.clone() };
@@ -337,16 +344,16 @@ fn waiting(language: Language, copy: &CopyView, room: f64) -> String {
     texts.into_iter().find(|text| width(text) <= room * 1.15).unwrap_or(last)
 }
 
-/// Everything about a copy, in words.
+/// Describes a copy for the inspector, after `head`.
 pub(crate) fn said(
     page: &Page<Action>,
     cache: &CacheNodeView,
-    name: &str,
+    head: String,
     copy: Option<&CopyView>,
 ) -> String {
     let language = page.language;
-    let Some(copy) = copy else { return language.with_label(&name, "I") };
-    let mut parts = vec![language.with_label(&name, &copy.state)];
+    let Some(copy) = copy else { return head };
+    let mut parts = vec![head];
     if !copy.words.is_empty() {
         parts.push(words_said(page, &copy.words, &copy.stale));
     }

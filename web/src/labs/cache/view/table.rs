@@ -8,8 +8,8 @@ use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::DirectoryState;
 use lockstep_core::labs::cache::protocol::table::{
-    Cell, Variant, cache_cell, cache_cell_is_own, cache_cell_is_reached, directory_cell,
-    directory_cell_is_own, directory_cell_is_reached,
+    Cell, Interconnect, Variant, cache_cell, cache_cell_is_own, cache_cell_is_reached,
+    directory_cell, directory_cell_is_own, directory_cell_is_reached,
 };
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
@@ -18,6 +18,7 @@ use crate::labs::cache::chosen_cell;
 use crate::labs::cache::coherence::{Look, states, variant};
 use crate::labs::cache::seen::Seen;
 use crate::labs::cache::view::state_text;
+use crate::labs::cache::words::bus::shown_name;
 use crate::labs::cache::words::cell_name;
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
@@ -117,13 +118,14 @@ fn sight(here: &[u32], seen: &Seen, variant: Variant, mark: CellLandmark) -> Sig
 }
 
 fn of_caches(variant: Variant, here: &[u32], seen: &Seen) -> Table {
+    let name = |name| shown_name(name, variant.interconnect == Interconnect::Bus);
     let rows = states(variant).into_iter().map(|state| {
         let cell = |event: CacheEvent| {
             let entry = match cache_cell(variant, state, event) {
                 Cell::Impossible => Entry::Impossible,
                 Cell::Stall => Entry::Stall,
                 Cell::Do { actions, next } => Entry::Do {
-                    actions: actions.iter().map(|action| action.name()).collect(),
+                    actions: actions.iter().map(|action| name(action.name())).collect(),
                     next: next.name(),
                 },
             };
@@ -132,7 +134,7 @@ fn of_caches(variant: Variant, here: &[u32], seen: &Seen) -> Table {
         };
         Row { state: state.name(), cells: CacheEvent::ALL.map(cell).into() }
     });
-    let columns = CacheEvent::ALL.map(CacheEvent::name).into();
+    let columns = CacheEvent::ALL.map(|event| name(event.name())).into();
     Table { columns, rows: rows.collect() }.without_empty_columns()
 }
 

@@ -1,10 +1,11 @@
-//! The transaction that is followed: which line it is about, whether it is over, and its messages.
+//! The followed transaction: its line, its progress and its messages.
 
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use yew::prelude::*;
 
 use crate::labs::cache::coherence::Look;
+use crate::labs::cache::words::bus::shown_name;
 use crate::labs::{Action, Shown};
 use crate::player::timeline::words::TOO_DENSE;
 use crate::shared::ui::Page;
@@ -12,23 +13,26 @@ use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::tr;
 use crate::tools::search::followed::{hops, messages};
 
-/// A transaction's name: who asked, and that one's number for it.
+/// Names a transaction by its requester and number.
 pub(crate) fn name(shown: &Shown<'_>, transaction: Transaction) -> String {
     let requester = shown.run.session.names().name(transaction.requester);
     format!("{requester}#{}", transaction.number)
 }
 
-/// Whether a transaction is under way at the cursor.
+/// Tells whether a transaction is in progress at the cursor.
 pub(crate) fn is_open(shown: &Shown<'_>, transaction: Transaction) -> bool {
     let open = shown.run.scene.view.cache().into_iter().flat_map(|cache| &cache.transactions);
     let mut open = open.map(|one| (shown.run.session.names().id(one.requester), one.number));
     open.any(|one| one == (Some(transaction.requester), transaction.number))
 }
 
-/// The transaction that is followed, message by message.
+/// Draws the followed transaction, message by message.
 pub(crate) fn followed(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     let Some(transaction) = shown.run.focus.followed else { return Html::default() };
-    let hops = hops(shown.timeline_data, shown.run, transaction);
+    let mut hops = hops(shown.timeline_data, shown.run, transaction);
+    for about in hops.iter_mut().filter_map(|hop| hop.about.as_mut()) {
+        about.says = shown_name(about.says, shown.run.session.names().bus);
+    }
     let line = hops.first().and_then(|hop| hop.about).map(|about| about.line);
     let condition = match (is_open(shown, transaction), line) {
         (true, _) => tr!(page.language, "in progress"),

@@ -14,6 +14,7 @@ use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::FINGER;
 use crate::labs::cache::view::shortened;
 use crate::labs::cache::view::trail::{is_open, name};
+use crate::labs::cache::words::bus::message_name;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Form, Layout};
 use crate::shared::ui::Page;
@@ -163,7 +164,8 @@ fn said(shown: &Shown<'_>, one: &TransactionView) -> String {
     let flying = messages.filter(|message| one.messages.contains(&message.name));
     let flying = flying.filter_map(|message| {
         let about = message.coherence()?;
-        Some(format!("{} → {}", about.says, message.to))
+        let says = message_name(about.says, about.words.is_some(), shown.run.session.names().bus);
+        Some(format!("{says} → {}", message.to))
     });
     let flying: Vec<String> = flying.collect();
     let caches = shown.run.scene.view.cache().into_iter().flat_map(|cache| &cache.caches);

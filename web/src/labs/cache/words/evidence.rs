@@ -6,6 +6,7 @@ use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
 
+use crate::labs::cache::transitions::{stable, stable_name};
 use crate::shared::words::{Language, say};
 
 impl Language {
@@ -24,7 +25,7 @@ impl Language {
             }
             Evidence::Directory { home, state, owner, sharers, copies } => {
                 let (home, copies) = (name(*home), self.copies(copies, names));
-                let state = state.map(|state| state.name().to_owned());
+                let state = state.map(|state| stable_name(state).to_owned());
                 let owner = owner.map(|owner| self.line_owner(name(owner)));
                 let sharers = sharers.iter().map(|sharer| name(sharer).to_string());
                 let mut known = self.enumerated(state.into_iter().chain(owner).chain(sharers));
@@ -56,7 +57,7 @@ impl Language {
     /// Lists the caches that hold a line, with their states.
     fn copies(self, copies: &[(NodeId, CacheState)], names: Names) -> String {
         let place = |(node, state): &(NodeId, CacheState)| {
-            let (state, node) = (state.name(), names.name(*node));
+            let (state, node) = (stable(*state).name(), names.name(*node));
             say!(self, "{state} in {node}")
         };
         let places: Vec<String> = copies.iter().map(place).collect();

@@ -1,6 +1,8 @@
 //! The cache lab's texts.
 
+mod account;
 pub(crate) mod bugs;
+pub(crate) mod bus;
 pub(crate) mod checks;
 pub(crate) mod evidence;
 pub(crate) mod mesi;

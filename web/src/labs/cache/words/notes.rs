@@ -1,26 +1,27 @@
 //! The sentences for the trace events of the cache lab.
 //!
-//! States, requests and columns of the tables keep the primer's names in every language.
+//! States, requests and columns of the tables keep their names in every language. Transient states
+//! are never named here.
 
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
+use lockstep_core::labs::cache::protocol::state::CacheState;
 
+use crate::labs::cache::transitions::{stable, stable_name};
+use crate::labs::cache::words::bus::shown_name;
 use crate::shared::words::{Language, plural, say};
 
 impl Language {
     pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &Note) -> String {
         match note {
-            Note::Moved { line, from, event, to } if from == to => {
-                let (from, event) = (from.name(), event.name());
-                say!(self, "{node}: {line} stays in {from} on {event}.")
-            }
             Note::Moved { line, from, event, to } => {
-                let (from, event, to) = (from.name(), event.name(), to.name());
-                say!(self, "{node}: {line} goes {from} → {to} on {event}.")
+                self.moved(node, *line, (*from, *event, *to), names.bus)
             }
             Note::DirectoryMoved { line, from, event, to, transaction } => {
-                let (from, event, to) = (from.name(), event.name(), to.name());
+                let (from, event, to) = (stable_name(*from), event.name(), stable_name(*to));
                 let requester = transaction.as_ref().map(|it| names.name(it.requester));
                 match (from == to, requester) {
                     (true, None) => {
@@ -41,7 +42,10 @@ impl Language {
                 }
             }
             Note::Stalled { line, cell: Some(cell) } => {
-                let cell = crate::labs::cache::words::cell_name(*cell);
+                let cell = match cell {
+                    CellLandmark::Cache(_, event) => event.name(),
+                    CellLandmark::Directory(_, event) => event.name(),
+                };
                 say!(self, "{node} cannot handle {line} yet: {cell} stalls.")
             }
             Note::Stalled { line, cell: None } => {
@@ -97,6 +101,36 @@ impl Language {
                 say!(self, "{node} and {with} start session {session}.")
             }
         }
+    }
+
+    /// Describes a cell of a cache's table in terms of the stable states.
+    fn moved(
+        self,
+        node: NodeName,
+        line: Line,
+        (before, event, after): (CacheState, CacheEvent, CacheState),
+        is_bus: bool,
+    ) -> String {
+        let (from, to) = (stable(before).name(), stable(after).name());
+        let event = shown_name(event.name(), is_bus);
+        if from != to {
+            return say!(self, "{node}: {line} goes {from} → {to} on {event}.");
+        }
+        if after.is_stable() {
+            return say!(self, "{node}: {line} stays in {from} on {event}.");
+        }
+        let request = match after {
+            _ if !before.is_stable() => {
+                return say!(self, "{node} handles {event} for {line}, and still waits.");
+            }
+            CacheState::IS_D => "GetS",
+            CacheState::MI_A => "PutM",
+            CacheState::EI_A => "PutE",
+            CacheState::SI_A => "PutS",
+            _ => "GetM",
+        };
+        let request = shown_name(request, is_bus);
+        say!(self, "{node} sends {request} for {line}, and waits.")
     }
 
     fn finished(self, node: NodeName, operation: Operation, outcome: Outcome) -> String {

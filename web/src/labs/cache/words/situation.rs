@@ -4,6 +4,9 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::situation::{CacheSituation, Going};
 
+use crate::labs::cache::coherence::state_named;
+use crate::labs::cache::transitions::stable;
+use crate::labs::cache::words::bus::shown_name;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
@@ -31,6 +34,7 @@ impl Language {
             }
             // Translators: {says} is the name of a message, such as GetM.
             Going::Travelling { says, line, from, to } => {
+                let says = shown_name(says, view.variant.bus);
                 say!(self, "{says} {line} is in flight from {from} to {to}")
             }
             Going::Quiet => tr!(self, "Nothing in progress").to_owned(),
@@ -61,8 +65,8 @@ impl Language {
                 say!(self, "The old value can still be read from copies in {readers}.")
             }
             Going::Handing { from, to, to_write, keeps, .. } => {
-                let asked = self.asked(*to, *to_write);
-                match keeps {
+                let asked = self.asked(view, *to, *to_write);
+                match keeps.map(|state| stable(state_named(state)).name()) {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some(state) => {
                         say!(self, "{asked}: {from} sends the data and keeps a copy in {state}.")
@@ -72,8 +76,9 @@ impl Language {
                 }
             }
             Going::Fetching { node, to_write, message, .. } => {
-                let asked = self.asked(*node, *to_write);
-                match message {
+                let asked = self.asked(view, *node, *to_write);
+                let named = |(says, from, to)| (shown_name(says, view.variant.bus), from, to);
+                match message.map(named) {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     Some((says, from, to)) => {
                         say!(self, "{asked}: {says} is in flight from {from} to {to}.")
@@ -81,6 +86,9 @@ impl Language {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
                     None => say!(self, "{asked}: no message is in flight for it."),
                 }
+            }
+            Going::GivingUp { .. } if view.variant.bus => {
+                tr!(self, "The bus has not acknowledged it yet.").to_owned()
             }
             Going::GivingUp { .. } => tr!(self, "The home has not acknowledged it yet.").to_owned(),
             Going::Pending { .. } => tr!(
@@ -93,15 +101,16 @@ impl Language {
     }
 
     /// Describes a node's request: "n1 asked to write (GetM)".
-    fn asked(self, node: NodeName, to_write: bool) -> String {
+    fn asked(self, view: &CacheView, node: NodeName, to_write: bool) -> String {
+        let request = shown_name(if to_write { "GetM" } else { "GetS" }, view.variant.bus);
         match to_write {
-            true => say!(self, "{node} asked to write (GetM)"),
-            false => say!(self, "{node} asked to read (GetS)"),
+            true => say!(self, "{node} asked to write ({request})"),
+            false => say!(self, "{node} asked to read ({request})"),
         }
     }
 
     /// Says which copies and how much of memory are stale.
-    fn memory_behind(self, view: &CacheView) -> String {
+    pub(super) fn memory_behind(self, view: &CacheView) -> String {
         let CacheSituation { modified, kept, outdated, .. } = &view.situation;
         if let Some((node, line)) = outdated {
             return say!(self, "{node}'s copy of {line} is stale.");

@@ -6,6 +6,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::labs::cache::view::CacheView;
 
+use crate::labs::cache::words::bus::shown_name;
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, plural, say, tr};
 
@@ -139,7 +140,10 @@ impl Language {
 #[must_use]
 pub fn cell_name(mark: CellLandmark) -> String {
     match mark {
-        CellLandmark::Cache(state, event) => format!("{} × {}", state.name(), event.name()),
+        // Only a bus has events that are named after a request.
+        CellLandmark::Cache(state, event) => {
+            format!("{} × {}", state.name(), shown_name(event.name(), true))
+        }
         CellLandmark::Directory(state, event) => format!("{} × {}", state.name(), event.name()),
     }
 }

@@ -18,6 +18,15 @@ pub(crate) fn ends(state: CacheState, exclusive: bool) -> (&'static str, &'stati
     (&name[..1], to)
 }
 
+/// Labels a state: by its name if `is_named`, and otherwise by its two ends, as in "S → M".
+pub(crate) fn state_label(state: CacheState, exclusive: bool, is_named: bool) -> String {
+    match ends(state, exclusive) {
+        _ if is_named || state.is_stable() => state.name().to_owned(),
+        (from, to) if from == to => from.to_owned(),
+        (from, to) => format!("{from} → {to}"),
+    }
+}
+
 impl Language {
     /// Says what a transient state waits for. `acks` is the number still missing, if it is known.
     pub(crate) fn awaited(self, state: CacheState, acks: Option<u8>) -> String {

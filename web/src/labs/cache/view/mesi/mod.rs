@@ -22,6 +22,7 @@ use crate::labs::cache::view::mesi::plan::Plan;
 use crate::labs::cache::view::mesi::tokens::Token;
 use crate::labs::cache::view::state_class;
 use crate::labs::cache::words::mesi::state_name;
+use crate::labs::cache::words::transient::state_label;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, word};
 use crate::player::stage::message::translate;
@@ -66,7 +67,9 @@ struct Props {
 fn Diagram(props: &Props) -> Html {
     let Props { page, tokens, .. } = props;
     let plan = Plan { area: props.area, seats: tokens.len() };
-    let said = tokens.iter().map(|token| format!("{} {}", token.name, token.state.name()));
+    let said = tokens.iter().map(|token| {
+        format!("{} {}", token.name, state_label(token.state, props.has_exclusive, false))
+    });
     let said = page.language.enumerated(said);
     let class = classes!("mesi", props.is_asked.then_some("answerable"));
     let label = page

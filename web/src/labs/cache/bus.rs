@@ -1,0 +1,67 @@
+//! The geometry of a snooping bus: a line, on which the caches and the memory hang.
+//!
+//! The bus's node has the memory's card. Messages travel along the line, between a cache's tap and
+//! the memory's. On a phone, a second row of caches hangs on a branch below the memory.
+
+use crate::shared::geometry::{Area, Lane, Layout, Point};
+
+/// The least and the greatest distance between the caches and the memory.
+pub(super) const FLIGHTS: [f64; 2] = [60.0, 88.0];
+/// The room for the label between the line and the memory.
+const LABEL_ROOM: f64 = 35.0;
+/// The longest distance between a cache and the line.
+const LONGEST_STUB: f64 = 40.0;
+/// The width of the memory's card.
+const MEMORY_WIDTH: f64 = 250.0;
+/// The distance between the line's middle and the lane of each direction.
+const OFFSET: f64 = 3.5;
+
+/// The place of a bus.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct BusPlace {
+    /// The left end of the line.
+    pub left: f64,
+    /// The right end of the line.
+    pub right: f64,
+    /// The position of the memory's tap along the line.
+    pub tap: f64,
+    /// The memory's card.
+    pub memory: Area,
+}
+
+impl BusPlace {
+    /// Places the memory within `row`. Its tap lies between two of the `caches` above it, so that
+    /// every message travels some way along the line.
+    pub(super) fn new(row: Area, caches: u8) -> Self {
+        let tap = row.left + row.width * f64::from(caches.div_ceil(2)) / f64::from(caches.max(1));
+        let (width, right) = (row.width.min(MEMORY_WIDTH), row.left + row.width);
+        let memory = Area { left: (tap - width / 2.0).min(right - width), width, ..row };
+        Self { left: row.left, right, tap, memory }
+    }
+
+    /// Returns the stub from a cache's card to the line.
+    pub(crate) fn stub(self, card: Area) -> Lane {
+        let (edge, line) = if card.top < self.memory.top {
+            (card.bottom(), (self.memory.top - LABEL_ROOM).min(card.bottom() + LONGEST_STUB))
+        } else {
+            (card.top, f64::midpoint(self.memory.bottom(), card.top))
+        };
+        Lane::straight(Point::new(card.middle(), edge), Point::new(card.middle(), line))
+    }
+
+    /// Returns the way of a message between a cache and the memory's tap.
+    pub(super) fn way(self, card: Area, is_from_cache: bool) -> Lane {
+        let Lane { from: edge, to: joint, .. } = self.stub(card);
+        let y = joint.y + if is_from_cache { OFFSET } else { -OFFSET };
+        let (near, tap) = (edge.towards(joint, 0.45), Point::new(self.tap, y));
+        let (from, to) = if is_from_cache { (near, tap) } else { (tap, near) };
+        Lane { from, to, via: Some(Point::new(joint.x, y)) }
+    }
+}
+
+impl Layout {
+    /// Returns the place of the bus, if one is drawn.
+    pub(crate) fn bus(&self) -> Option<BusPlace> {
+        self.cache()?.bus
+    }
+}

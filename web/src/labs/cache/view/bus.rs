@@ -1,0 +1,102 @@
+//! The line of a snooping bus, with the stubs of the caches and the memory, and its current request.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::view::{BusView, CacheNodeView};
+use yew::prelude::*;
+
+use crate::labs::cache::bus::BusPlace;
+use crate::labs::cache::words::bus::shown_name;
+use crate::labs::{Action, Shown};
+use crate::player::stage::drawn::{fitted, width, word};
+use crate::player::stage::links::line;
+use crate::shared::geometry::{Lane, Point};
+use crate::shared::run;
+use crate::shared::ui::Page;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, say, tr};
+
+/// The distance from the line to the baseline of its label, which passing messages leave free.
+const LABEL_DROP: f64 = 28.0;
+/// The distance by which the trunk between two lines stands out at the left.
+const TRUNK: f64 = 6.0;
+
+/// Draws the bus, if there is one. It lies below the cards, the messages and the marks of faults.
+pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Option<Html> {
+    let (layout, view) = (&shown.run.scene.layout, &shown.run.scene.view);
+    let (place, bus) = (layout.bus()?, cache.bus.as_ref()?);
+    let BusPlace { left, right, tap, memory } = place;
+    let stub_of = |one: &CacheNodeView| place.stub(layout.card(one.node.index()));
+    let (upper, lower) = (stub_of(cache.caches.first()?).to.y, stub_of(cache.caches.last()?).to.y);
+    let has_branch = lower > upper + 1.0;
+    let mut wire = format!("M{} {}H{}", tenths(right), tenths(upper), tenths(left));
+    if has_branch {
+        wire = format!("{wire}H{}V{}H{}", tenths(left - TRUNK), tenths(lower), tenths(right));
+    }
+    let stub = |one: &CacheNodeView| {
+        let is_served = bus.serving.as_ref().is_some_and(|(requester, ..)| *requester == one.name);
+        let ways = [(one.name, NodeName::Bus), (NodeName::Bus, one.name)];
+        let is_cut = ways.iter().all(|way| view.cuts.contains(way));
+        let class = if is_served { "stub served" } else { "stub" };
+        (!is_cut).then(|| tapped(class, stub_of(one), one.name.to_string()))
+    };
+    let of_memory = |edge: f64, y: f64, key: &str| {
+        tapped("stub", Lane::straight(Point::new(tap, edge), Point::new(tap, y)), key.to_owned())
+    };
+    let below = has_branch.then(|| of_memory(memory.bottom(), lower, "below"));
+    let stubs = cache.caches.iter().filter_map(stub).chain(below);
+    let at = |x: f64| Point::new(x, upper + LABEL_DROP);
+    let (language, room) = (page.language, right - tap - 10.0);
+    let is_running = bus.up && !bus.paused;
+    let class = classes!(
+        "coherence",
+        "bus",
+        (is_running && bus.serving.is_some()).then_some("busy"),
+        (!is_running).then_some("stopped"),
+    );
+    Some(html! {
+        <g {class} onclick={page.act::<MouseEvent>(run::Action::Touch(bus.node))}>
+            <path class="wire" d={wire} />
+            <g>{ for stubs.chain([of_memory(memory.top, upper, "above")]) }</g>
+            { word("name", at(left + 2.0), "bus") }
+            { fitted("beside", at(left + 36.0), &serving(language, bus), tap - left - 44.0) }
+            { fitted("aside", at(right - 2.0), &queue(language, bus, room), room) }
+        </g>
+    })
+}
+
+/// Draws a stub, with a dot where it meets the line.
+fn tapped(class: &'static str, stub: Lane, key: String) -> Html {
+    html! {
+        <g {key} {class}>
+            { line("lead", stub, String::new()) }
+            <circle cx={tenths(stub.to.x)} cy={tenths(stub.to.y)} r="5.5" />
+        </g>
+    }
+}
+
+/// Names the request that holds the bus.
+fn serving(language: Language, bus: &BusView) -> String {
+    match &bus.serving {
+        _ if !bus.up => tr!(language, "down").to_owned(),
+        _ if bus.paused => tr!(language, "paused").to_owned(),
+        Some((who, what, line)) => {
+            let what = shown_name(what, true);
+            // Translators: {what} is a request, such as BusRd.
+            say!(language, "serving {who}: {what} {line}")
+        }
+        None => tr!(language, "idle", context = "a processor or bus").to_owned(),
+    }
+}
+
+/// Lists the caches that wait for the bus. If there are none, lists those that it waits for,
+/// provided that they fit into `room`.
+fn queue(language: Language, bus: &BusView, room: f64) -> String {
+    let listed = |label: &str, names: &[NodeName]| {
+        let names: Vec<String> = names.iter().map(ToString::to_string).collect();
+        (!names.is_empty()).then(|| language.with_label(label, &names.join(" ")))
+    };
+    let unanswered = listed(tr!(language, "not yet answered"), &bus.unanswered);
+    let unanswered = unanswered.filter(|text| width(text) <= room);
+    listed(tr!(language, "waiting"), &bus.waiting).or(unanswered).unwrap_or_default()
+}
