@@ -138,7 +138,7 @@ fn the_headline_outlasts_renewals_but_not_the_lease_or_the_cache() {
 
 #[test]
 fn an_access_is_under_way_until_its_last_message_arrives() {
-    let slow = r#""link": ["n1", "h1"], "delay": ["20ms", "20ms"]"#;
+    let slow = r#""network": { "delay": ["20ms", "20ms"] }, "on": ["n1", "h1"]"#;
     let mut model = run("", &[(10, WRITE_1), (30, slow), (50, READ_2), (200, EVICT_1)]);
     let mut is_under_way = |ms, node| {
         said(&mut model, ms);

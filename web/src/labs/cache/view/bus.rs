@@ -1,4 +1,4 @@
-//! The line of a snooping bus, with the stubs of the caches and the memory, and its current request.
+//! A snooping bus: its line, the stubs of the caches and the memory, and its current request.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::CacheView;
@@ -89,14 +89,19 @@ fn serving(language: Language, bus: &BusView) -> String {
     }
 }
 
-/// Lists the caches that wait for the bus. If there are none, lists those that it waits for,
-/// provided that they fit into `room`.
+/// Lists the caches that wait for the bus, or counts their requests if `room` is too small. If
+/// there are none, lists the caches that the bus waits for, provided that they fit.
 fn queue(language: Language, bus: &BusView, room: f64) -> String {
     let listed = |label: &str, names: &[NodeName]| {
         let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-        (!names.is_empty()).then(|| language.with_label(label, &names.join(" ")))
+        let text = language.with_label(label, &names.join(" "));
+        (!names.is_empty() && width(&text) <= room).then_some(text)
     };
-    let unanswered = listed(tr!(language, "not yet answered"), &bus.unanswered);
-    let unanswered = unanswered.filter(|text| width(text) <= room);
-    listed(tr!(language, "waiting"), &bus.waiting).or(unanswered).unwrap_or_default()
+    let waiting = tr!(language, "waiting");
+    match bus.waiting.len() {
+        0 => listed(tr!(language, "not yet answered"), &bus.unanswered).unwrap_or_default(),
+        count => {
+            listed(waiting, &bus.waiting).unwrap_or_else(|| language.with_label(waiting, &count))
+        }
+    }
 }

@@ -100,6 +100,8 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) ->
 const MAX_SAYING: usize = 14;
 /// The most words in a message's label.
 const MAX_WORDS_SAID: u8 = 2;
+/// The number of letters that a line's first word may always take.
+const MIN_LETTERS: usize = 4;
 /// The card width from which neighbouring messages have room to name their receivers.
 const ROOMY_CARD: f64 = 200.0;
 /// The card width below which a story's messages have room only for their kind and line.
@@ -232,7 +234,8 @@ fn worded(
     for (nth, word) in words.iter().enumerate() {
         let text = word.to_string();
         let more = nth + 1 < words.len();
-        if nth > 0 && text.len() + usize::from(more) * 2 > left {
+        let free = if nth == 0 { room.max(MIN_LETTERS) } else { left };
+        if text.len() + usize::from(more) * 2 > free {
             let hides = (nth..words.len()).any(is_stale);
             last = if hides { Some(parts.len()) } else { last };
             parts.push(("…".to_owned(), if hides { "stale" } else { "" }));
@@ -302,6 +305,11 @@ mod tests {
         assert_eq!(text(&[1, 2, 3], &[true, true, true], 20), "1 2 3 (stale)");
         let narrow = worded(Language::ENGLISH, &[0], &[true], 6);
         assert_eq!(narrow, [("0".to_owned(), "stale struck")], "no room for more");
+    }
+
+    #[test]
+    fn a_word_that_does_not_fit_is_left_out() {
+        assert_eq!([6, 8].map(|room| text(&[380_888, 1], &[], room)), ["…", "380888 …"]);
     }
 
     #[test]

@@ -121,7 +121,7 @@ fn CacheCard(props: &Props) -> Html {
     let usage = if is_compact { None } else { usage };
     let usage = usage.map(|text| fitted("aside usage", Point::new(right, 35.0), &text, room));
     let (beside, below) = match trouble {
-        _ if is_compact => (trouble.unwrap_or(&rate), answer.as_str()),
+        _ if is_compact => (trouble.unwrap_or(&rate), without_long_value(&answer, room)),
         Some(trouble) => (trouble, ""),
         None => (answer.as_str(), ""),
     };
@@ -158,6 +158,12 @@ fn CacheCard(props: &Props) -> Html {
             <g>{ for shown.into_iter().enumerate().map(row) }</g>
         </g>
     }
+}
+
+/// Shortens a result such as "miss → 123456" to its first word, if it is wider than `room`.
+fn without_long_value(answer: &str, room: f64) -> &str {
+    let parts = answer.split_once('→').filter(|_| width(answer) > room * 1.15);
+    parts.map_or(answer, |(said, _)| said.trim_end())
 }
 
 /// Says that a cache is down or paused.
@@ -249,7 +255,9 @@ fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact
     let is_next_out = is_full && copy.is_some_and(|copy| copy.age == 0 && !state.contains('_'));
     let choose = Action::from(Look::Line(line));
     let (name_x, tile_x, text_x) = if is_compact { ("6", 17.0, 40.0) } else { ("10", 24.0, 49.0) };
-    let middle = pitch / 2.0;
+    // Beyond the alphabet, lines have names of two letters.
+    let indent = if props.lines > 26 { 7.0 } else { 0.0 };
+    let (tile_x, text_x, middle) = (tile_x + indent, text_x + indent, pitch / 2.0);
     // The next line to be evicted is marked only on a wide card.
     let next_out = (is_next_out && area.width >= 240.0).then(|| {
         let text = tr!(page.language, "next to evict");
@@ -302,7 +310,9 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
     let name = match room {
         _ if !props.is_named && from == to => String::new(),
         70.0.. if !props.is_named => format!("{from} → {to}"),
-        _ if !props.is_named => format!("{from}→{to}"),
+        33.0.. if !props.is_named => format!("{from}→{to}"),
+        // The tile shows the state that it comes from.
+        _ if !props.is_named => format!("→{to}"),
         110.0.. if from != to => format!("{}: {from} → {to}", copy.state),
         _ if lacks_key && from != to => format!("{from}→{to}"),
         _ => copy.state.to_owned(),

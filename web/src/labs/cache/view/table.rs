@@ -422,7 +422,7 @@ fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Tab
             <p>
                 <span>{ actions }</span>
                 if let Some(next) = next {
-                    { " → " }{ state_text(next) }
+                    { " → " }{ state_text(next, next) }
                 }
             </p>
             <p class="remark">{ format!("{state} · {source}") }</p>

@@ -5,12 +5,13 @@
 //! sends the same request as a cache without a copy, and receives the data again.
 
 /// The primer's names of messages, events and actions, each with its name on a bus.
-const NAMES: [(&str, &str); 12] = [
+const NAMES: [(&str, &str); 13] = [
     ("GetS", "BusRd"),
     ("GetM", "BusRdX"),
     ("PutM", "BusWB"),
     ("PutS", "Evict"),
     ("PutE", "Evict"),
+    ("Data (ack = 0)", "Data"),
     ("snooped GetS", "snooped BusRd"),
     ("snooped GetM", "snooped BusRdX"),
     ("send GetS", "send BusRd"),

@@ -3,7 +3,7 @@
 //! States, events and messages keep the primer's names in every language.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::labs::cache::protocol::event::CellLandmark;
+use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::view::CacheView;
 
 use crate::labs::cache::words::bus::shown_name;
@@ -140,9 +140,9 @@ impl Language {
 #[must_use]
 pub fn cell_name(mark: CellLandmark) -> String {
     match mark {
-        // Only a bus has events that are named after a request.
         CellLandmark::Cache(state, event) => {
-            format!("{} × {}", state.name(), shown_name(event.name(), true))
+            let is_snoop = matches!(event, CacheEvent::SnoopGetS | CacheEvent::SnoopGetM);
+            format!("{} × {}", state.name(), shown_name(event.name(), is_snoop))
         }
         CellLandmark::Directory(state, event) => format!("{} × {}", state.name(), event.name()),
     }
