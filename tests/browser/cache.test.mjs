@@ -113,18 +113,25 @@ test("a chosen line paints the lanes, by mouse and by key", () =>
     assert.ok((await painted()) > 0);
   }));
 
-test("a processor is asked to read and to write @quick", () =>
+test("a processor's write and eviction play to their ends, and the headline keeps their reasons @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, { ...upgrade, choices: [] });
     await seek(page, 0.01);
     await page.locator(".cache-card [data-node=n3]").click({ position: { x: 14, y: 12 } });
-    await panel(page).getByRole("button", { name: "write x 1" }).click();
+    const played = async (name, headline) => {
+      await panel(page).getByRole("button", { name }).click();
+      await page.locator("#headline", { hasText: headline }).waitFor();
+    };
+    await played("write x 1", "n3: I → M, because it writes x.");
+    await seek(page, 0.011);
     assert.equal(await stateOf(page, "n3", "x"), "IM_AD");
     await seek(page, 0.1);
     assert.equal(await stateOf(page, "n3", "x"), "M");
+    assert.equal(await page.locator("#headline").innerText(), "n3: I → M, because it writes x.");
     const { state: seen } = await state(page);
     assert.deepEqual(seen.cache.caches[2].copies[0].words, [1]);
-    await panel(page).getByRole("button", { name: "evict x" }).click();
+    await played("evict x", "n3: M → I, because it evicts x and writes it back.");
+    await seek(page, 0.101);
     assert.equal(await stateOf(page, "n3", "x"), "MI_A");
   }));
 

@@ -29,7 +29,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     }));
 }
 
-test("a token travels along its arrow, and opens its cache's menu @quick", () =>
+test("a token travels along its arrow, and its cache's menu starts a read that plays itself @quick", () =>
   withPage({ width: 1280, height: 720, reducedMotion: "no-preference" }, async (page) => {
     const choices = [{ at: "5ms", client: "n1", read: "x" }, { at: "50ms", client: "n1", write: ["x", 1] }];
     await open(page);
@@ -47,5 +47,7 @@ test("a token travels along its arrow, and opens its cache's menu @quick", () =>
     });
     assert.ok(offset < 15, `halfway, it is ${offset} px from the middle of E → M`);
     await page.locator("[data-token=n2]").click();
-    await page.locator(".node-menu").waitFor();
+    await page.locator(".node-menu").getByRole("menuitem", { name: /^Read/ }).first().click();
+    await page.locator("#headline", { hasText: "n2: I → S, because n1 also has x." }).waitFor();
+    assert.equal(await page.locator(".situation .subline").innerText(), "n1: M → S, because n2 reads x.");
   }));
