@@ -39,13 +39,14 @@ pub(crate) fn tool(model: &Model, page: &Context) -> Option<Html> {
 }
 
 /// Names the first verb of a run that has neither choices nor a workload. After a request in a
-/// paused run, names Play.
+/// paused run, names Play, unless the request has its outcome already.
 pub(crate) fn invitation(model: &Model, language: Language) -> Option<String> {
     let run = &model.run;
     let is_idle = run.session.choices().is_empty() && run.session.config().load_us.is_none();
     let is_now = run.applied().last().is_some_and(|it| it.0.time_us == run.scene.moment.time_us);
     let is_paused = is_now && run.rests_at_step() && !run.scene.view.manual;
-    if is_paused && matches!(run.own_moves().last(), Some(Choice::Operate { .. })) {
+    let is_open = || crate::app::view::lab_page(model).outcome(language, &run.scene).is_none();
+    if is_paused && matches!(run.own_moves().last(), Some(Choice::Operate { .. })) && is_open() {
         return Some(say!(language, "Press Play to go on."));
     }
     if !is_idle || !shows(run.window.embed, Control::Act) {

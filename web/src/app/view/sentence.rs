@@ -148,7 +148,7 @@ mod tests {
     #[test]
     fn a_request_in_a_paused_run_asks_for_play() {
         let (mut model, language) = (page(), Language::ENGLISH);
-        act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
+        act(&mut model, [Action::Open(Open::Lab(Lab::Paxos))]);
         let call = verbs(&model.run, language, NodeId(0)).remove(0).call;
         act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
         assert!(invitation(&model, language).is_some_and(|it| it.starts_with("Press Play")));

@@ -1,5 +1,7 @@
 //! Tests of the headline, and of the names that the page shows.
 
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::scenario::gallery::CacheStory;
 use lockstep_core::sim::process::NodeId;
@@ -87,6 +89,11 @@ fn the_headline_outranks_the_step_at_which_the_access_ends() {
     seek(&mut model, 20_000);
     model.run.player.sought = None;
     assert_eq!(Rendered::of(&model).text("#headline"), "n1: I → E, because nobody else has x.");
+    let read = Operation::Read(Address { line: Line(0), word: 0 });
+    act(&mut model, [of_lab(Look::Ask(NodeId(0), read))]);
+    let page = Rendered::of(&model);
+    assert_eq!(page.text("#headline"), "n1 stays in E, because reading x is a hit.");
+    assert!(page.texts(".invitation").is_empty(), "a hit leaves nothing to play");
 }
 
 #[test]
