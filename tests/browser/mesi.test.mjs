@@ -47,7 +47,7 @@ test("a token travels along its arrow, and its cache's menu starts a read that p
     });
     assert.ok(offset < 15, `halfway, it is ${offset} px from the middle of E → M`);
     await page.locator("[data-token=n2]").click();
-    await page.locator(".node-menu").getByRole("menuitem", { name: /^Read/ }).first().click();
+    await page.locator(".node-menu").getByRole("button", { name: /^Read/ }).first().click();
     await page.locator("#headline", { hasText: "n2: I → S, because n1 also has x." }).waitFor();
     assert.equal(await page.locator(".situation .subline").innerText(), "n1: M → S, because n2 reads x.");
   }));

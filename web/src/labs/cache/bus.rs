@@ -23,20 +23,22 @@ pub struct BusPlace {
     pub left: f64,
     /// The right end of the line.
     pub right: f64,
-    /// The position of the memory's tap along the line.
-    pub tap: f64,
+    /// The positions of the memory's taps on the line, and on its branch.
+    pub taps: [f64; 2],
     /// The memory's card.
     pub memory: Area,
 }
 
 impl BusPlace {
-    /// Places the memory within `row`. Its tap lies between two of the `caches` above it, so that
-    /// every message travels some way along the line.
-    pub(super) fn new(row: Area, caches: u8) -> Self {
-        let tap = row.left + row.width * f64::from(caches.div_ceil(2)) / f64::from(caches.max(1));
+    /// Places the memory within `row`, between so many `caches` above and below it. Its taps lie
+    /// between two caches, so that every message travels some way along the line.
+    pub(super) fn new(row: Area, caches: [u8; 2]) -> Self {
+        let between = |count: u8| f64::from(count.div_ceil(2)) / f64::from(count.max(1));
+        let [upper, lower] = caches.map(|count| row.left + row.width * between(count));
         let (width, right) = (row.width.min(MEMORY_WIDTH), row.left + row.width);
-        let memory = Area { left: (tap - width / 2.0).min(right - width), width, ..row };
-        Self { left: row.left, right, tap, memory }
+        let memory = Area { left: (upper - width / 2.0).min(right - width), width, ..row };
+        let taps = [upper, lower.min(memory.left + width * 0.9)];
+        Self { left: row.left, right, taps, memory }
     }
 
     /// Returns the stub from a cache's card to the line.
@@ -53,7 +55,8 @@ impl BusPlace {
     pub(super) fn way(self, card: Area, is_from_cache: bool) -> Lane {
         let Lane { from: edge, to: joint, .. } = self.stub(card);
         let y = joint.y + if is_from_cache { OFFSET } else { -OFFSET };
-        let (near, tap) = (edge.towards(joint, 0.45), Point::new(self.tap, y));
+        let tap = Point::new(self.taps[usize::from(card.top > self.memory.top)], y);
+        let near = edge.towards(joint, 0.45);
         let (from, to) = if is_from_cache { (near, tap) } else { (tap, near) };
         Lane { from, to, via: Some(Point::new(joint.x, y)) }
     }

@@ -131,10 +131,8 @@ mod tests {
             for cache in 0..usize::from(cast.caches) {
                 let card = layout.card(cache);
                 let joint = bus.stub(card).to;
-                assert!(
-                    (joint.x - bus.tap).abs() > 30.0,
-                    "{cast:?}: {cache} is at the memory's tap"
-                );
+                let tap = bus.way(card, true).to;
+                assert!((joint.x - tap.x).abs() > 30.0, "{cast:?}: {cache} is at the tap");
                 for way in [true, false].map(|is_from_cache| bus.way(card, is_from_cache)) {
                     assert!((way.at(0.5).y - joint.y).abs() < 10.0, "{cast:?}: off the line");
                     let label = |share| Area::around(way.at(share), (80.0, 20.0));

@@ -55,7 +55,7 @@ pub(super) fn arrange(run: &mut Run) {
     }
 }
 
-/// Tells whether a run starts with the four states: an introduction, a user's own run, or a story
+/// Tells whether a run is told with the four states: an introduction, a user's own run, or a story
 /// of the whole system that asks for a copy's state.
 fn is_about_stable_states(run: &Run) -> bool {
     let steps = || run.captions.iter();

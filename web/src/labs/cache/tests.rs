@@ -371,14 +371,22 @@ fn the_tour_and_a_phone_show_the_four_states() {
 }
 
 #[test]
-fn only_the_introductions_and_a_users_own_runs_start_with_the_four_states() {
+fn only_the_introductions_and_the_laboratory_start_with_the_four_states() {
     let has_states = |story: &CacheStory| {
         let mut model = page();
         open_file(&mut model, story.json());
+        model.run.lay_out(true);
+        crate::labs::arrange(&mut model.run);
         shown_picture(&model) == Picture::States
     };
     let stories: Vec<_> = CacheStory::ALL.into_iter().filter(has_states).collect();
     assert_eq!(stories, [CacheStory::SilentUpgrade, CacheStory::ReadModified, CacheStory::Bus]);
     assert_eq!(shown_picture(&told("story=cache-upgrade-race")), Picture::Cards);
     assert_eq!(shown_picture(&upgrade(1_000)), Picture::States);
+    let in_laboratory = [CacheStory::OwnerCrash, CacheStory::UpgradeRace].map(|story| {
+        let mut model = page();
+        open_file(&mut model, story.json());
+        shown_picture(&model)
+    });
+    assert_eq!(in_laboratory, [Picture::States, Picture::Transient]);
 }

@@ -196,6 +196,6 @@ fn a_bus_has_its_own_names_for_messages() {
         page.texts(".message .says")
     };
     assert_eq!(labels(12), ["BusRd x"]);
-    assert_eq!(labels(62), ["Flush x=0", "Snooped x"]);
+    assert_eq!(labels(62), ["Snooped x", "Flush x=0"]);
     assert_eq!(labels(97), ["BusRdX x"; 2]);
 }

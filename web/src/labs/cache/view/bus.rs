@@ -25,7 +25,7 @@ const TRUNK: f64 = 6.0;
 pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Option<Html> {
     let (layout, view) = (&shown.run.scene.layout, &shown.run.scene.view);
     let (place, bus) = (layout.bus()?, cache.bus.as_ref()?);
-    let BusPlace { left, right, tap, memory } = place;
+    let BusPlace { left, right, taps: [tap, lower_tap], memory } = place;
     let stub_of = |one: &CacheNodeView| place.stub(layout.card(one.node.index()));
     let (upper, lower) = (stub_of(cache.caches.first()?).to.y, stub_of(cache.caches.last()?).to.y);
     let has_branch = lower > upper + 1.0;
@@ -40,10 +40,10 @@ pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> 
         let class = if is_served { "stub served" } else { "stub" };
         (!is_cut).then(|| tapped(class, stub_of(one), one.name.to_string()))
     };
-    let of_memory = |edge: f64, y: f64, key: &str| {
-        tapped("stub", Lane::straight(Point::new(tap, edge), Point::new(tap, y)), key.to_owned())
+    let of_memory = |x: f64, edge: f64, y: f64, key: &str| {
+        tapped("stub", Lane::straight(Point::new(x, edge), Point::new(x, y)), key.to_owned())
     };
-    let below = has_branch.then(|| of_memory(memory.bottom(), lower, "below"));
+    let below = has_branch.then(|| of_memory(lower_tap, memory.bottom(), lower, "below"));
     let stubs = cache.caches.iter().filter_map(stub).chain(below);
     let at = |x: f64| Point::new(x, upper + LABEL_DROP);
     let (language, room) = (page.language, right - tap - 10.0);
@@ -57,7 +57,7 @@ pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> 
     Some(html! {
         <g {class} onclick={page.act::<MouseEvent>(run::Action::Touch(bus.node))}>
             <path class="wire" d={wire} />
-            <g>{ for stubs.chain([of_memory(memory.top, upper, "above")]) }</g>
+            <g>{ for stubs.chain([of_memory(tap, memory.top, upper, "above")]) }</g>
             { word("name", at(left + 2.0), "bus") }
             { fitted("beside", at(left + 36.0), &serving(language, bus), tap - left - 44.0) }
             { fitted("aside", at(right - 2.0), &queue(language, bus, room), room) }

@@ -309,7 +309,7 @@ mod tests {
 
     #[test]
     fn a_word_that_does_not_fit_is_left_out() {
-        assert_eq!([6, 8].map(|room| text(&[380_888, 1], &[], room)), ["…", "380888 …"]);
+        assert_eq!([6, 8].map(|room| text(&[380_888, 12], &[], room)), ["…", "380888 …"]);
     }
 
     #[test]
