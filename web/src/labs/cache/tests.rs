@@ -19,6 +19,7 @@ use crate::app::features::interventions::deed;
 use crate::app::features::timeline::input;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 use crate::labs::cache::coherence::{LineState, Look};
 use crate::labs::cache::picture::Picture;
 use crate::labs::cache::seen::Seen;
@@ -31,6 +32,7 @@ use crate::player::timeline::picture;
 use crate::shared::geometry::Form;
 use crate::shared::run::{Origin, Selection};
 use crate::shared::words::Language;
+use crate::shared::words::number::whole;
 use crate::tools::search;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
@@ -234,6 +236,17 @@ fn the_lease_of_a_crashed_cache_runs_on_until_it_expires_at_the_home() {
     let left = |time_us| lease::share_left(&view_at(file, time_us).caches[0]).expect("leases");
     assert!(left(60_000) > left(90_000) && left(90_000) > 0.0);
     assert!(left(160_000) <= 0.0);
+}
+
+#[test]
+fn the_write_back_timer_is_drawn_and_a_bug_refills_it() {
+    let mut model = told("story=cache-bug-write-back-postponed");
+    let percents = [54_000, 56_000].map(|time_us| {
+        seek(&mut model, time_us);
+        lease::write_back_left(&model.run, NodeId(0)).map(|share| whole(share * 100.0))
+    });
+    assert_eq!(percents, [Some(30), Some(95)]);
+    assert_eq!(Rendered::of(&model).text(".write-back").trim(), "write-back");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The cache lab's picture and its tabs in the side panel.
 //!
 //! - `node`: a cache's card, with a lettered tile for each line;
-//! - `lease`: the bar below a cache;
+//! - `lease`: the bars below a cache;
 //! - `home`: the card of a home, or of the memory on a bus;
 //! - `bus`: the line of a snooping bus;
 //! - `key`: the text below the cards;

@@ -47,6 +47,7 @@ pub(crate) fn card(
             layout={Rc::clone(&shown.run.scene.layout)}
             lines={u8::try_from(cache.lines.len()).unwrap_or(u8::MAX)}
             line={shown.run.focus.line}
+            write_back={lease::write_back_left(shown.run, one.node)}
             variant={cache.variant}
             is_named={names_transient_states(shown.run)}
             {selected}
@@ -65,6 +66,8 @@ struct Props {
     lines: u8,
     /// The chosen line.
     line: u8,
+    /// The share that is left of the write-back timer, if it runs.
+    write_back: Option<f64>,
     variant: VariantView,
     /// Whether transient states are shown by their names.
     is_named: bool,
@@ -130,6 +133,8 @@ fn CacheCard(props: &Props) -> Html {
     // Hidden lines count only if the cache has a copy.
     let left_out = cache.copies.iter().filter(|copy| !shown.contains(&copy.line)).count();
     let more = more(page, layout, left_out, area);
+    let write_back =
+        |share| lease::write_back_bar(page.language, share, area, lease_left.is_some());
     html! {
         <g {class} transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}>
             <g
@@ -154,6 +159,7 @@ fn CacheCard(props: &Props) -> Html {
                 <g>{ for usage }</g>
                 <g>{ for more }</g>
                 <g>{ for lease_left.map(|share| lease::bar(page.language, share, area)) }</g>
+                <g>{ for props.write_back.map(write_back) }</g>
             </g>
             <g>{ for shown.into_iter().enumerate().map(row) }</g>
         </g>
@@ -304,6 +310,10 @@ fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> 
     };
     if copy.status.is_stable() {
         return held(middle + 4.0, room);
+    }
+    // On the slimmest cards, the dashed tile is all that fits.
+    if room < 24.0 {
+        return Html::default();
     }
     let (from, to) = ends(copy.status, props.variant.exclusive);
     let lacks_key = layout.told && layout.cache().is_some_and(|places| places.key.height <= 0.0);
