@@ -160,3 +160,69 @@ fn within_stops(run: &mut Run, goal: Goal) -> Goal {
     }
     goal
 }
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+
+    use super::*;
+    use crate::app::action::{Action, Open};
+    use crate::app::features::interventions::verbs;
+    use crate::app::update::tests::{act, page, seek, settle};
+    use crate::player::interventions;
+    use crate::shared::run::Play;
+    use crate::shared::words::Language;
+    use crate::tools::by_hand;
+
+    /// Opens the cache lab, does `first`, and lets n1 read.
+    fn reading(first: Option<Action>) -> Model {
+        let mut model = page();
+        act(&mut model, [Action::Open(Open::Lab(Lab::Cache))]);
+        act(&mut model, first);
+        read(&mut model, 0);
+        model
+    }
+
+    fn read(model: &mut Model, node: u8) {
+        let call = verbs(&model.run, Language::ENGLISH, NodeId(node)).remove(0).call;
+        act(model, [Action::Interventions(interventions::Action::Call(call))]);
+    }
+
+    fn under_way(model: &Model) -> [bool; 2] {
+        [0, 1].map(|node| labs::CACHE.is_under_way(&model.run.scene.view, NodeId(node)))
+    }
+
+    #[test]
+    fn two_operations_overlap_and_playback_ends_with_the_last_one() {
+        let mut model = reading(None);
+        act(&mut model, [0.0, 50.0, 100.0].map(Action::Frame));
+        assert!(model.run.scene.moment.time_us > 0);
+        read(&mut model, 1);
+        assert_eq!(under_way(&model), [true, true]);
+        settle(&mut model);
+        assert_eq!(under_way(&model), [false, false]);
+        act(&mut model, [Action::Play(Play::Step(-1))]);
+        assert_ne!(under_way(&model), [false, false], "playback went too far");
+    }
+
+    #[test]
+    fn a_seek_ends_the_playback_of_an_operation() {
+        let mut model = reading(None);
+        seek(&mut model, 1);
+        assert_eq!((model.run.scene.moment.time_us, under_way(&model)), (1, [true, false]));
+    }
+
+    #[test]
+    fn a_run_that_plays_goes_on_after_an_operation() {
+        let mut model = reading(Some(Action::Play(Play::Start)));
+        settle(&mut model);
+        assert_eq!(model.run.scene.moment.time_us, model.run.until_us);
+    }
+
+    #[test]
+    fn by_hand_an_access_waits_for_taps() {
+        let mut model = reading(Some(Action::ByHand(by_hand::Action::Switch)));
+        settle(&mut model);
+        assert_eq!(under_way(&model), [true, false]);
+    }
+}

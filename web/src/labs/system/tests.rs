@@ -2,7 +2,8 @@
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::lab::{Choice, Lab, NodeName};
+use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::labs::system::config::Size;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::labs::system::stories::SystemStory;
@@ -113,6 +114,15 @@ fn one_order_is_followed_through_locks_cache_and_queue() {
     }
     assert!([Lab::Locks, Lab::Cache, Lab::Brokers].iter().all(|lab| seen.contains(lab)));
     assert!(!seen.contains(&Lab::Detectors));
+}
+
+#[test]
+fn the_timeline_calls_an_order_so() {
+    let (session, language) = (at(500_000).run.session, Language::ENGLISH);
+    let script = "lock book x; ask price book; write below 10; ask send".parse().unwrap();
+    let node = session.names().id(NodeName::Client(1)).unwrap();
+    let order = Choice::Operate { node, operation: Order::Run(script).into() };
+    assert_eq!(language.choice_label(session.names(), &order), "c1 orders book");
 }
 
 #[test]
