@@ -3,7 +3,7 @@
 //! After a tap that starts an operation, a paused laboratory plays it at a story's pace. The user
 //! can act meanwhile. Each move plans the playback again, until all their operations have ended.
 
-use lockstep_core::lab::{Choice, Session};
+use lockstep_core::lab::{Choice, LabView, Session};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
@@ -21,6 +21,10 @@ use crate::tools::search;
 const MAX_OPERATION_US: u64 = 3_000_000;
 /// The most steps of an operation, and the most that one frame examines for a stop.
 const MAX_STEPS: u64 = 2_000;
+/// The steps within which an operation's end is found exactly. A view is costly, so a longer
+/// operation is examined only after every [`STRIDE`] steps.
+const EXACT_STEPS: u64 = 150;
+const STRIDE: u64 = 32;
 /// The factor by which an operation plays faster than a story, at the default speed.
 const TEMPO: f64 = 1.5;
 
@@ -87,10 +91,13 @@ pub(crate) fn play_at(model: &mut Model, mut nodes: Vec<NodeId>) {
 fn find_end(session: &Session, lab: &dyn LabPage, nodes: &[NodeId]) -> Session {
     let mut scout = session.clone();
     let until_us = (session.moment().time_us + MAX_OPERATION_US).min(LONGEST_RUN_US);
-    for _ in 0..MAX_STEPS {
-        let view = scout.view(0);
-        let is_under_way = nodes.iter().any(|node| lab.is_under_way(&view, *node));
-        if !is_under_way || !step(&mut scout, until_us) || stops_here(&scout, lab) {
+    let has_ended = |view: LabView| !nodes.iter().any(|node| lab.is_under_way(&view, *node));
+    for taken in 0..MAX_STEPS {
+        let is_examined = taken < EXACT_STEPS || taken.is_multiple_of(STRIDE);
+        if is_examined && has_ended(scout.view(0))
+            || !step(&mut scout, until_us)
+            || stops_here(&scout, lab)
+        {
             break;
         }
     }

@@ -5,6 +5,7 @@ use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::script::MAX_STEPS;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
@@ -108,6 +109,14 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
         assert!(!headline(&model).contains("aborted"));
         assert_sound(&model);
     }
+}
+
+#[test]
+fn the_keys_of_a_full_transaction_are_flat() {
+    let mut model = new_run(false);
+    tap(&mut model, &["c1 orders"]);
+    tap(&mut model, &["c1 stock"; MAX_STEPS - 1]);
+    assert_eq!(key(&model, "c1 ledger").action, None);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
-use lockstep_core::labs::locks::protocol::script::{Script, Step};
+use lockstep_core::labs::locks::protocol::script::{MAX_STEPS, Script, Step};
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::LockerView;
 
@@ -104,10 +104,11 @@ pub(crate) fn abort(run: &Run) -> Option<Action> {
     is_offered.then_some(Action::Script(Ordered::Abort))
 }
 
-/// Tells whether a client can take another step. One that waits in a queue cannot.
+/// Tells whether a client can take another step. One that waits, or whose script is full, cannot.
 pub(super) fn can_extend(view: &LocksView, client: &LockerView) -> bool {
     let is_busy = matches!(client.doing, Doing::Waiting | Doing::LettingGo);
-    client.up && !client.paused && !is_busy && !is_queued(view, client.name)
+    let has_room = client.script.len() < MAX_STEPS;
+    client.up && !client.paused && has_room && !is_busy && !is_queued(view, client.name)
 }
 
 /// Tells whether a table has a client in one of its queues.

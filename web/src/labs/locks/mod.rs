@@ -116,6 +116,10 @@ impl LabPage for LocksPage {
         picture::arrange(run);
     }
 
+    fn move_nodes(&self, run: &mut Run) {
+        picture::seat(run);
+    }
+
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         view::backdrop(shown, page, own(&shown.run.scene.view))
     }

@@ -10,7 +10,7 @@ use crate::labs::locks::own;
 use crate::shared::geometry::Layout;
 use crate::shared::run::Run;
 
-/// Updates the layout, if it has the padlocks.
+/// Opens or closes Raft's strips, if the layout has them.
 pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
     let is_open = run.focus.shows_raft.unwrap_or_else(|| concerns_raft(run));
@@ -21,6 +21,10 @@ pub(super) fn arrange(run: &mut Run) {
         }
         run.lay_out_like(&like);
     }
+}
+
+/// Seats the clients of a deadlock on its circle, and the others at their own places.
+pub(super) fn seat(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
     let (seats, _) = places.seating.seats(&cycle(own(&run.scene.view)));
     if run.scene.layout.clients != seats {

@@ -115,3 +115,22 @@ fn every_lab_has_offers_and_each_differs_in_one_named_value() {
         assert_eq!(variant(&model, 0).scene.moment.time_us, 200_000, "{lab:?}");
     }
 }
+
+#[test]
+fn a_variant_seats_the_clients_of_its_own_deadlock() {
+    let file = r#"{ "lockstep": 1, "lab": "locks", "until": "2s",
+        "config": { "clients": 4, "features": { "policy": "no_wait" } },
+        "choices": [
+            { "at": "500ms", "client": "c3", "run": "lock orders x; work 99ms; lock stock x" },
+            { "at": "500ms", "client": "c4", "run": "lock stock x; work 99ms; lock orders x" } ] }"#;
+    let mut model = page();
+    open_file(&mut model, &file.replace(r#""policy": "no_wait""#, r#""detect_every": 2000"#));
+    seek(&mut model, 900_000);
+    let (config, seats) =
+        (model.run.session.config().clone(), model.run.scene.layout.clients.clone());
+    open_file(&mut model, file);
+    seek(&mut model, 900_000);
+    assert_ne!(model.run.scene.layout.clients, seats);
+    does(&mut model, own::Action::Add(Box::new(config)));
+    assert_eq!(variant(&model, 0).scene.layout.clients, seats);
+}

@@ -8,6 +8,7 @@ use lockstep_core::sim::rules::Rules;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
+use crate::labs;
 use crate::player::map;
 use crate::screens::side_by_side::{Action, Request, Runs, SideBySide, Variant};
 use crate::shared::run::Run;
@@ -97,6 +98,7 @@ impl Variant {
             run.refresh();
         }
         map::arrange(run);
+        labs::page(run.scene.layout.lab).move_nodes(run);
         self.metrics.work(&run.session, None, STEPS)
     }
 }

@@ -92,17 +92,20 @@ pub(super) struct Row {
     /// The first of them. Only these are known by name.
     pub(super) items: Vec<Item>,
     pub(super) count: usize,
+    /// Whether all of them are only in memory, including the unnamed ones.
+    pub(super) floats: bool,
 }
 
 impl Row {
     pub(super) fn new(look: Look, items: Vec<Item>, count: u64) -> Self {
-        Self { look, count: usize::try_from(count).unwrap_or(0).max(items.len()), items }
+        let count = usize::try_from(count).unwrap_or(0).max(items.len());
+        Self { look, items, count, floats: false }
     }
 
     /// Folds the row into at most `slots` items. Its middle becomes a stack. The last item stays
     /// apart, or the highlighted message in its place.
     pub(super) fn folded(self, slots: usize, lit: Option<Transaction>) -> Vec<Item> {
-        let Self { look, mut items, count } = self;
+        let Self { look, mut items, count, floats } = self;
         if count <= slots.max(1) && count == items.len() {
             return items;
         }
@@ -114,7 +117,8 @@ impl Row {
             .map(|last| items.remove(last));
         let first = apart - usize::from(last.is_some());
         let like = items.get(first).or(items.last()).or(last.as_ref());
-        let (floats, turn) = like.map_or_else(Default::default, |item| (item.floats, item.turn));
+        let (floats, turn) =
+            like.map_or((floats, Turn::default()), |item| (item.floats, item.turn));
         let stack = Item { text: format!("+{}", count - apart), floats, turn, ..Item::blank(look) };
         items.truncate(first);
         items.push(stack);
@@ -167,7 +171,7 @@ impl Stock {
         let copies = broker.stored.saturating_sub(line_on_disk + contents.memory_only);
         let look = if contents.line_in_memory > 0 { Look::Waiting } else { Look::Copy };
         let in_memory = contents.memory_only.saturating_sub(floating_ghosts);
-        let floating = row(look, in_memory, &|item| item.floats);
+        let floating = Row { floats: true, ..row(look, in_memory, &|item| item.floats) };
         // The counts of a short list are exact, while a message that is being stored is in none.
         let listed = contents.messages.iter().filter(|message| message.state == State::Waiting);
         let is_whole = broker.stored <= listed.count() as u64;

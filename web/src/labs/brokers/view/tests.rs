@@ -123,6 +123,13 @@ fn row(look: Look, floats: bool, count: u64) -> Row {
 }
 
 #[test]
+fn a_stack_of_unnamed_messages_in_memory_floats() {
+    let row = Row { floats: true, ..Row::new(Look::Waiting, Vec::new(), 40) };
+    let folded: Vec<_> = row.folded(3, None).into_iter().map(|it| (it.text, it.floats)).collect();
+    assert_eq!(folded, [("+40".to_owned(), true)]);
+}
+
+#[test]
 fn the_middle_of_a_row_folds_but_never_the_highlighted_message() {
     let folded = |count, slots, lit: Option<Transaction>| {
         let items = row(Look::Waiting, false, count).folded(slots, lit);

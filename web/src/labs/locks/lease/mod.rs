@@ -34,10 +34,13 @@ pub(super) fn is_shown(run: &Run) -> bool {
     LeasePlaces::of(&run.scene.layout).is_some()
 }
 
-/// Lays this picture out for another room, if it is the one that is `shown`.
+/// Lays this picture out for another room, if it is the one that is `shown`. A run side by side may
+/// lack its clients.
 pub(super) fn resized(session: &Session, shown: &Layout, room: Room) -> Option<Layout> {
     let subject = LeasePlaces::of(shown)?.subject.clone();
-    Some(geometry::layout(session.names(), session.config().lab(), subject, room, shown.told))
+    let (names, lab) = (session.names(), session.config().lab());
+    let has_all = subject.clients.iter().all(|client| *client < usize::from(names.clients));
+    has_all.then(|| geometry::layout(names, lab, subject, room, shown.told))
 }
 
 /// Removes the messages from a view for this picture, which draws its own arrows along time.

@@ -13,6 +13,7 @@ use crate::labs;
 use crate::labs::locks::lease::choice::STORIES;
 use crate::labs::locks::lease::geometry::{self, LeasePlaces, MAX_ROWS, Subject};
 use crate::labs::locks::lease::is_shown;
+use crate::screens::side_by_side::Action::Add;
 use crate::shared::geometry::Room;
 use crate::shared::geometry::area::assert_apart;
 
@@ -60,6 +61,17 @@ fn the_present_uncovers_the_expiry_and_then_the_refusal() {
     seek(&mut model, 1_004_000);
     assert_texts(&model, &["Refused: 1 < 2", "c2’s write is kept.", "2|or higher gets in"], &[]);
     assert_eq!((count(&model, ".no-entry"), count(&model, ".lease-strike")), (1, 0));
+}
+
+#[test]
+fn a_run_with_fewer_clients_can_stand_beside_it() {
+    let mut model = story_at("lock-paused-client", 1_004);
+    assert!(is_shown(&model.run));
+    let config = LabConfig { clients: 1, ..LabConfig::usual(Lab::Locks) };
+    act(&mut model, [Action::SideBySide(Add(Box::new(config)))]);
+    assert_eq!(count(&model, "svg.stage"), 2);
+    settle(&mut model);
+    assert_eq!(count(&model, ".lease-picture"), 0);
 }
 
 #[test]
