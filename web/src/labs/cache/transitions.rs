@@ -9,6 +9,7 @@ use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
 use lockstep_core::labs::cache::protocol::message::Message::Coherence;
+use lockstep_core::labs::cache::protocol::node::Packet;
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::state::DirectoryState;
@@ -119,7 +120,7 @@ pub(crate) fn stable_name(state: DirectoryState) -> &'static str {
 /// Tells whether a message carries the words of a line.
 fn has_data(message: &Message<Machine>) -> bool {
     let Message::Parcel(payload) = message else { return false };
-    let said = payload.cache_packet().and_then(|packet| packet.message());
+    let said = payload.cache_packet().and_then(Packet::message);
     matches!(said, Some(Coherence { what, .. }) if what.words().is_some())
 }
 
