@@ -82,7 +82,7 @@ pub(crate) fn are_offered(run: &Run) -> bool {
 
 /// Returns the mode in which the next tap locks.
 pub(crate) const fn mode(run: &Run) -> Mode {
-    if run.focus.locks_shared { Mode::Shared } else { Mode::Exclusive }
+    if run.focus.wants_shared { Mode::Shared } else { Mode::Exclusive }
 }
 
 /// Returns the action that chooses the mode of the next lock.

@@ -42,7 +42,7 @@ pub(crate) fn ordered(run: &mut Run, tool: &mut Tool, ordered: Ordered) -> Vec<R
             vec![order(client, Order::Stop)]
         }
         Ordered::Mode(mode) => {
-            run.focus.locks_shared = mode == Mode::Shared;
+            run.focus.wants_shared = mode == Mode::Shared;
             Vec::new()
         }
         Ordered::Key(..) | Ordered::Abort if run.session.is_travelling() => {

@@ -24,7 +24,7 @@ pub struct Focus {
     /// Whether a lab with two tables shows the second.
     pub second_table: bool,
     /// Whether a tap in the lock lab asks for a shared lock, and not an exclusive one.
-    pub locks_shared: bool,
+    pub wants_shared: bool,
     /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
     pub log_table: Option<bool>,
     /// Whether the reader wants a lab's detailed picture in place of its simple one. `None` until
