@@ -84,7 +84,9 @@ fn timeout(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -
 
 /// Colours the periods in which the first detector holds the node failed, and names false ones.
 fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -> Html {
-    let spans = pair.places.subject.by.first().map(|by| pair.spans(*by)).unwrap_or_default();
+    // An observer that is down has no opinions.
+    let first = pair.places.subject.by.first().filter(|_| pair.thought.is_some());
+    let spans = first.map(|by| pair.spans(*by)).unwrap_or_default();
     let mut bars = Vec::new();
     for span in spans.iter().rev().filter(|span| span.opinion.is_bad()) {
         let bar = pair.bar([span.from_us, span.to_us], y, height);
