@@ -93,6 +93,22 @@ pub(super) fn list<'a>(shown: &Shown<'_>, view: &'a QueueView) -> Vec<Envelope<'
     undone().map(describe).collect()
 }
 
+/// Merges messages with the same hash, such as those of a group, into one counted envelope.
+pub(super) fn stacked<'a>(envelopes: &[Envelope<'a>]) -> Vec<Envelope<'a>> {
+    let mut stacks: Vec<(Envelope<'a>, usize)> = Vec::new();
+    for envelope in envelopes {
+        match stacks.iter_mut().find(|(top, _)| top.turn.to_bits() == envelope.turn.to_bits()) {
+            Some((top, count)) => {
+                *count += 1;
+                top.label = format!("×{count}");
+                top.rank = top.rank.max(envelope.rank).max(Rank::Notable);
+            }
+            None => stacks.push((envelope.clone(), 1)),
+        }
+    }
+    stacks.into_iter().map(|(top, _)| top).collect()
+}
+
 /// Tells whether a step asks or states something about a message.
 fn is_about(step: &Caption, name: &str) -> bool {
     let asked = step.ask.as_ref().and_then(Question::query).map(String::as_str);

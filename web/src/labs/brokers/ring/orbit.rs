@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::Picture;
 use super::circle::{Circle, push, turn};
-use super::envelope::{Envelope, LABELLED, PLAIN, Rank};
+use super::envelope::{Envelope, LABELLED, PLAIN, Rank, stacked};
 use crate::player::stage::message::translate;
 use crate::shared::geometry::length;
 use crate::shared::words::number::{microseconds, tenths};
@@ -54,15 +54,25 @@ fn size(envelope: &Envelope<'_>, (least, has_plain): (Rank, bool)) -> Option<(f6
     if envelope.rank >= least && fits { Some(labelled) } else { has_plain.then_some(PLAIN) }
 }
 
+/// Lists the envelopes of a fold, each at its hash.
+fn folded<'a>(envelopes: &'a [Envelope<'a>], fold: (Rank, bool)) -> Vec<Placed<'a>> {
+    let at_hash = |envelope: &'a Envelope<'a>| {
+        let size = size(envelope, fold)?;
+        Some(Placed { envelope, size, turn: envelope.turn, outwards: 0.0 })
+    };
+    envelopes.iter().filter_map(at_hash).collect()
+}
+
 impl Picture<'_> {
     /// Draws the messages around the ring.
     pub(super) fn orbit(&self) -> Html {
         let circle = self.places.circle;
         let orbit = circle.widened(self.places.reach - 13.5);
-        let placed = self.place(orbit);
+        let stacks = stacked(&self.envelopes);
+        let placed = self.place(&stacks, orbit);
         // The first of each pair is for the messages that stay, the second for those that move.
         let (mut ticks, mut threads) = <([String; 2], [String; 2])>::default();
-        for envelope in &self.envelopes {
+        for envelope in &stacks {
             let nth = usize::from(envelope.from.is_some());
             let drawn = placed.iter().find(|it| it.envelope.name == envelope.name);
             let end = DOT + if drawn.is_some() { 0.5 } else { 7.0 };
@@ -97,22 +107,14 @@ impl Picture<'_> {
         }
     }
 
-    /// Lists the envelopes of a fold, each at its hash.
-    fn folded(&self, fold: (Rank, bool)) -> Vec<Placed<'_>> {
-        let at_hash = |envelope| {
-            let size = size(envelope, fold)?;
-            Some(Placed { envelope, size, turn: envelope.turn, outwards: 0.0 })
-        };
-        self.envelopes.iter().filter_map(at_hash).collect()
-    }
-
     /// Chooses the fullest fold that has room, and moves its envelopes apart.
-    fn place(&self, orbit: Circle) -> Vec<Placed<'_>> {
+    fn place<'a>(&self, envelopes: &'a [Envelope<'a>], orbit: Circle) -> Vec<Placed<'a>> {
         let fits = |placed: &Vec<Placed<'_>>| {
             placed.iter().map(Placed::need).sum::<f64>() <= MAX_FILLED * orbit.length()
         };
         let folds = &FOLDS[if self.has_bars() { 2 } else { 0 }..];
-        let mut placed = folds.iter().map(|fold| self.folded(*fold)).find(fits).unwrap_or_default();
+        let mut placed =
+            folds.iter().map(|fold| folded(envelopes, *fold)).find(fits).unwrap_or_default();
         if self.inner_disc_radius() <= 0.0 {
             let wanted: Vec<_> = placed.iter().map(|it| (it.turn, it.need())).collect();
             placed.iter_mut().zip(orbit.spread(&wanted)).for_each(|(it, turn)| it.turn = turn);

@@ -87,7 +87,7 @@ impl Picture<'_> {
                     if load == 0 && !state.is_empty() && !self.has_bars() {
                         { fitted("state", Point::new(shelves.left, baseline), state, 76.0) }
                     }
-                    if load > 0 || broker.member {
+                    if load > 0 || broker.member && broker.up {
                         { word("load", count_at, &load.to_string()) }
                     }
                 </g>

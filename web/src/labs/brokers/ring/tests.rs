@@ -201,3 +201,10 @@ fn things_stay_beside_their_arc_even_if_they_must_overlap() {
         assert!(turns.windows(2).all(|pair| pair[1] - pair[0] > 0.008), "{turns:?}");
     }
 }
+
+#[test]
+fn a_group_is_one_stack_on_the_ring() {
+    let model = told("queue-hot-node", 1);
+    assert_eq!(texts(&model, ".orbit .mail"), ["×10"]);
+    assert_eq!(texts(&model, ".shelves .mail").len(), 10);
+}
