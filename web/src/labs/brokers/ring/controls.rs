@@ -13,6 +13,7 @@ use super::geometry::{BUTTON, switch_area};
 use super::{Picture, is_shown};
 use crate::labs::brokers::own;
 use crate::labs::brokers::update::Deal;
+use crate::labs::figure::rounded;
 use crate::labs::{Action, Shown};
 use crate::player::interventions::{self, Verb};
 use crate::player::stage::drawn::{fitted_bold, word};
@@ -20,19 +21,15 @@ use crate::shared::geometry::{Area, Point};
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
-use crate::shared::words::number::tenths;
 
 /// The numbers of points per broker that are offered.
 const POINTS: [u64; 4] = [1, 4, 16, 256];
 /// The greatest height of a button's visible part. A finger's target is higher.
 const MAX_HEIGHT: f64 = 30.0;
 
-/// Draws the outline of a button, or of a group of buttons.
-fn outline(class: &'static str, area: Area) -> Html {
-    let size = (area.width, (area.height - 2.0).min(MAX_HEIGHT));
-    let Area { left, top, width, height } = Area::around(area.centre(), size);
-    let [x, y, width, height] = [left, top, width, height].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} rx="7" /> }
+/// Returns the visible part of a button, or of a switch.
+fn face(target: Area) -> Area {
+    Area::around(target.centre(), (target.width, (target.height - 2.0).min(MAX_HEIGHT)))
 }
 
 /// Draws a button. `pressed` is the state of one that is an option among others.
@@ -43,7 +40,6 @@ fn button(
     pressed: Option<bool>,
     action: Action,
 ) -> Html {
-    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
     let at = Point::new(area.middle(), area.centre().y + 4.3);
     html! {
         <g
@@ -55,8 +51,8 @@ fn button(
             onclick={page.on::<MouseEvent>(action.clone())}
             onkeydown={page.on_key(action)}
         >
-            <rect class="hit" {x} {y} {width} {height} />
-            { outline("face", area) }
+            { rounded("hit", area, 0.0) }
+            { rounded("face", face(area), 7.0) }
             { fitted_bold("", at, text, area.width - 5.0) }
         </g>
     }
@@ -76,7 +72,7 @@ pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -
     };
     html! {
         <g class="picture-switch screen-only" role="group" aria-label={label}>
-            { outline("options", area) }
+            { rounded("options", face(area), 7.0) }
             { option(lines, false) }
             { option(ring, true) }
         </g>
@@ -150,7 +146,7 @@ impl Picture<'_> {
                 if self.has_buttons() && self.has_circle() {
                     <g class="ring-change screen-only" role="group" aria-label={label}>
                         { word("before", Point::new(area.left - 8.0, baseline), label) }
-                        { outline("options", area) }
+                        { rounded("options", face(area), 7.0) }
                         <g>{ for POINTS.into_iter().zip(0..).map(option) }</g>
                     </g>
                 }

@@ -7,7 +7,8 @@ use crate::labs::brokers::geometry::TEXT;
 use crate::labs::brokers::view::items::{Item, Stock};
 use crate::labs::brokers::view::line::{HEAD_WIDTH, Line};
 use crate::labs::brokers::view::picture::{BASELINE, Picture, words};
-use crate::labs::brokers::view::shapes::{Look, label, rectangle};
+use crate::labs::brokers::view::shapes::{Look, label};
+use crate::labs::figure::rounded;
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::words::{plural, tr};
@@ -44,7 +45,7 @@ impl Picture<'_> {
         };
         let content = html! {
             <>
-                { rectangle("body", card, "5") }
+                { rounded("body", card, 5.0) }
                 { self.disk(&line) }
                 { words("broker-name", head, &broker.name.to_string()) }
                 if beside.width > 40.0 {
@@ -78,8 +79,8 @@ impl Picture<'_> {
         let y = if is_wide { disk.centre().y + 1.0 } else { disk.top + 10.0 };
         html! {
             <g>
-                { rectangle("disk-strip", disk, "0") }
-                { rectangle("disk-floor", floor, "1") }
+                { rounded("disk-strip", disk, 0.0) }
+                { rounded("disk-floor", floor, 1.0) }
                 if is_wide && !is_thin {
                     <g transform={translate(Point::new(disk.left + 16.0, y))}>
                         <path class="disk-icon" d={DISK_ICON} />

@@ -10,8 +10,9 @@ use crate::labs::brokers::geometry::{Client, TEXT};
 use crate::labs::brokers::view::items::{Item, Row};
 use crate::labs::brokers::view::line::{Placed, fitting};
 use crate::labs::brokers::view::picture::{BASELINE, Picture, words};
-use crate::labs::brokers::view::shapes::{Look, label, rectangle, text_width};
+use crate::labs::brokers::view::shapes::{Look, label, text_width};
 use crate::labs::brokers::view::short;
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::{letters, shortened};
 use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::words::number::{fraction, real, tenths};
@@ -68,7 +69,7 @@ impl Picture<'_> {
         let middle = Point::new(tray.middle(), tray.centre().y + 4.5);
         let content = html! {
             <>
-                { rectangle("body consumer-tray", tray, "8") }
+                { rounded("body consumer-tray", tray, 8.0) }
                 if !place.is_small {
                     { label("to-right", corner, role, card.width) }
                     { words(tone, below, &status) }
@@ -105,7 +106,7 @@ impl Picture<'_> {
         let name = self.names.name(who.0).to_string();
         let content = html! {
             <>
-                { rectangle("hit", self.layout.card(who.0.index()), "0") }
+                { rounded("hit", self.layout.card(who.0.index()), 0.0) }
                 { content }
                 <circle
                     class="body client-disc"

@@ -12,9 +12,7 @@ use crate::labs::brokers::geometry::{QueuePlaces, TEXT};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::line::Placed;
 use crate::labs::brokers::view::point;
-use crate::labs::brokers::view::shapes::{
-    Look, drain, envelope, label, rectangle, stopwatch, text_width,
-};
+use crate::labs::brokers::view::shapes::{Look, drain, envelope, label, stopwatch, text_width};
 use crate::labs::{Action, Shown, figure};
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Layout, Point};
@@ -194,7 +192,7 @@ impl Picture<'_> {
         let tone = if is_alarming || !up { "is-alarm" } else { "" };
         let content = html! {
             <>
-                { rectangle("body", card, "8") }
+                { figure::rounded("body", card, 8.0) }
                 if indent > TEXT {
                     <g transform={translate(Point::new(card.left + 18.0, card.centre().y))}>
                         <path {class} d={icon} />

@@ -3,6 +3,7 @@
 use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
+use crate::labs::figure::rounded;
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::ui::icons::message_shape;
@@ -69,12 +70,6 @@ pub(crate) fn label(class: &'static str, at: Point, text: &str, room: f64) -> Ht
     }
 }
 
-/// Draws a rectangle whose corners have this radius.
-pub(crate) fn rectangle(class: &'static str, area: Area, radius: &'static str) -> Html {
-    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} rx={radius} /> }
-}
-
 fn flap(area: Area) -> Html {
     let depth = if area.height < 26.0 { 3.5 } else { 0.3 * area.height };
     let [x, y, half, depth] =
@@ -88,7 +83,7 @@ pub(crate) fn envelope(text: &str, size: (f64, f64), is_stack: bool) -> Html {
     let whole = Area::around(Point::new(0.0, 0.0), size);
     let sheets = if is_stack { SHEETS } else { 0.0 };
     let front = Area { left: whole.left + sheets, width: whole.width - sheets, ..whole };
-    let sheet = |left: f64| rectangle("paper", Area { left, ..front }, "4");
+    let sheet = |left: f64| rounded("paper", Area { left, ..front }, 4.0);
     let room = front.width - 5.0;
     let class = match text_width(text) / room {
         share if size.1 >= 36.0 && share < 0.64 => "number is-large",
@@ -117,7 +112,7 @@ pub(crate) fn flying(kind: MessageKind, says: &str, width: f64) -> Html {
     html! {
         <g class={classes!("envelope", look.class())}>
             { message_shape(kind, 0) }
-            { rectangle("pill-body paper", area, "4") }
+            { rounded("pill-body paper", area, 4.0) }
             { flap(area) }
             { label("says number is-medium", Point::new(0.0, 11.0), says, width) }
         </g>

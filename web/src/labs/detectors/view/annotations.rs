@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::labs::detectors::view::rect;
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::{width, word};
 use crate::shared::geometry::{Area, Lane, Point};
 use crate::shared::words::number::real;
@@ -61,7 +61,7 @@ impl Annotations {
         self.drawn.push(html! {
             <g key={self.drawn.len()} {class}>
                 if class.starts_with("tag") {
-                    { rect("plate", area, 8.0) }
+                    { rounded("plate", area, 8.0) }
                 }
                 { word("middle", Point::new(area.middle(), area.top + 12.2), text) }
             </g>

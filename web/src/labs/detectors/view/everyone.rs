@@ -7,8 +7,9 @@ use yew::prelude::*;
 
 use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::{Trust, opinion_classes, rect};
+use crate::labs::detectors::view::{Trust, opinion_classes};
 use crate::labs::detectors::{own, subject};
+use crate::labs::figure::rounded;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, fitted_bold, width, word};
 use crate::player::timeline::strokes;
@@ -108,7 +109,7 @@ impl Grid<'_> {
                 onclick={page.on::<MouseEvent>(open())}
                 onkeydown={page.on_key(open())}
             >
-                { rect("tile", area, 8.0) }
+                { rounded("tile", area, 8.0) }
                 <path class="sign" d={sign} />
                 if has_word {
                     { fitted_bold("said middle", at, said, area.width - 6.0) }
@@ -156,7 +157,7 @@ impl Grid<'_> {
                     { line("quiet middle", -3.0, name) }
                     { line("row-head middle", 13.0, &value) }
                 } else {
-                    { rect("dash", Area::around(centre, (10.0, 1.5)), 0.0) }
+                    { rounded("dash", Area::around(centre, (10.0, 1.5)), 0.0) }
                 }
             </g>
         }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::{Trust, everyone, pair, rect};
+use crate::labs::detectors::view::{Trust, everyone, pair};
 use crate::labs::{Action, Shown, figure};
 use crate::player::stage::drawn::{fitted, width, word};
 use crate::player::timeline::strokes;
@@ -43,7 +43,7 @@ pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action
         if subject.is_pair && !places.is_narrow { places.verdicts.left } else { whole.width };
     Some(html! {
         <g class="detectors">
-            { rect("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
+            { figure::rounded("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
             <path class="divider" d={divider} />
             { title(places, Point::new(8.0, 21.0), [truth_title, &truth], room) }
             { title(places, Point::new(left, line + 21.0), [belief_title, &belief], free) }
@@ -132,8 +132,8 @@ fn switch(page: &Page<Action>, places: &Places) -> Html {
                 onclick={page.on::<MouseEvent>(action())}
                 onkeydown={page.on_key(action())}
             >
-                { rect("hit", Area::around(centre, (area.width, 42.0)), 0.0) }
-                { rect("tile", area, 7.0) }
+                { figure::rounded("hit", Area::around(centre, (area.width, 42.0)), 0.0) }
+                { figure::rounded("tile", area, 7.0) }
                 { word("middle", Point::new(centre.x, centre.y + 4.0), text) }
             </g>
         }
@@ -141,7 +141,7 @@ fn switch(page: &Page<Action>, places: &Places) -> Html {
     let first = 60.0;
     html! {
         <g class="pictures screen-only">
-            { rect("track", area, 7.0) }
+            { figure::rounded("track", area, 7.0) }
             { button(true, Area { width: first, ..area }) }
             { button(false, Area { left: area.left + first, width: area.width - first, ..area }) }
         </g>

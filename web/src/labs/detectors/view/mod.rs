@@ -38,9 +38,9 @@ pub(super) use crate::labs::detectors::view::labels::label;
 pub(super) use crate::labs::detectors::view::opinions::opinions;
 
 use crate::labs::Action;
+use crate::labs::figure::rounded;
 use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
 use crate::shared::words::{Text, text, tr};
 
 /// How much a node trusts another one.
@@ -110,13 +110,6 @@ fn opinion_classes(opinion: Opinion) -> Classes {
     classes!(Trust::of_opinion(opinion).class(), is_forgotten.then_some("forgotten"))
 }
 
-/// Draws a rectangle with corners of this radius.
-fn rect(class: &'static str, area: Area, radius: f64) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width.max(0.0), area.height.max(0.0), radius].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
-}
-
 /// Draws the legend of the opinions' signs.
 pub(super) fn legend(page: &Page<Action>) -> Html {
     let item = |(trust, word): (Trust, Text)| {
@@ -125,7 +118,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
             <li key={text}>
                 <svg class="mark" viewBox="0 0 26 18" aria-hidden="true">
                     <g class={classes!("opinion", trust.class())}>
-                        { rect("tile", Area::new(1.0, 1.0, 24.0, 16.0), 8.0) }
+                        { rounded("tile", Area::new(1.0, 1.0, 24.0, 16.0), 8.0) }
                         <path class="sign" d={format!("M13 9{}", trust.sign())} />
                     </g>
                 </svg>

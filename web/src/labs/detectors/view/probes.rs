@@ -9,7 +9,8 @@ use crate::labs::detectors::history::log::Hop;
 use crate::labs::detectors::subject;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{Trust, opinion_classes, rect, truth};
+use crate::labs::detectors::view::{Trust, opinion_classes, truth};
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::{arrow, fitted};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Lane, Point};
@@ -207,7 +208,7 @@ fn opinion(pair: &Pair<'_>, group: Group, labels: &mut Annotations) -> Html {
         let due_us = pair.now_us + left_us;
         let left = pair.bar([pair.now_us, due_us], y, height);
         let deadline = pair.deadline(due_us, left, &language.suspicion_timer(left_us), labels);
-        html! { <>{ rect("time-left", left, 0.0) }{ deadline }</> }
+        html! { <>{ rounded("time-left", left, 0.0) }{ deadline }</> }
     });
     let mut bars = Vec::new();
     for span in pair.spans(group.detector()).into_iter().rev().filter(|_| own.is_some()) {
@@ -217,7 +218,7 @@ fn opinion(pair: &Pair<'_>, group: Group, labels: &mut Annotations) -> Html {
             labels.put("band-word", &[bar.centre()], text);
         }
         let class = classes!("band", opinion_classes(span.opinion));
-        bars.push(html! { <g key={bars.len()} {class}>{ rect("tile", bar, 0.0) }</g> });
+        bars.push(html! { <g key={bars.len()} {class}>{ rounded("tile", bar, 0.0) }</g> });
     }
     html! { <g><g>{ for bars }</g>{ timer.unwrap_or_default() }</g> }
 }

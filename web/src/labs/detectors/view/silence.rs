@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{rect, truth};
+use crate::labs::detectors::view::truth;
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::arrow;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -28,7 +29,11 @@ pub(super) fn draw(pair: &Pair<'_>, sent_y: f64, labels: &mut Annotations) -> Ht
             (Some(read_us), _) => {
                 let before_us = last_us.unwrap_or(read_us);
                 if read_us > (before_us + pair.unit_us * 3 / 2).max(pair.from_us) {
-                    gaps.push(rect("old-silence", pair.bar([before_us, read_us], y, height), 0.0));
+                    gaps.push(rounded(
+                        "old-silence",
+                        pair.bar([before_us, read_us], y, height),
+                        0.0,
+                    ));
                 }
                 last_us = Some(read_us.max(before_us));
                 (&mut heard, read_us)
@@ -69,7 +74,7 @@ fn silence(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -
         let places = [bar.centre(), Point::new(bar.left + half + 6.0, y), below];
         labels.put("silent", &places[if 2.0 * half + 6.0 > bar.width { 2 } else { 0 }..], &text);
     }
-    Some(rect("silent-bar", bar, 0.0))
+    Some(rounded("silent-bar", bar, 0.0))
 }
 
 /// Draws the time that is left of the timeout, and its deadline.
@@ -79,7 +84,7 @@ fn timeout(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -
     let due_us = (pair.now_us + allowed_us).saturating_sub(thought.silent_us);
     let left = pair.bar([pair.now_us, due_us], y, height);
     let deadline = pair.deadline(due_us, left, &pair.language.timeout_of(allowed_us), labels);
-    Some(html! { <>{ rect("time-left", left, 0.0) }{ deadline }</> })
+    Some(html! { <>{ rounded("time-left", left, 0.0) }{ deadline }</> })
 }
 
 /// Colours the periods in which the first detector holds the node failed, and names false ones.
@@ -98,7 +103,7 @@ fn alarms(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) ->
         if 2.0 * half_width(word) + 6.0 <= bar.width {
             labels.put("band-word", &[bar.centre()], word);
         }
-        bars.push(rect("failed-bar", Area { width: bar.width.max(2.0), ..bar }, 0.0));
+        bars.push(rounded("failed-bar", Area { width: bar.width.max(2.0), ..bar }, 0.0));
     }
     html! { <g>{ for bars }</g> }
 }

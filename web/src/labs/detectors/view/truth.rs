@@ -6,10 +6,11 @@ use yew::prelude::*;
 
 use crate::labs::detectors::history::log::{Log, Stamp};
 use crate::labs::detectors::history::spells::Fault;
+use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::frame::{PAUSE, STUCK};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{Trust, rect};
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::fitted_bold;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -90,7 +91,7 @@ fn choice(pair: &Pair<'_>, log: &Log, row: Area, drawn: Html) -> Html {
             onclick={page.act::<MouseEvent>(switch)}
             onkeydown={page.act_on_key(switch)}
         >
-            { rect("tile", whole, 8.0) }
+            { rounded("tile", whole, 8.0) }
             { drawn }
             <circle class="radio" cx={cx.clone()} cy={cy.clone()} r="6" />
             <circle class="radio-dot" {cx} {cy} r="3" />

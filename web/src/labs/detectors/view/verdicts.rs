@@ -11,7 +11,8 @@ use crate::labs::detectors::subject;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::chart::{features_of, habit};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{class, opinion_classes, rect};
+use crate::labs::detectors::view::{class, opinion_classes};
+use crate::labs::figure::rounded;
 use crate::player::stage::drawn::{fitted, fitted_bold, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -68,7 +69,7 @@ fn button(pair: &Pair<'_>, by: Detector, area: Area, content: Html) -> Html {
             onclick={pair.page.on::<MouseEvent>(choose())}
             onkeydown={pair.page.on_key(choose())}
         >
-            { rect("hit", Area { left: area.left - 4.0, top: area.top - 2.0, ..area }, 8.0) }
+            { rounded("hit", Area { left: area.left - 4.0, top: area.top - 2.0, ..area }, 8.0) }
             { content }
         </g>
     }
@@ -119,7 +120,7 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
     html! {
         <>
             <g class={classes!("opinion", opinion_classes(opinion.opinion))}>
-                { rect("tile", pill, pill.height / 2.0) }
+                { rounded("tile", pill, pill.height / 2.0) }
                 { said }
             </g>
             <path class={classes!("curve", "sample", class(by))} d={sample} />

@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::labs::Shown;
-use crate::labs::figure::gliding;
+use crate::labs::figure::{gliding, rounded};
 use crate::labs::generals::chain::{Chain, Delivery, Knowledge, Row, sender};
 use crate::labs::generals::layout::Valley;
 use crate::labs::generals::view::{SIDES, arrowhead, bold};
@@ -79,9 +79,7 @@ fn look(chain: &Chain<'_>, number: u8) -> &'static str {
 }
 
 fn pill(area: Area) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width, area.height, area.height / 2.0].map(tenths);
-    html! { <rect class="link-body" {x} {y} {width} {height} {rx} /> }
+    rounded("link-body", area, area.height / 2.0)
 }
 
 /// Draws the ring that joins a link to the one above it.

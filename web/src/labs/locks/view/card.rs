@@ -4,8 +4,8 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
 use yew::prelude::*;
 
+use crate::labs::figure::rounded;
 use crate::labs::locks::geometry::CARD_HEAD;
-use crate::labs::locks::view::shapes::rounded;
 use crate::labs::locks::view::text::{DROP, LINE, bold, plain, wrapped};
 use crate::labs::locks::view::{Drawing, badge, client};
 use crate::player::stage::drawn::{letters, word};

@@ -3,10 +3,11 @@
 use lockstep_core::lab::NodeName;
 use yew::prelude::*;
 
+use crate::labs::figure::rounded;
 use crate::labs::locks::keys;
 use crate::labs::locks::picture::{cycle, index};
 use crate::labs::locks::seating::Circle;
-use crate::labs::locks::view::shapes::{Button, rounded};
+use crate::labs::locks::view::shapes::Button;
 use crate::labs::locks::view::text::{LINE, bold, bold_width, centred, plain, width};
 use crate::labs::locks::view::{Drawing, badge};
 use crate::player::stage::drawn::word;

@@ -9,10 +9,10 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::view::EdgeView;
 use yew::prelude::*;
 
+use crate::labs::figure::rounded;
 use crate::labs::locks::picture::index;
 use crate::labs::locks::route::Route;
 use crate::labs::locks::view::card::next_lock;
-use crate::labs::locks::view::shapes::rounded;
 use crate::labs::locks::view::text::{bold, bold_width, plain};
 use crate::labs::locks::view::{Drawing, deadlock};
 use crate::shared::geometry::{Area, Point};

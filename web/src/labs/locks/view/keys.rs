@@ -4,9 +4,10 @@ use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use yew::prelude::*;
 
+use crate::labs::figure::rounded;
 use crate::labs::locks::geometry::GUTTER;
 use crate::labs::locks::keys::{self, Key, KeyState};
-use crate::labs::locks::view::shapes::{Button, rounded};
+use crate::labs::locks::view::shapes::Button;
 use crate::labs::locks::view::text::{bold_width, centred, plain, width};
 use crate::labs::locks::view::{Drawing, mode_name};
 use crate::player::stage::drawn::word;

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::labs::Action;
+use crate::labs::figure::rounded;
 use crate::shared::geometry::Area;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
@@ -30,13 +31,6 @@ pub(crate) fn padlock(class: Classes, body: Area, shackle: f64) -> Html {
             }
         </g>
     }
-}
-
-/// Draws a rectangle with corners of this radius.
-pub(crate) fn rounded(class: &'static str, area: Area, radius: f64) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width, area.height, radius].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
 }
 
 /// The attributes of a button in the drawing.

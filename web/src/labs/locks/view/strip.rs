@@ -5,10 +5,10 @@ use lockstep_core::labs::locks::view::TableView;
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::figure::node;
+use crate::labs::figure::{node, rounded};
 use crate::labs::locks::strips::Strip;
 use crate::labs::locks::view::Drawing;
-use crate::labs::locks::view::shapes::{Button, rounded};
+use crate::labs::locks::view::shapes::Button;
 use crate::labs::locks::view::text::{bold, plain, width};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::words::number::tenths;

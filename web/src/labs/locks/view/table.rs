@@ -6,9 +6,9 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use yew::prelude::*;
 
-use crate::labs::figure::gliding;
+use crate::labs::figure::{gliding, rounded};
 use crate::labs::locks::geometry::{GUTTER, Slot};
-use crate::labs::locks::view::shapes::{padlock, rounded};
+use crate::labs::locks::view::shapes::padlock;
 use crate::labs::locks::view::text::{LINE, bold, bold_width, plain, width, wrapped};
 use crate::labs::locks::view::{Drawing, held_lock, mode_name};
 use crate::player::stage::drawn::{arrow, word};

@@ -5,10 +5,9 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{RefusalView, ShelfView};
 use yew::prelude::*;
 
-use crate::labs::figure::node;
+use crate::labs::figure::{node, rounded};
 use crate::labs::locks::geometry::Slot;
 use crate::labs::locks::view::Drawing;
-use crate::labs::locks::view::shapes::rounded;
 use crate::labs::locks::view::text::{LINE, bold, bold_width, plain, width, wrapped};
 use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::words::{Language, say, tr};

@@ -1,8 +1,7 @@
-//! Parts that the labs' pictures share: a node that can be tapped, and a thing that moves.
+//! A node that can be tapped.
 
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
-use yew::virtual_dom::Key;
 
 use crate::labs::{Action, Shown};
 use crate::player::stage::message::translate;
@@ -36,18 +35,6 @@ pub(crate) fn node(
             onclick={page.act::<MouseEvent>(touch)}
             onkeydown={page.act_on_key(touch)}
         >
-            { content }
-        </g>
-    }
-}
-
-/// Draws `content` around `at`. If `at` changes, it glides there, also while the user scrubs.
-///
-/// `key` is the thing's identity. Keep such things in one list, in an order that does not depend on
-/// their places: an element that moves in the document jumps.
-pub(crate) fn gliding(key: impl Into<Key>, class: Classes, at: Point, content: Html) -> Html {
-    html! {
-        <g key={key.into()} class={classes!("glides", class)} transform={translate(at)}>
             { content }
         </g>
     }
