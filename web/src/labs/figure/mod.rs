@@ -3,7 +3,11 @@
 mod gliding;
 mod node;
 mod rounded;
+mod switch;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use self::gliding::gliding;
 pub(crate) use self::node::node;
 pub(crate) use self::rounded::rounded;
+pub(crate) use self::switch::{Side, Switch};

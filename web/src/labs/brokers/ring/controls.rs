@@ -13,7 +13,7 @@ use super::geometry::{BUTTON, switch_area};
 use super::{Picture, is_shown};
 use crate::labs::brokers::own;
 use crate::labs::brokers::update::Deal;
-use crate::labs::figure::rounded;
+use crate::labs::figure::{Side, Switch, rounded};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::{self, Verb};
 use crate::player::stage::drawn::{fitted_bold, word};
@@ -32,14 +32,8 @@ fn face(target: Area) -> Area {
     Area::around(target.centre(), (target.width, (target.height - 2.0).min(MAX_HEIGHT)))
 }
 
-/// Draws a button. `pressed` is the state of one that is an option among others.
-fn button(
-    page: &Page<Action>,
-    area: Area,
-    (text, label): (&str, Option<String>),
-    pressed: Option<bool>,
-    action: Action,
-) -> Html {
+/// Draws a button with a text and an accessible name.
+fn button(page: &Page<Action>, area: Area, text: &str, label: String, action: Action) -> Html {
     let at = Point::new(area.middle(), area.centre().y + 4.3);
     html! {
         <g
@@ -47,7 +41,6 @@ fn button(
             role="button"
             tabindex="0"
             aria-label={label}
-            aria-pressed={pressed.map(|it| it.to_string())}
             onclick={page.on::<MouseEvent>(action.clone())}
             onkeydown={page.on_key(action)}
         >
@@ -64,19 +57,18 @@ pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -
     if shown.run.session.names().servers < 2 && !is_shown(layout) {
         return Html::default();
     }
-    let area = switch_area(layout.form);
+    let target = switch_area(layout.form);
+    let area = face(target);
     let [label, lines, ring] = page.language.picture_switch();
-    let option = |text, is_ring: bool| {
-        let (area, pressed) = (area.column(is_ring.into(), 2), is_ring == is_shown(layout));
-        button(page, area, (text, None), Some(pressed), Deal::ShowRing(is_ring).into())
+    let side = |text: &str, is_ring: bool| Side {
+        text: text.to_owned(),
+        label: None,
+        area: area.column(is_ring.into(), 2),
+        is_pressed: is_ring == is_shown(layout),
+        action: Deal::ShowRing(is_ring).into(),
     };
-    html! {
-        <g class="picture-switch screen-only" role="group" aria-label={label}>
-            { rounded("options", face(area), 7.0) }
-            { option(lines, false) }
-            { option(ring, true) }
-        </g>
-    }
+    let switch = Switch { class: "picture-switch", label: Some(label), area, target };
+    switch.draw(page, &[side(lines, false), side(ring, true)])
 }
 
 /// Returns the request that makes a broker leave the ring or join it. The last member cannot leave,
@@ -109,7 +101,7 @@ impl Picture<'_> {
         let label = language.with_label(&broker.name, &text);
         let action = Action::Interventions(interventions::Action::Call(call));
         let class = classes!("ring-change", "screen-only", (!broker.member).then_some("joins"));
-        let button = button(self.page, area, (&text, Some(label)), None, action);
+        let button = button(self.page, area, &text, label, action);
         Some(html! { <g {class}>{ button }</g> })
     }
 
@@ -130,12 +122,17 @@ impl Picture<'_> {
             }
         });
         let page = Page { dispatch, ..self.page.clone() };
-        let option = |(points, nth): (u64, u8)| {
-            let action = Action::Interventions(interventions::Action::Set(setting, points));
-            let pressed = Some(now == Some(points));
-            button(&page, area.column(nth, 4), (&points.to_string(), None), pressed, action)
+        let side = |(points, nth): (u64, u8)| Side {
+            text: points.to_string(),
+            label: None,
+            area: face(area).column(nth, 4),
+            is_pressed: now == Some(points),
+            action: Action::Interventions(interventions::Action::Set(setting, points)),
         };
+        let sides: Vec<Side> = POINTS.into_iter().zip(0..).map(side).collect();
         let (baseline, [title, label]) = (heading.centre().y + 4.3, language.ring_heading());
+        let switch =
+            Switch { class: "points-switch", label: Some(label), area: face(area), target: area };
         html! {
             <g>
                 <g>
@@ -144,10 +141,9 @@ impl Picture<'_> {
                     }
                 </g>
                 if self.has_buttons() && self.has_circle() {
-                    <g class="ring-change screen-only" role="group" aria-label={label}>
+                    <g class="ring-change screen-only">
                         { word("before", Point::new(area.left - 8.0, baseline), label) }
-                        { rounded("options", face(area), 7.0) }
-                        <g>{ for POINTS.into_iter().zip(0..).map(option) }</g>
+                        { switch.draw(&page, &sides) }
                     </g>
                 }
             </g>

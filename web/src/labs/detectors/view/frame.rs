@@ -7,7 +7,8 @@ use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::{Trust, everyone, pair};
-use crate::labs::{Action, Shown, figure};
+use crate::labs::figure::{self, Side, Switch, rounded};
+use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, width, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -43,7 +44,7 @@ pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action
         if subject.is_pair && !places.is_narrow { places.verdicts.left } else { whole.width };
     Some(html! {
         <g class="detectors">
-            { figure::rounded("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
+            { rounded("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
             <path class="divider" d={divider} />
             { title(places, Point::new(8.0, 21.0), [truth_title, &truth], room) }
             { title(places, Point::new(left, line + 21.0), [belief_title, &belief], free) }
@@ -120,30 +121,16 @@ fn node(shown: &Shown<'_>, page: &Page<Action>, places: &Places, node: &NodeView
 /// Draws the switch between the pair and everyone.
 fn switch(page: &Page<Action>, places: &Places) -> Html {
     let area = places.switch();
-    let button = |is_pair: bool, area: Area| {
-        let action = || Action::from(Regard::ShowPair(is_pair));
-        let (text, centre) = (page.language.detector_picture(is_pair), area.centre());
-        html! {
-            <g
-                class="choice"
-                role="button"
-                tabindex="0"
-                aria-pressed={(is_pair == places.subject.is_pair).to_string()}
-                onclick={page.on::<MouseEvent>(action())}
-                onkeydown={page.on_key(action())}
-            >
-                { figure::rounded("hit", Area::around(centre, (area.width, 42.0)), 0.0) }
-                { figure::rounded("tile", area, 7.0) }
-                { word("middle", Point::new(centre.x, centre.y + 4.0), text) }
-            </g>
-        }
+    let side = |is_pair: bool, area: Area| Side {
+        text: page.language.detector_picture(is_pair).to_owned(),
+        label: None,
+        area,
+        is_pressed: is_pair == places.subject.is_pair,
+        action: Regard::ShowPair(is_pair).into(),
     };
-    let first = 60.0;
-    html! {
-        <g class="pictures screen-only">
-            { figure::rounded("track", area, 7.0) }
-            { button(true, Area { width: first, ..area }) }
-            { button(false, Area { left: area.left + first, width: area.width - first, ..area }) }
-        </g>
-    }
+    let first = Area { width: 60.0, ..area };
+    let second = Area { left: area.left + first.width, width: area.width - first.width, ..area };
+    let target = Area::around(area.centre(), (area.width, 42.0));
+    let switch = Switch { class: "pictures", label: None, area, target };
+    switch.draw(page, &[side(true, first), side(false, second)])
 }

@@ -3,11 +3,10 @@
 use yew::prelude::*;
 
 use crate::labs::Action;
+use crate::labs::figure::{Side, Switch};
 use crate::labs::locks::lease::choice::is_offered;
 use crate::labs::locks::lease::is_shown;
-use crate::player::stage::drawn::word;
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::geometry::{Area, Form};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
@@ -22,30 +21,16 @@ pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
     }
     let language = page.language;
     // A button for a finger is drawn smaller than its target.
-    let target = if run.scene.layout.form == Form::Narrow { "42" } else { "30" };
-    let button = |nth: u8, text: &str| {
-        let (is_lease, area) = (nth == 1, AREA.column(nth, 2));
-        html! {
-            <g
-                role="button"
-                tabindex="0"
-                aria-pressed={(is_lease == is_shown(run)).to_string()}
-                transform={translate(Point::new(area.left, area.top))}
-                onclick={page.on::<MouseEvent>(Action::ShowLease(is_lease))}
-                onkeydown={page.on_key(Action::ShowLease(is_lease))}
-            >
-                <rect class="hit" y="-2" width="56" height={target} />
-                <rect class="lease-side" width="56" height="26" rx="7" />
-                { word("", Point::new(28.0, 17.5), text) }
-            </g>
-        }
+    let height = if run.scene.layout.form == Form::Narrow { 42.0 } else { 30.0 };
+    let target = Area { top: 0.0, height, ..AREA };
+    let side = |text: &str, is_lease: bool| Side {
+        text: text.to_owned(),
+        label: None,
+        area: AREA.column(is_lease.into(), 2),
+        is_pressed: is_lease == is_shown(run),
+        action: Action::ShowLease(is_lease),
     };
     let label = tr!(language, "Picture", context = "picture of a run");
-    html! {
-        <g class="lease-switch" role="group" aria-label={label}>
-            <rect class="lease-frame" x="2" y="2" width="112" height="26" rx="7" />
-            { button(0, tr!(language, "Locks")) }
-            { button(1, tr!(language, "Lease")) }
-        </g>
-    }
+    let switch = Switch { class: "lease-switch", label: Some(label), area: AREA, target };
+    switch.draw(page, &[side(tr!(language, "Locks"), false), side(tr!(language, "Lease"), true)])
 }

@@ -4,7 +4,7 @@ use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use yew::prelude::*;
 
-use crate::labs::figure::rounded;
+use crate::labs::figure::{Side, Switch, rounded};
 use crate::labs::locks::geometry::GUTTER;
 use crate::labs::locks::keys::{self, Key, KeyState};
 use crate::labs::locks::view::shapes::Button;
@@ -86,24 +86,25 @@ fn verb(language: Language, key: &Key) -> &'static str {
 fn switch(drawing: &Drawing<'_>, area: Area) -> Html {
     let Drawing { shown, page, places, .. } = *drawing;
     let title = tr!(page.language, "Next lock");
-    let side = |(nth, mode): (u8, Mode)| {
-        let (area, name) = (area.column(nth, 2), mode_name(page.language, mode.letter()));
-        let button = Button {
-            label: format!("{title}: {name}"),
-            action: Some(keys::switch(mode)),
-            is_pressed: Some(keys::mode(shown.run) == mode),
-            ..Button::default()
-        };
-        button.draw(page, html! { <>{ rounded("", area, 7.0) }{ centred("", area, name) }</> })
+    let side = |nth: u8, mode: Mode| {
+        let name = mode_name(page.language, mode.letter());
+        Side {
+            text: name.to_owned(),
+            label: Some(format!("{title}: {name}")),
+            area: area.column(nth, 2),
+            is_pressed: keys::mode(shown.run) == mode,
+            action: keys::switch(mode),
+        }
     };
+    let sides = [side(0, Mode::Exclusive), side(1, Mode::Shared)];
+    let switch = Switch { class: "lock-mode", label: None, area, target: area };
     // The graph's title takes the start of the same line.
     let has_room = places.title.is_some_and(|at| at.x + 150.0 + width(title) < area.left);
     let at = Point::new(area.left - 8.0, area.centre().y);
     html! {
-        <g class="lock-mode">
+        <g class="screen-only">
             <g>{ for has_room.then(|| plain("quiet end", at, title, f64::INFINITY)) }</g>
-            { rounded("plate", area, 7.0) }
-            <g>{ for (0..).zip([Mode::Exclusive, Mode::Shared]).map(side) }</g>
+            { switch.draw(page, &sides) }
         </g>
     }
 }

@@ -1,0 +1,24 @@
+//! Tests of the parts that the labs' pictures share.
+
+use lockstep_core::lab::Lab;
+
+use crate::app::action::{Action, Open};
+use crate::app::update::tests::{act, page, settle};
+use crate::app::view::rendered::Rendered;
+
+#[test]
+fn saved_pictures_leave_out_every_switch() {
+    let story = |name: &str, step: u8| Open::Link(format!("story={name}&step={step}"));
+    for (open, switch) in [
+        (story("queue-blip", 3), ".picture-switch"),
+        (story("lock-paused-client", 2), ".lease-switch"),
+        (story("detector-dead-slow-cut", 2), ".detectors .pictures"),
+        (Open::Lab(Lab::Locks), ".lock-mode"),
+    ] {
+        let mut model = page();
+        act(&mut model, [Action::Open(open)]);
+        settle(&mut model);
+        let left_out = Rendered::of(&model).texts(&format!("{switch}.screen-only"));
+        assert_eq!(left_out.len(), 1, "{switch}");
+    }
+}
