@@ -5,25 +5,14 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use super::Picture;
-use crate::labs::figure;
+use crate::labs::figure::{self, Outage};
 use crate::player::stage::drawn::{fitted, width, word};
-use crate::player::stage::message::translate;
 use crate::shared::geometry::Point;
 use crate::shared::words::number::tenths;
 
 /// Draws the sign of a node that is down or paused, around `at`.
 fn fault_sign(up: bool, paused: bool, at: Point) -> Html {
-    let (class, strokes) = match (up, paused) {
-        (false, _) => ("sign is-down", "M-2.5-2.5l5 5m0-5l-5 5"),
-        (_, true) => ("sign", "M-1.7-3v6m3.4-6v6"),
-        _ => return Html::default(),
-    };
-    html! {
-        <g {class} transform={translate(at)}>
-            <circle r="6" />
-            <path d={strokes} />
-        </g>
-    }
+    Outage::of(up, paused).map(|outage| outage.badge(at, 6.0)).unwrap_or_default()
 }
 
 /// Draws a broker's disc around the origin.

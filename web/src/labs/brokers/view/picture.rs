@@ -13,7 +13,8 @@ use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::line::Placed;
 use crate::labs::brokers::view::point;
 use crate::labs::brokers::view::shapes::{Look, drain, envelope, label, stopwatch, text_width};
-use crate::labs::{Action, Shown, figure};
+use crate::labs::figure::{self, Outage, rounded};
+use crate::labs::{Action, Shown};
 use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Layout, Point};
 use crate::shared::ui::Page;
@@ -75,18 +76,8 @@ impl Picture<'_> {
         content: Html,
     ) -> Html {
         let state = (!up).then_some("is-down").or(paused.then_some("is-paused"));
-        let sign = if up { "M-2.5-4v8M2.5-4v8" } else { "M-3.5-3.5l7 7m0-7l-7 7" };
-        let content = html! {
-            <>
-                { content }
-                if state.is_some() {
-                    <g class="outage-badge" transform={translate(corner)}>
-                        <circle r="8.5" />
-                        <path d={sign} />
-                    </g>
-                }
-            </>
-        };
+        let badge = Outage::of(up, paused).map(|outage| outage.badge(corner, 8.5));
+        let content = html! { <>{ content }{ badge.unwrap_or_default() }</> };
         let class = classes!("queue-node", class, state);
         figure::node(self.shown, self.page, node, (class, Point::new(0.0, 0.0)), content)
     }
@@ -192,7 +183,7 @@ impl Picture<'_> {
         let tone = if is_alarming || !up { "is-alarm" } else { "" };
         let content = html! {
             <>
-                { figure::rounded("body", card, 8.0) }
+                { rounded("body", card, 8.0) }
                 if indent > TEXT {
                     <g transform={translate(Point::new(card.left + 18.0, card.centre().y))}>
                         <path {class} d={icon} />

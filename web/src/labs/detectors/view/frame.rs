@@ -6,19 +6,14 @@ use yew::prelude::*;
 use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::{Trust, everyone, pair};
-use crate::labs::figure::{self, Side, Switch, rounded};
+use crate::labs::detectors::view::{everyone, pair};
+use crate::labs::figure::{self, Outage, Side, Switch, rounded};
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, width, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
-
-/// The path of the sign of a pause, relative to its centre.
-pub(super) const PAUSE: &str = "m-2.2-4v8m4.4-8v8";
-/// The path of the sign of a stuck worker.
-pub(super) const STUCK: &str = "m0-4.5v5m0 3.5v.1";
 
 /// Draws everything that lies below the nodes and the messages.
 pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
@@ -91,25 +86,22 @@ fn node(shown: &Shown<'_>, page: &Page<Action>, places: &Places, node: &NodeView
     let layout = &shown.run.scene.layout;
     let card = layout.card(node.node.index());
     let radius = card.width / 2.0;
-    let (class, sign) = match node {
-        NodeView { up: false, .. } => ("down", Trust::None.sign()),
-        NodeView { paused: true, .. } => ("paused", PAUSE),
-        NodeView { works: false, .. } => ("stuck", STUCK),
-        _ => ("running", ""),
+    let (class, outage) = match node {
+        NodeView { up: false, .. } => ("down", Some(Outage::Down)),
+        NodeView { paused: true, .. } => ("paused", Some(Outage::Paused)),
+        NodeView { works: false, .. } => ("stuck", Some(Outage::Stuck)),
+        _ => ("running", None),
     };
     let room = places.truth.column(0, shown.run.session.names().servers).width - 4.0;
     let state = shown.language.detector_state(node, room > 140.0);
     let has_word = !places.subject.is_pair && width(&state) <= room * 1.1;
-    let corner = tenths(radius * 0.8);
+    let corner = Point::new(radius * 0.8, -radius * 0.8);
     let content = html! {
         <>
             <circle class="hit" r={tenths(radius + 4.0)} />
             <circle class="body" r={tenths(radius)} />
             { word("name middle", Point::new(0.0, 5.0), &node.name.to_string()) }
-            if !sign.is_empty() {
-                <circle class="badge" cx={corner.clone()} cy={format!("-{corner}")} r="8" />
-                <path class="sign" d={format!("M{corner}-{corner}{sign}")} />
-            }
+            <g>{ for outage.map(|outage| outage.badge(corner, 8.0)) }</g>
             if has_word {
                 { fitted("state middle", Point::new(0.0, radius + 15.0), &state, room) }
             }

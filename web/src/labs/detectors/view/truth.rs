@@ -8,9 +8,8 @@ use crate::labs::detectors::history::log::{Log, Stamp};
 use crate::labs::detectors::history::spells::Fault;
 use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
-use crate::labs::detectors::view::frame::{PAUSE, STUCK};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::figure::rounded;
+use crate::labs::figure::{Outage, rounded};
 use crate::player::stage::drawn::fitted_bold;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
@@ -164,9 +163,9 @@ pub(super) fn faults(
         strokes::level(&mut gaps, (left + 18.0).min(right), right, y);
         let sign = match spell.fault {
             Fault::Down => Trust::None.sign(),
-            Fault::Paused => PAUSE,
+            Fault::Paused => Outage::Paused.sign(),
             Fault::Cut => CUT,
-            Fault::Stuck => STUCK,
+            Fault::Stuck => Outage::Stuck.sign(),
         };
         strokes::mark(&mut signs, (left + 10.0, y), sign);
         let ago_us = lasts.then(|| pair.now_us - spell.from.time_us);

@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::{LockerView, VictimView};
 use yew::prelude::*;
 
-use crate::labs::figure::node;
+use crate::labs::figure::{Outage, node};
 use crate::labs::locks::keys;
 use crate::labs::locks::view::text::plain;
 use crate::labs::locks::view::{Drawing, card};
@@ -24,16 +24,8 @@ pub(super) fn disc(drawing: &Drawing<'_>, nth: usize) -> Option<Html> {
         let at = Point::new(0.0, radius * 0.2 + 2.5);
         plain("victim-word", at, tr!(page.language, "victim"), 1.85 * radius)
     });
-    let sign = match (client.up, client.paused) {
-        (false, _) => Some("m-3.5-3.5l7 7m0-7l-7 7"),
-        (_, true) => Some("m-2.5-4v8m5-8v8"),
-        _ => None,
-    };
-    let sign = sign.map(|sign| {
-        let [x, y] = [radius * 0.74, -radius * 0.74].map(tenths);
-        let d = format!("M{x} {y}{sign}");
-        html! { <g class="condition"><circle cx={x} cy={y} r="9" /><path {d} /></g> }
-    });
+    let corner = Point::new(radius * 0.74, -radius * 0.74);
+    let badge = Outage::of(client.up, client.paused).map(|outage| outage.badge(corner, 9.0));
     let size = if radius >= 28.0 { "name huge" } else { "name medium" };
     let content = html! {
         <>
@@ -42,7 +34,7 @@ pub(super) fn disc(drawing: &Drawing<'_>, nth: usize) -> Option<Html> {
             <circle class="body" r={tenths(radius)} />
             { word(size, Point::new(0.0, radius * 0.1 + 3.5), &client.name.to_string()) }
             <g>{ for victim }</g>
-            <g>{ for sign }</g>
+            <g>{ for badge }</g>
         </>
     };
     let lit = locks.cycle.contains(&client.name).then_some("lit");
