@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::{Lab, Names};
 
-use crate::shared::geometry::{Area, Body, Form, Layout, Point, Room};
+use crate::shared::geometry::{Area, Body, Form, Layout, OFF_STAGE, Point, Room};
 use crate::shared::table::Own;
 use crate::shared::words::number::real;
 
@@ -23,8 +23,6 @@ const AXIS: f64 = 21.0;
 const CARD: f64 = 42.0;
 /// The heights of the lease's row and the store's, and of a gap, relative to a client's row.
 const SHARES: (f64, f64, f64) = (1.3, 1.4, 0.95);
-/// The body of a node that has no place in the picture.
-const HIDDEN: Body = Body::Disc { centre: Point::new(-9_999.0, -9_999.0), radius: 0.0 };
 
 /// The lock and the clients that the picture shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,17 +107,17 @@ pub(super) fn layout(names: Names, lab: Lab, subject: Subject, room: Room, told:
     let server = |nth: u8| {
         let x = last_server.x - SERVER_PITCH * f64::from(names.servers - 1 - nth);
         let disc = Body::Disc { centre: Point::new(x, last_server.y), radius: SERVER_RADIUS };
-        if has_servers(names) { disc } else { HIDDEN }
+        if has_servers(names) { disc } else { OFF_STAGE }
     };
     let client = |nth: usize| {
         let row = places.subject.clients.iter().position(|client| *client == nth);
-        row.map_or(HIDDEN, |row| places.card(places.clients[row]).card())
+        row.map_or(OFF_STAGE, |row| places.card(places.clients[row]).card())
     };
     // The shared stage draws neither these nodes nor links between them.
     layout.others.extend((0..names.servers).map(server));
     layout.others.extend((0..names.clients.into()).map(client));
     layout.others.push(store.card());
-    layout.others.extend(names.collector.then_some(HIDDEN));
+    layout.others.extend(names.collector.then_some(OFF_STAGE));
     Layout { own: Some(Own::new(places)), ..layout }
 }
 
