@@ -12,7 +12,7 @@ fn saved_pictures_leave_out_every_switch() {
     for (open, switch) in [
         (story("queue-blip", 3), ".picture-switch"),
         (story("lock-paused-client", 2), ".lease-switch"),
-        (story("detector-dead-slow-cut", 2), ".detectors .pictures"),
+        (story("detector-dead-slow-cut", 2), ".detector-switch"),
         (Open::Lab(Lab::Locks), ".lock-mode"),
     ] {
         let mut model = page();

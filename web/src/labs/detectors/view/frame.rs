@@ -123,6 +123,6 @@ fn switch(page: &Page<Action>, places: &Places) -> Html {
     let first = Area { width: 60.0, ..area };
     let second = Area { left: area.left + first.width, width: area.width - first.width, ..area };
     let target = Area::around(area.centre(), (area.width, 42.0));
-    let switch = Switch { class: "pictures", label: None, area, target };
+    let switch = Switch { class: "detector-switch", label: None, area, target };
     switch.draw(page, &[side(true, first), side(false, second)])
 }

@@ -211,6 +211,6 @@ impl Pair<'_> {
             strokes::mark(&mut axis, (at.x, y), "v4");
             labels.put("quiet", &[at], &format!("{} s", self.language.brief(time_us)));
         }
-        html! { <g><path class="axis" d={axis} /><path class="now" d={present} /></g> }
+        html! { <g><path class="watch-axis" d={axis} /><path class="now" d={present} /></g> }
     }
 }

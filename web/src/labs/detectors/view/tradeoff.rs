@@ -150,13 +150,13 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, dots: &[Dot]) -> Html {
     };
     html! {
         <figure>
-            <p class="axis">{ tr!(language, "false positives per hour") }</p>
+            <p class="tradeoff-axis">{ tr!(language, "false positives per hour") }</p>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">
                 { axes(language) }
                 <g>{ for Detector::BY_HEARTBEATS.map(line) }</g>
                 <g>{ for dots.iter().map(mark) }</g>
             </svg>
-            <p class="axis across">{ tr!(language, "time to detect a crash") }</p>
+            <p class="tradeoff-axis across">{ tr!(language, "time to detect a crash") }</p>
             { crate::labs::detectors::view::chart::names(page) }
             <ul class="unseen">{ for dots.iter().map(item) }</ul>
         </figure>

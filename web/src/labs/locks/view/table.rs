@@ -134,7 +134,7 @@ impl<'a> Lock<'a> {
             [] => "free",
             ["x"] if lock.holders.len() == 1 => "exclusive",
             ["s"] => "shared",
-            _ => "broken",
+            _ => "conflicting",
         };
         // The order of the clients is fixed, so that a disc glides from the line to the padlock.
         let discs = drawing.locks.clients.iter().flat_map(|client| self.discs(client)).flatten();
