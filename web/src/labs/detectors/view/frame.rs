@@ -37,9 +37,10 @@ pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action
     let room = if places.has_gutter { GUTTER } else { places.switch().left };
     let free =
         if subject.is_pair && !places.is_narrow { places.verdicts.left } else { whole.width };
+    let ground = Area::new(0.0, line, whole.width, whole.height - line);
     Some(html! {
         <g class="detectors">
-            { rounded("belief-ground", Area::new(0.0, line, whole.width, whole.height - line), 0.0) }
+            { rounded("belief-ground", ground, 0.0) }
             <path class="divider" d={divider} />
             { title(places, Point::new(8.0, 21.0), [truth_title, &truth], room) }
             { title(places, Point::new(left, line + 21.0), [belief_title, &belief], free) }
