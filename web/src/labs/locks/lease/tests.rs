@@ -21,9 +21,8 @@ const PAUSED_CLIENT: &str =
     include_str!("../../../../../core/src/labs/locks/stories/lock-paused-client.json");
 
 fn story_at(name: &str, time_ms: u64) -> Model {
-    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Story(story))]);
+    act(&mut model, [Action::Open(Open::Visit(None, format!("story={name}")))]);
     settle(&mut model);
     seek(&mut model, time_ms * 1_000);
     model
@@ -111,8 +110,8 @@ fn each_listed_story_exists_once() {
 fn a_story_shows_the_lease_only_at_its_steps_and_also_from_a_file() {
     assert!(!is_shown(&story_at("lock-bug-release-unchecked", 160).run));
     assert!(is_shown(&story_at("lock-bug-release-unchecked", 276).run));
-    assert_eq!(count(&story_at("lock-opposite-order", 219), ".lease-switch"), 0);
-    let mut model = page();
+    let mut model = story_at("lock-opposite-order", 219);
+    assert_eq!(count(&model, ".lease-switch"), 0);
     open_file(&mut model, PAUSED_CLIENT);
     settle(&mut model);
     assert!(is_shown(&model.run));
