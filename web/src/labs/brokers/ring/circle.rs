@@ -80,8 +80,8 @@ impl Circle {
                 let gap = turns[next] - turns[one] + if place + 1 == count { 1.0 } else { 0.0 };
                 let lack = f64::midpoint(things[one].1, things[next].1) / self.length() - gap;
                 if lack > TOLERANCE {
-                    turns[one] -= lack / 2.0;
-                    turns[next] += lack / 2.0;
+                    turns[one] -= lack * PUSH;
+                    turns[next] += lack * PUSH;
                     is_settled = false;
                 }
             }
@@ -116,5 +116,7 @@ impl Circle {
 
 /// The most rounds of [`Circle::spread`]. They suffice for 60 things at one place.
 const MAX_ROUNDS: u16 = 1_000;
+/// The share of their overlap by which two things each move. More than half settles sooner.
+const PUSH: f64 = 0.7;
 /// The overlap that [`Circle::spread`] accepts, as a turn: about a third of a unit.
 const TOLERANCE: f64 = 0.000_3;

@@ -117,7 +117,7 @@ fn wide(brokers: f64, strips: f64, room: Room) -> (RingPlaces, (f64, f64)) {
     let fixed = HEADING + strips + 6.0 + COMPARISON;
     let (width, height) = room.filled(760.0, (fixed + MIN_PITCH * brokers).max(246.0));
     let half = (height + 90.0).min(0.46 * width);
-    let outer = (height / 2.0 - 1.0).min(half / 2.0 - 28.0);
+    let outer = (height / 2.0 - 1.0).min(half / 2.0 - 36.0);
     let centre = Point::new(half - outer - 22.0, height / 2.0);
     let (left, pitch) = (half + 26.0, ((height - fixed) / brokers).min(48.0));
     let top = (height - fixed - pitch * brokers) / 2.0;
