@@ -66,7 +66,7 @@ impl Seating {
                 let offset = |nth: u8| {
                     let y = 2.0 * f64::from(nth / 2) / last - 1.0;
                     let x = if clients > 4 { across * (1.0 - 0.2 * y * y) } else { across };
-                    (if nth % 2 == 0 { -x } else { x }, y * down)
+                    (if nth.is_multiple_of(2) { -x } else { x }, y * down)
                 };
 
                 let offsets: Vec<_> = (0..clients).map(offset).collect();
