@@ -113,6 +113,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     screen::keep_up(model);
     features::operation::keep_up(model);
     effects.extend(features::exercise::keep_up(model));
+    model.run.window.has_columns = !model.per_run.side_by_side.configs.is_empty();
     arrange_picture(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
@@ -126,10 +127,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
         &model.run,
         model.per_run.branches.other(),
     );
-    let had_columns = model.run.window.has_columns;
-    goes_on |= side_by_side::update::keep_up(&mut model.per_run.side_by_side, &mut model.run);
-    // The columns may call for another picture, which they take over in the next frame.
-    goes_on |= had_columns != model.run.window.has_columns;
+    goes_on |= side_by_side::update::keep_up(&mut model.per_run.side_by_side, &model.run);
     model.is_reading = goes_on;
     ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));

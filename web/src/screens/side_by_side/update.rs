@@ -39,8 +39,7 @@ pub(crate) fn update(state: &mut SideBySide, action: Action) -> Request {
 
 /// Takes the variants towards the cursor, and measures all runs. It is called after every action,
 /// and returns `true` if there is more to do.
-pub(crate) fn keep_up(state: &mut SideBySide, run: &mut Run) -> bool {
-    run.window.has_columns = !state.configs.is_empty();
+pub(crate) fn keep_up(state: &mut SideBySide, run: &Run) -> bool {
     if state.configs.is_empty() {
         return false;
     }
