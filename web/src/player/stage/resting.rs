@@ -27,7 +27,7 @@ const FOLDED: &str = "data-folded";
 /// The buttons that float above the drawing.
 const SWITCHES: &str = ".log-switch, .map-switch";
 /// The small shapes that mean something.
-const SIGNS: &str = ".ask-mark circle, :is(.entry, .log-row, .disk-tag) rect, .pictures .track";
+const SIGNS: &str = ".ask-mark circle, :is(.entry, .log-row, .disk-tag) rect, .switch-track";
 /// The icons on faulty links.
 const ICONS: &str = ".links:not(.parted) .cut .stroke, .clog > [transform]";
 /// The cards and discs of nodes. The whole system's messages fly across its cards.
