@@ -5,7 +5,7 @@ use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
 use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
-use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
+use lockstep_core::labs::detectors::protocol::note::Note;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::note::Note as AnyNote;
@@ -73,9 +73,9 @@ pub(crate) struct Change {
     /// `None` stands for all detectors, when the observer starts.
     pub(crate) by: Option<Detector>,
     pub(crate) opinion: Opinion,
-    /// The opinion that the event implies for the time before it. The chart uses it where the log
-    /// has no earlier change.
-    pub(crate) before: Opinion,
+    /// The opinion that the event implies for the time before it, if that is certain. The chart
+    /// uses it where the log has no earlier change.
+    pub(crate) before: Option<Opinion>,
 }
 
 /// The log of one branch. It may reach beyond the cursor.
@@ -153,7 +153,7 @@ impl Log {
         match &event.what {
             What::Started if event.node == self.key.pair.0 => {
                 let opinion = Opinion::Alive;
-                self.changes.push(Change { at, by: None, opinion, before: opinion });
+                self.changes.push(Change { at, by: None, opinion, before: None });
             }
             What::Sent { id, due_us, message } => {
                 if let Some(packet) = self.packet(*id, message) {
@@ -252,11 +252,7 @@ impl Log {
             _ => return,
         };
         if let Some(opinion) = opinion.filter(|_| node == observer) {
-            let before = match note {
-                Note::Cleared(..) | Note::Failed(.., Evidence::NoObjection(_)) => Opinion::Suspect,
-                Note::Recovered(..) | Note::Forgotten(..) => Opinion::Failed,
-                _ => Opinion::Alive,
-            };
+            let before = opinion_before(note);
             self.changes.push(Change { at, by: note.detector(), opinion, before });
         }
         if self.key.group.map(Group::detector) == note.detector() {
@@ -267,5 +263,32 @@ impl Log {
                 hop.is_news = true;
             }
         }
+    }
+}
+
+/// Returns the opinion that a trace event replaces, if only one is possible.
+fn opinion_before(note: &Note) -> Option<Opinion> {
+    // Gossip can replace any opinion. The other detectors have only two.
+    let gossips = matches!(note.detector(), Some(Detector::Swim | Detector::Lifeguard));
+    match note {
+        Note::Cleared(..) => Some(Opinion::Suspect),
+        Note::Forgotten(..) => Some(Opinion::Failed),
+        Note::Recovered(..) => (!gossips).then_some(Opinion::Failed),
+        Note::Failed(..) => (!gossips).then_some(Opinion::Alive),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::labs::detectors::protocol::note::Evidence;
+
+    use super::{Detector, NodeId, Note, Opinion, opinion_before};
+
+    #[test]
+    fn a_node_that_gossip_revives_may_have_been_failed_or_forgotten() {
+        let revived = |by, evidence| opinion_before(&Note::Recovered(NodeId(1), by, evidence));
+        assert_eq!(revived(Detector::Swim, Evidence::OwnWord(1)), None);
+        assert_eq!(revived(Detector::Connection, Evidence::Connection), Some(Opinion::Failed));
     }
 }

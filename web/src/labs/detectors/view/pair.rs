@@ -132,7 +132,15 @@ impl Pair<'_> {
         spells.any(|spell| spell.fault == Fault::Down && spell.lasts_at(Moment::after(time_us)))
     }
 
-    /// Lists a detector's opinions in the window, oldest first.
+    /// Returns the time of the observer's last crash up to a time.
+    fn observer_crash_before(&self, time_us: u64) -> Option<u64> {
+        let spells = self.log.spells.iter().filter(|spell| spell.node == self.observer.node);
+        let crashes = spells.filter(|spell| spell.fault == Fault::Down);
+        crashes.map(|spell| spell.from.time_us).rfind(|crash_us| *crash_us <= time_us)
+    }
+
+    /// Lists a detector's opinions in the window, oldest first. Leaves out the periods in which the
+    /// opinion is unknown or the observer was down.
     pub(super) fn spans(&self, by: Detector) -> Vec<Span> {
         let changes = self.log.changes.iter().rev().filter(|it| it.by.is_none_or(|it| it == by));
         let (mut spans, mut to_us) = (Vec::new(), self.now_us);
@@ -143,7 +151,14 @@ impl Pair<'_> {
             if from_us == self.from_us {
                 return spans;
             }
-            (to_us, first) = (from_us, Some(change.before));
+            (to_us, first) = (from_us, change.before);
+            // The opinion before a restart ended with the crash.
+            if change.by.is_none() {
+                to_us = self.observer_crash_before(from_us).unwrap_or(from_us);
+                if to_us <= self.from_us {
+                    return spans;
+                }
+            }
         }
         // The log of a long run may begin after the change that led to the first opinion.
         if let Some(opinion) = first {
