@@ -170,6 +170,12 @@ pub(super) fn shows_incarnations(session: &Session) -> bool {
     own.is_some_and(|own| own.features.kept_number || own.bugs.iter().any(is_about_numbers))
 }
 
+/// Tells whether a timeout counts down. With some bugs, no timer is set for its deadline.
+pub(super) fn shows_countdown(session: &Session) -> bool {
+    let is_about_timer = |bug: &Bug| matches!(bug, Bug::LatestDeadline | Bug::WaitsForSecondBeat);
+    !session.config().detectors().is_some_and(|own| own.bugs.iter().any(is_about_timer))
+}
+
 /// Tells whether Lifeguard's health penalty is shown. A story shows it only if it is about that.
 pub(super) fn shows_penalty(run: &Run) -> bool {
     let mut all = run.captions.iter().flat_map(queries);

@@ -25,6 +25,8 @@ const TICKS_APART: f64 = 56.0;
 const TITLE_WIDTH: f64 = 200.0;
 /// The share of its way at which a lost message is crossed out. No lane lies there.
 const LOST_AT: f64 = 0.8;
+/// The least past in a story's chart of probes, so that it shows the events that a caption names.
+const MIN_STORY_PAST_US: u64 = 300_000;
 
 /// The inputs of the chart's parts.
 pub(super) struct Pair<'a> {
@@ -63,7 +65,10 @@ pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> O
     // The chart reaches into the future, where the deadlines are.
     let ahead = if subject.by.contains(&Detector::Timeout) { 6 } else { 2 };
     let (past_us, ahead_us) = match has_probes {
-        true => (3 * unit_us, 3 * unit_us / 2),
+        true => {
+            let past_us = (3 * unit_us).max(if run.is_told() { MIN_STORY_PAST_US } else { 0 });
+            (past_us, past_us / 2)
+        }
         false => (unit_us * if subject.is_long { 23 } else { 13 }, unit_us * ahead),
     };
     let from_us = now_us.saturating_sub(past_us);

@@ -27,18 +27,20 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
     let plot = Plot { area, thought, now_us, span_us, features: &features };
     let [mut limit, mut alarms] = [const { String::new() }; 2];
     strokes::level(&mut limit, chart.left, chart.left + chart.width, y(1.0));
-    let text = pair.language.threshold(features.threshold);
-    let sides = [-10.0, 10.0].map(|drop| Point::new(chart.left, y(1.0) + drop));
-    labels.put("limit-label", &sides, &text);
-    let mut curves = Vec::new();
     for by in shown() {
         for span in
             pair.spans(by).iter().filter(|it| it.opinion.is_bad() && it.from_us > pair.from_us)
         {
             let at = Point::new(pair.x(span.from_us), y(1.0));
             strokes::mark(&mut alarms, (at.x, at.y), "h0");
-            labels.avoid(Lane::straight(at, Point::new(at.x, area.bottom())));
+            labels.avoid(Lane::straight(Point::new(at.x, top), Point::new(at.x, area.bottom())));
         }
+    }
+    let text = pair.language.threshold(features.threshold);
+    let sides = [(chart.left, -10.0), (chart.left, 10.0), (chart.middle(), -10.0)];
+    labels.put("limit-label", &sides.map(|(x, drop)| Point::new(x, y(1.0) + drop)), &text);
+    let mut curves = Vec::new();
+    for by in shown() {
         let level = |silent_us| {
             let last = thought.trace.last();
             last.map_or(0.0, |last| real(share(by, silent_us, last, &features)) / 1_000.0)

@@ -72,7 +72,9 @@ fn silence(pair: &Pair<'_>, (y, height): (f64, f64), labels: &mut Annotations) -
         let half = half_width(&text);
         let below = Point::new(bar.middle().min(bar.left + bar.width - half), bar.bottom() + 13.0);
         let places = [bar.centre(), Point::new(bar.left + half + 6.0, y), below];
-        labels.put("silent", &places[if 2.0 * half + 6.0 > bar.width { 2 } else { 0 }..], &text);
+        // The bar of a paused observer holds its unread heartbeats.
+        let is_full = pair.observer.paused || 2.0 * half + 6.0 > bar.width;
+        labels.put("silent", &places[if is_full { 2 } else { 0 }..], &text);
     }
     Some(rounded("silent-bar", bar, 0.0))
 }

@@ -86,6 +86,22 @@ fn the_messages_that_a_caption_names_have_labels() {
 }
 
 #[test]
+fn a_short_silence_has_hundredths() {
+    assert_says(&opened("detector-three-eights", 3), ".watch .silent", "silent for 0.16 s");
+}
+
+#[test]
+fn a_timeout_that_has_not_started_does_not_count_down() {
+    let readings = texts(&opened("detector-bug-waits-for-second-beat", 2), ".reading");
+    assert!(readings.iter().all(String::is_empty), "{readings:?}");
+}
+
+#[test]
+fn a_story_with_fast_probes_still_shows_the_refutation() {
+    assert_says(&opened("detector-bug-restart-unheard", 1), ".watch .tag", "n2 refutes");
+}
+
+#[test]
 fn a_step_that_answers_a_question_keeps_its_pair() {
     assert_says(&opened("detector-one-way", 3), "[data-watch='n2>n1'] .said", "suspect");
 }

@@ -140,7 +140,8 @@ fn details(
     let features = features_of(pair.view, pair.observer);
     let habit = opinion.phi.and(thought.trace.last()).map(|last| habit(by, last));
     let phi = habit.and_then(|habit| phi(by, thought.silent_us, habit, &features)).or(opinion.phi);
-    let left_us = opinion.allowed_us.and_then(|it| it.checked_sub(thought.silent_us));
+    let allowed_us = opinion.allowed_us.filter(|_| subject::shows_countdown(&run.session));
+    let left_us = allowed_us.and_then(|it| it.checked_sub(thought.silent_us));
     let incarnation = opinion.incarnation.filter(|_| subject::shows_incarnations(&run.session));
     let reading = match (phi, left_us, incarnation) {
         (Some(phi), ..) => Some(language.phi_of(phi, features.threshold)),

@@ -223,7 +223,11 @@ impl Language {
 
     /// Gives the length of a silence.
     pub(in crate::labs::detectors) fn silent_for(self, silent_us: u64) -> String {
-        let time = self.tenths(silent_us / 100_000);
+        // Tenths are too coarse for a silence of less than two default heartbeat intervals.
+        let time = match silent_us {
+            10_000..200_000 => self.brief(silent_us - silent_us % 10_000),
+            _ => self.tenths(silent_us / 100_000),
+        };
         say!(self, "silent for {time} s")
     }
 
