@@ -138,6 +138,13 @@ fn raft_is_folded_unless_the_story_concerns_it_or_the_reader_opens_it() {
 }
 
 #[test]
+fn a_folded_strip_does_not_count_a_minority_while_followers_catch_up() {
+    let summary = |step| Rendered::of(&at_step("lock-ring", step)).texts(".whose").concat();
+    assert_eq!(summary(1).trim(), "n1 leads, 3 of 3 agree");
+    assert_eq!(summary(2).trim(), "n1 leads");
+}
+
+#[test]
 fn menus_and_messages_follow_the_clients_onto_the_circle() {
     let layout = at_step("exam-wait-for-graph", 3).run.scene.layout;
     let ring = layout.locks().unwrap().seating.ring;

@@ -76,7 +76,12 @@ fn summaries(drawing: &Drawing<'_>, group: u8, table: &TableView) -> [String; 2]
         let full = language.table_of(*server, *applied, *agree, all);
         return [full, language.table_shortly(*server, *applied, *agree, all)];
     }
-    [say!(language, "{leader} leads, {agree} of {all} agree"), say!(language, "{leader} leads")]
+    let short = say!(language, "{leader} leads");
+    // Followers apply an entry a moment after the leader, which must not read as a lost majority.
+    if usize::from(*agree) <= all / 2 {
+        return [short.clone(), short];
+    }
+    [say!(language, "{leader} leads, {agree} of {all} agree"), short]
 }
 
 /// Draws the collector, with the number of edges that it knows.
