@@ -136,8 +136,8 @@ impl Canvas {
     }
 
     /// Draws a ticket beside the arrows that run between two `x`. Omits the word if only the ticket
-    /// has room.
-    pub(super) fn ticket(&mut self, ticket: &Ticket<'_>, [from_x, to_x]: [f64; 2], y: f64) {
+    /// has room. Tells whether the ticket was drawn.
+    pub(super) fn ticket(&mut self, ticket: &Ticket<'_>, [from_x, to_x]: [f64; 2], y: f64) -> bool {
         let number = ticket.token.to_string();
         let own = 22.0 + 1.3 * width(&number);
         for word in [ticket.word, ""] {
@@ -159,8 +159,9 @@ impl Canvas {
             if !word.is_empty() {
                 self.text(ticket.look, Point::new(word_left + word_width / 2.0, y), word);
             }
-            return;
+            return true;
         }
+        false
     }
 
     fn ticket_shape(&mut self, ticket: &Ticket<'_>, area: Area) {

@@ -42,12 +42,12 @@ pub(super) const STORIES: [LeaseStory; 12] = [
     story(&[190, 690, 1_001, 1_004], &[], [95, 1_020]), // incident-aws-2025
     story(&[300, 690, 800, 1_200], &[], [95, 1_210]),   // lock-bug-ended-session-reopens
     story(&[160, 408, 428, 543], &[1], [95, 560]),      // lock-bug-expire-unchecked
-    story(&[690, 800, 1_200], &[], [95, 1_210]),        // lock-bug-lost-session-ignored
+    story(&[690, 800, 1_200], &[1], [95, 1_210]),       // lock-bug-lost-session-ignored
     story(&[210, 260, 700, 2_200], &[], [95, 720]),     // lock-bug-office-without-leases
     story(&[200, 1_900, 1_935, 4_900], &[], [95, 2_000]), // lock-bug-renew-too-late
     story(&[165, 429, 701, 704], &[], [95, 720]),       // lock-bug-vault-forgets-reads
     story(&[152, 160, 276, 280], &[0, 1], [95, 290]),   // lock-bug-release-unchecked
-    story(&[150, 260, 345], &[], [95, 360]),            // lock-bug-readers-shut-out
+    story(&[150, 260, 345], &[0], [95, 360]),           // lock-bug-readers-shut-out
     story(&[127, 457, 474, 480], &[0, 1], [95, 520]),   // lock-bug-token-per-term
     story(&[690, 760, 1_500, 2_740], &[0, 1], [1_290, 3_220]), // system-tour-6a
 ];

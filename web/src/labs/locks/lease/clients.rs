@@ -86,15 +86,14 @@ pub(super) fn draw(chart: &Chart<'_>, canvas: &mut Canvas) {
     }
 }
 
-/// Labels the bars. The last bar of a row may have its label beside it.
+/// Labels the bars. A bar that reaches the present may have its label beside it.
 pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     for row in &chart.rows {
-        let mut bars = bars(chart, row).peekable();
-        while let Some((bar, Stretch { area, .. })) = bars.next() {
+        for (bar, Stretch { area, next, .. }) in bars(chart, row) {
             let words = bar.words(chart.language);
             let hue = if matches!(bar, Bar::Lost | Bar::LostWhilePaused) { BAD } else { row.hue };
             let look = if bar == Bar::Holds { ("lease-inside", "") } else { ("lease-strong", hue) };
-            if !label_inside(canvas, look, words, area) && bars.peek().is_none() {
+            if !label_inside(canvas, look, words, area) && next.is_none() {
                 let room = Area { left: area.left + area.width + 6.0, width: 400.0, ..area };
                 canvas.label(("lease-strong over-rail", hue), words[1], room, &[0.0]);
             }

@@ -189,7 +189,11 @@ fn label_arrows(chart: &Chart<'_>, canvas: &mut Canvas, group: &[Arrow<'_>]) {
         look: ("lease-strong", if is_bad || is_overwritten { BAD } else { row.hue }),
         is_struck_out: is_overwritten,
     };
-    canvas.ticket(&ticket, [x, group[group.len() - 1].x], chart.above(chart.places.store) - 2.0);
+    let span = [x, group[group.len() - 1].x];
+    // With low rows the no-entry sign takes this place, so the ticket stays below its client.
+    if !canvas.ticket(&ticket, span, chart.above(chart.places.store) - 2.0) && is_bad {
+        canvas.ticket(&ticket, span, row.area.bottom() + chart.places.gap / 2.0);
+    }
 }
 
 fn label_stair(canvas: &mut Canvas, stair: &Stair, word: &str) {

@@ -96,6 +96,13 @@ fn a_renewal_and_a_missing_timer_are_named() {
 }
 
 #[test]
+fn a_bar_that_has_ended_has_no_label_beside_it() {
+    let model = story_at("lock-bug-token-per-term", 474);
+    assert_texts(&model, &["Does not hold stock", "Holds stock"], &[]);
+    assert_eq!(texts(&model).matches("|holds|").count(), 1, "only c2 holds the lock");
+}
+
+#[test]
 fn each_listed_story_exists_once() {
     let steps = |story: Story| story.scenario().captions.iter().map(|it| it.at.time_us).collect();
     let has_locks = |story: &Story| matches!(story.section().lab(), Lab::Locks | Lab::System);

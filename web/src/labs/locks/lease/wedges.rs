@@ -146,13 +146,16 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
         let later = grants.iter().map(|it| it.area.left).filter(|left| *left > grant.area.left);
         label_wedge(chart, canvas, grant, later.fold(f64::INFINITY, f64::min));
     }
-    let pairs = grants.iter().flat_map(|grant| grant.stretch.tenures.windows(2));
-    for pair in pairs {
+    // A renewal has its client's colour, because it may stand below another client's row.
+    let pairs = grants
+        .iter()
+        .flat_map(|grant| grant.stretch.tenures.windows(2).map(move |pair| (grant.row.hue, pair)));
+    for (hue, pair) in pairs {
         let (at_us, text) = (pair[1].at_us, tr!(language, "renewed", context = "a lease"));
         let is_refilled = left(pair[1].lease, at_us) - left(pair[0].lease, at_us) >= MIN_RENEWAL;
         let at = Point::new(chart.x(at_us), lease.top - 9.0);
         let room = Area::around(at, (2.0 * label_width(text), LINE));
-        if is_refilled && canvas.label(("lease-note", QUIET), text, room, &[0.5, 0.0, 1.0]) {
+        if is_refilled && canvas.label(("lease-note", hue), text, room, &[0.5, 0.0, 1.0]) {
             break;
         }
     }
