@@ -46,6 +46,14 @@ const CONSUMER_TEXT: f64 = 3.0 * TEXT + 2.0;
 const HALF_LINK: f64 = 40.0;
 /// The distance between a route and the lane of its replies.
 const REPLY_OFFSET: f64 = 9.0;
+/// The space above the first consumer. With less, a question's badge moves below the card.
+const BADGE_TOP: f64 = 6.0;
+/// The gap between consumers that keeps a question's badge off the words above it.
+const BADGE_GAP: f64 = 14.0;
+/// The pixels per unit at which the text of the whole system's footer is 14 pixels.
+const LEGIBLE_SCALE: f64 = 1.175;
+/// The most height of the picture above that footer.
+const MAX_HEIGHT_WITH_FOOTER: f64 = 341.0;
 
 impl Client {
     fn consumer(card: Area, is_small: bool) -> Self {
@@ -113,7 +121,7 @@ impl Layout {
         prefetches: bool,
     ) -> Self {
         let layout = match room.form {
-            Form::Wide => Self::wide_queue(names, room, prefetches),
+            Form::Wide => Self::wide_queue(names, room, told, prefetches),
             Form::Narrow => Self::narrow_queue(names, prefetches),
         };
         Self { told, ..layout }
@@ -125,7 +133,7 @@ impl Layout {
         self.own.as_ref()?.get()
     }
 
-    fn wide_queue(names: Names, room: Room, prefetches: bool) -> Self {
+    fn wide_queue(names: Names, room: Room, told: bool, prefetches: bool) -> Self {
         let Names { servers, clients, producers, ledger, .. } = names;
         let consumer_width = if prefetches && clients <= MAX_FULL { 232.0 } else { 184.0 };
         let below = if ledger { SERVICE + 4.0 } else { 0.0 };
@@ -134,9 +142,14 @@ impl Layout {
             .max(SWITCH + TEXT + f64::from(producers) * 28.0 + SERVICE + 4.0);
         let is_sparse = servers == 1 && clients.max(producers) <= 2 && !prefetches;
         let is_large = room.size_px.is_some_and(|[width, height]| width >= 1_000 && height >= 400);
-        let (width, height) = match is_sparse && is_large {
-            true => room.filled_by_few(840.0, 290.0),
-            false => room.filled(480.0 + consumer_width, least_height.max(LOWEST)),
+        let (least_width, least_height) = (480.0 + consumer_width, least_height.max(LOWEST));
+        let (width, height) = match room.size_px {
+            _ if is_sparse && is_large => room.filled_by_few(840.0, 290.0),
+            Some([_, px]) if told && names.is_shared() => {
+                let legible = (f64::from(px) / LEGIBLE_SCALE).min(MAX_HEIGHT_WITH_FOOTER);
+                room.filled_by_few(least_width, legible.max(least_height))
+            }
+            _ => room.filled(least_width, least_height),
         };
         let left = (width * 0.19).clamp(150.0, 200.0);
         let right = width - consumer_width - 1.0;
@@ -156,7 +169,9 @@ impl Layout {
             let area = Area::new(right, TEXT + 2.0, 104.0, area.height - TEXT - 2.0);
             column(area, clients, 40.0, 2.0)
         } else {
-            column(area, clients, if prefetches { 190.0 } else { 104.0 }, 3.0)
+            let area = Area { top: BADGE_TOP, height: area.bottom() - BADGE_TOP, ..area };
+            let gap = if area.height < f64::from(clients) * 104.0 { 3.0 } else { BADGE_GAP };
+            column(area, clients, if prefetches { 190.0 } else { 104.0 }, gap)
         };
         let mut all: Vec<_> = cards.into_iter().map(|it| Client::consumer(it, is_small)).collect();
 

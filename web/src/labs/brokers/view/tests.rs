@@ -182,3 +182,20 @@ fn envelopes_and_their_words_stay_apart_within_a_full_line() {
         }
     }
 }
+
+#[test]
+fn three_consumers_leave_room_for_the_badges_of_a_question() {
+    let layout = Layout::of_queue(names(1, 3, 1, false), Form::Wide.into(), true);
+    assert!(layout.corner(1).y >= 5.0, "the first badge stays above its card");
+    for node in [2, 3] {
+        assert!(layout.corner(node).y - layout.card(node - 1).bottom() > 12.5, "node {node}");
+    }
+}
+
+#[test]
+fn a_story_of_the_whole_system_keeps_its_scale_above_the_footer() {
+    let room = Room { form: Form::Wide, size_px: Some([1_248, 384]) };
+    let layout = Layout::of_queue(Names { vault: true, ..names(3, 2, 1, true) }, room, true);
+    assert!(12.0 * 384.0 / layout.height >= 14.0, "{}", layout.height);
+    assert!(layout.queue().is_some_and(|places| places.key.is_some()));
+}
