@@ -53,7 +53,9 @@ impl Item {
             _ => Look::Copy,
         };
         let share = |timer: Timeout| Some(fraction(0, timer.length_us, timer.left_us));
-        let wait = message.wait.as_ref().filter(|_| message.state == State::Waiting);
+        // A copy's timer has no effect, because another broker delivers the message.
+        let is_due = message.state == State::Waiting && look != Look::Copy;
+        let wait = message.wait.as_ref().filter(|_| is_due);
         let (note, left) = wait.map_or((None, None), |wait| match wait {
             Wait::Ack { consumer, timer: Some(timer) } => {
                 let time = language.duration(timer.left_us);

@@ -23,6 +23,8 @@ const NOTE_WIDTH: f64 = 96.0;
 const MEMORY_WIDTH: f64 = 112.0;
 /// The most places for ghosts: three, and the stack of the others.
 const MAX_GHOSTS: usize = 4;
+/// The most distance between the floor and a floating envelope.
+const MAX_LIFT: f64 = 20.0;
 const GAP: f64 = 4.0;
 
 /// An envelope at its place.
@@ -96,8 +98,9 @@ impl Line {
         let is_low = raised == 0
             && ghosts.items.last().is_none_or(is_in_front)
             && waiting.items.iter().all(|item| item.note.is_none());
+        let is_below_name = is_low || floating.count == 0 && self.is_tall();
         let mut length = match self.is_wide {
-            true if is_low && !self.is_thin => self.lane.width - 3.0 * GAP,
+            true if is_below_name && !self.is_thin => self.lane.width - 3.0 * GAP,
             true => self.lane.width - HEAD_WIDTH - GAP,
             false => self.lane.height - GAP,
         };
@@ -123,6 +126,11 @@ impl Line {
         }
         let items = self.folded(rows, length, lit);
         self.fill_lane(language, items, names_memory);
+    }
+
+    /// Tells whether a fully lifted envelope and its note fit below the broker's name.
+    fn is_tall(&self) -> bool {
+        self.is_wide && self.lane.height >= HEAD_HEIGHT + TEXT + self.size.1 + MAX_LIFT + GAP
     }
 
     /// Makes envelopes smaller if `count` of them do not fit into `length`.
@@ -166,9 +174,12 @@ impl Line {
 
     fn fill_lane(&mut self, language: Language, items: Vec<Item>, names_memory: bool) {
         let (mut along, mut memory) = (0.0, None);
+        // The words fit below a ghost only if no envelope stands beside it.
+        let has_room = items.len() == 1 && self.is_tall();
         for item in items {
             let has_note = item.note.is_some() && !self.is_thin;
-            let is_in_memory = names_memory && item.floats && item.look != Look::Ghost;
+            let is_in_memory =
+                item.floats && (has_room || names_memory && item.look != Look::Ghost);
             let area = self.put(item, along, has_note);
             along += self.pitch(has_note);
             // The words stand below the first floating envelope, or above the last on a phone.
@@ -210,7 +221,7 @@ impl Line {
             true => lane.height - height - if has_note { TEXT + 7.0 } else { 4.0 },
             false => lane.width - width - 4.0,
         };
-        let lift = 2.0 + if item.floats { headroom.min(20.0) } else { 0.0 };
+        let lift = 2.0 + if item.floats { headroom.min(MAX_LIFT) } else { 0.0 };
         let area = if self.is_wide {
             let middle = right - GAP - along - self.pitch(has_note) / 2.0;
             Area::new(middle - width / 2.0, lane.bottom() - lift - height, width, height)

@@ -199,3 +199,33 @@ fn a_story_of_the_whole_system_keeps_its_scale_above_the_footer() {
     assert!(12.0 * 384.0 / layout.height >= 14.0, "{}", layout.height);
     assert!(layout.queue().is_some_and(|places| places.key.is_some()));
 }
+
+/// Fills the line of a story's only broker.
+fn tall_line(ghosts: Row, waiting: Row) -> Line {
+    let none = |look| row(look, false, 0);
+    let stock = Stock {
+        ghosts,
+        waiting,
+        floating: none(Look::Waiting),
+        lost: none(Look::Lost),
+        copies: none(Look::Copy),
+        dead: none(Look::Dead),
+        done: none(Look::Done),
+    };
+    let mut line = Line::new(Area::new(0.0, 0.0, 390.0, 160.0), true);
+    line.fill(Language::ENGLISH, stock, None);
+    line
+}
+
+#[test]
+fn a_tall_line_uses_the_room_below_its_name() {
+    let mut waiting = row(Look::Waiting, false, 2);
+    waiting.items[0].note = Some(String::new());
+    assert_eq!(tall_line(row(Look::Ghost, false, 1), waiting).placed.len(), 3);
+}
+
+#[test]
+fn a_lone_ghost_says_that_it_is_only_in_memory() {
+    let line = tall_line(row(Look::Ghost, true, 1), row(Look::Waiting, false, 0));
+    assert_eq!(line.words.iter().map(|word| word.1).collect::<Vec<_>>(), ["only in memory"]);
+}
