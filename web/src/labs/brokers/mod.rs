@@ -14,7 +14,7 @@ pub(crate) mod words;
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Lab, Names, NodeName, Session};
+use lockstep_core::lab::{Lab, LabConfig, Names, NodeName, Session};
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
@@ -234,6 +234,11 @@ impl LabPage for BrokersPage {
         let mut verbs = verbs::of(run, language, node);
         verbs.extend(ring::verb(run, language, node));
         Some(verbs)
+    }
+
+    /// Opens with several brokers, which the ring and the copies need.
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(LabConfig::usual(Lab::Brokers))
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {

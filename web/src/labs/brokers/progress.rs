@@ -28,7 +28,12 @@ pub(super) fn is_sending(view: &QueueView, producer: &ProducerView) -> bool {
             && (is_processed
                 || consumers().next().is_some() && view.brokers.iter().any(can_deliver))
     };
-    match view.message(&format!("{}-{}", producer.name, producer.puts)) {
+    let name = format!("{}-{}", producer.name, producer.puts);
+    // The broker confirms an acknowledgement once that is on its disk.
+    if consumers().any(|consumer| consumer.unconfirmed.as_ref() == Some(&name)) {
+        return true;
+    }
+    match view.message(&name) {
         Some(message) => can_advance(message),
         // The view lists only the oldest messages of a long backlog.
         None => {

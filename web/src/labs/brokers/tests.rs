@@ -6,10 +6,10 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::app::action::Action;
-use crate::app::features::interventions::deed;
+use crate::app::action::{Action, Open};
+use crate::app::features::interventions::{deed, verbs};
 use crate::app::model::Model;
-use crate::app::update::tests::{of_lab, open_file, page, seek};
+use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
 use crate::app::update::update;
 use crate::labs::LabPage;
 use crate::labs::brokers::form::{PutForm, WorkOutcome};
@@ -60,6 +60,19 @@ fn a_send_is_under_way_until_its_message_is_acknowledged_or_can_get_no_further()
     let is_under_way = |model: Model| BROKERS.is_under_way(&model.run.scene.view, P1);
     let seen = [90_000, 101_000, 170_000, 185_000, 400_000, 900_000].map(at).map(is_under_way);
     assert_eq!(seen, [false, true, true, false, true, false], "at 185 ms no consumer runs");
+}
+
+#[test]
+fn in_a_new_run_a_send_plays_until_its_consumer_is_idle_again() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Lab(Lab::Brokers))]);
+    let call = verbs(&model.run, Language::ENGLISH, P1).remove(0).call;
+    act(&mut model, [Action::Interventions(Act::Call(call))]);
+    settle(&mut model);
+    let view = own(&model.run.scene.view);
+    assert_eq!((view.brokers.len(), view.metrics.waiting), (3, 0));
+    assert_eq!(view.consumers.iter().map(|it| it.works).sum::<u64>(), 1);
+    assert!(view.consumers.iter().all(|it| it.unconfirmed.is_none()));
 }
 
 #[test]
