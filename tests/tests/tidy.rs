@@ -151,7 +151,9 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
         let name = entry.file_name().to_string_lossy().into_owned();
         let is_known = LABS.into_iter().chain([DECLARED_LABS]).any(|lab| lab.contains(&&*name));
         assert!(
-            is_known || ["declared", "register"].contains(&&*name) || entry.path().is_file(),
+            is_known
+                || ["declared", "figure", "register"].contains(&&*name)
+                || entry.path().is_file(),
             "`LABS` does not know {name}"
         );
     }

@@ -28,6 +28,7 @@ use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::screen::lazy::LazyScreen;
 use crate::app::viewer::Viewer;
+use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{LabPage, PAGES};
 use crate::shared::geometry::STAGES;
 use crate::shared::run::stories::STORIES;
@@ -115,6 +116,7 @@ pub struct LazyUiParts {
     /// Each lab's bug hunt.
     pub quizzes: &'static [&'static dyn LabQuiz],
     pub forms: &'static [&'static dyn LabForm],
+    pub side_panels: &'static [&'static dyn SidePanel],
 }
 
 /// The checkers of the labs' client histories.
@@ -148,6 +150,9 @@ pub fn install_lazy_ui(parts: &'static LazyUiParts) {
     for lab in Lab::ALL {
         quiz::LABS.put(lab, parts.quizzes[lab as usize]);
         new_run::lab::LABS.put(lab, parts.forms[lab as usize]);
+    }
+    for panel in parts.side_panels {
+        side_panel::LABS.put(panel.lab(), *panel);
     }
     let _ = LAZY_UI.set(parts.lazy_ui);
 }

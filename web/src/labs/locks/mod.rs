@@ -34,6 +34,7 @@ use yew::prelude::*;
 
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::locks::geometry::Cast;
+use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
@@ -138,7 +139,7 @@ impl LabPage for LocksPage {
     }
 
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
-        (tab == Tab::Clients).then(|| view::panel(page, own(&shown.run.scene.view)))
+        side_panel::LABS.get(Lab::Locks)?.panel(shown, page, tab)
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
@@ -146,11 +147,12 @@ impl LabPage for LocksPage {
     }
 
     fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
-        view::of_node(shown, page, own(&shown.run.scene.view), node)
+        side_panel::LABS.get(Lab::Locks)?.inspect(shown, page, node)
     }
 
     fn carried(&self, shown: &Shown<'_>, page: &Page<Action>, server: &ServerView) -> Html {
-        html! { <>{ view::of_table(page, own(&shown.run.scene.view), server.name) }</> }
+        let panel = side_panel::LABS.get(Lab::Locks);
+        panel.map(|panel| panel.carried(shown, page, server)).unwrap_or_default()
     }
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
@@ -207,6 +209,28 @@ impl LabPage for LocksPage {
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {
         (command == Command::Operate).then(|| give_script(run))
+    }
+}
+
+/// The lock lab's pages of the side panel.
+#[derive(Debug)]
+pub struct LocksPanel;
+
+impl SidePanel for LocksPanel {
+    fn lab(&self) -> Lab {
+        Lab::Locks
+    }
+
+    fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
+        (tab == Tab::Clients).then(|| view::panel(page, own(&shown.run.scene.view)))
+    }
+
+    fn inspect(&self, shown: &Shown<'_>, page: &Page<Action>, node: NodeId) -> Option<Html> {
+        view::of_node(shown, page, own(&shown.run.scene.view), node)
+    }
+
+    fn carried(&self, shown: &Shown<'_>, page: &Page<Action>, server: &ServerView) -> Html {
+        html! { <>{ view::of_table(page, own(&shown.run.scene.view), server.name) }</> }
     }
 }
 

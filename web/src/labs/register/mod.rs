@@ -17,6 +17,7 @@ use crate::labs::cache::form::AccessForm;
 use crate::labs::declared::{RequestForm, Sentences};
 use crate::labs::detectors::update::Regard;
 use crate::labs::locks::update::Ordered;
+use crate::labs::side_panel::SidePanel;
 use crate::labs::sweep::SweepAction;
 use crate::labs::system::update::Sight;
 use crate::player::interventions;
@@ -157,12 +158,18 @@ const fn declared_index(lab: Lab) -> usize {
     lab as usize - (Lab::ALL.len() - DECLARED_NAMES.len())
 }
 
+/// The side panels that load with the lazy UI.
+pub static SIDE_PANELS: [&dyn SidePanel; 1] = [&crate::labs::locks::LocksPanel];
+
 /// Installs all labs at once, for native tests.
 #[cfg(test)]
 pub(crate) fn come() {
     for own in ALL {
         PAGES.put(own.lab(), own);
         STAGES.put(own.lab(), own);
+    }
+    for panel in SIDE_PANELS {
+        crate::labs::side_panel::LABS.put(panel.lab(), panel);
     }
     for lab in Lab::ALL {
         catalogue::WORDS.put(lab, WORDS[lab as usize]);

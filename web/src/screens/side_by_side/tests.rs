@@ -122,7 +122,8 @@ fn a_variant_seats_the_clients_of_its_own_deadlock() {
         "config": { "clients": 4, "features": { "policy": "no_wait" } },
         "choices": [
             { "at": "500ms", "client": "c3", "run": "lock orders x; work 99ms; lock stock x" },
-            { "at": "500ms", "client": "c4", "run": "lock stock x; work 99ms; lock orders x" } ] }"#;
+            { "at": "500ms", "client": "c4", "run": "lock stock x; work 99ms; lock orders x" }
+        ] }"#;
     let mut model = page();
     open_file(&mut model, &file.replace(r#""policy": "no_wait""#, r#""detect_every": 2000"#));
     seek(&mut model, 900_000);
