@@ -8,7 +8,7 @@ import { goToStep, measure, tell } from "./legibility.mjs";
 // A story, a step, a selector, and the text that the first such element must have.
 const MARKS = [
   ["system-tour-5", 2, "[data-node=c1]", /cut: store/],
-  ["system-tour-6a", 5, "[data-node=vault]", /book: 1 sold/],
+  ["system-tour-6a", 5, "[data-node=store]", /book: 1 sold/],
   ["system-tour-6b", 3, ".envelope.in-memory", /c1-2/],
   ["system-tour-8", 2, "[data-node=c1]", /89% hits .*book: S 12/],
   ["system-bug-last-piece-refused", 1, ".order-footer", /in stock: book 1,/],
