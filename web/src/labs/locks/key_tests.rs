@@ -112,6 +112,14 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
 }
 
 #[test]
+fn a_run_that_opens_with_a_leader_fits_in_a_link() {
+    let (mut scenario, _) = crate::labs::first_run(Lab::Locks);
+    crate::labs::skip_start(&mut scenario);
+    assert!(scenario.cursor.is_some());
+    assert_eq!(Scenario::decode(&scenario.encode()), Ok(scenario));
+}
+
+#[test]
 fn the_keys_of_a_full_transaction_are_flat() {
     let mut model = new_run(false);
     tap(&mut model, &["c1 orders"]);

@@ -120,9 +120,10 @@ pub(super) fn first_leader(scenario: &Scenario) -> Option<Moment> {
         !is_undecided(&table.raft) && usize::from(table.agree) == table.servers.len()
     };
     let mut session = scenario.open();
-    (1..=LATEST_START_US / PROBE_US).map(|probe| Moment::after(probe * PROBE_US)).find(|at| {
-        session.go(Goal::Moment(*at));
+    (1..=LATEST_START_US / PROBE_US).find_map(|probe| {
+        session.go(Goal::Moment(Moment::after(probe * PROBE_US)));
         let view = session.view(0);
-        view.messages.is_empty() && own(&view).tables.iter().all(is_led)
+        // A link can store the session's own moment, but not the open-ended goal.
+        (view.messages.is_empty() && own(&view).tables.iter().all(is_led)).then(|| session.moment())
     })
 }
