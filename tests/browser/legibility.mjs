@@ -36,8 +36,19 @@ export async function goToStep(page, step) {
   await settled(page);
 }
 
+// Calls `visit` at each step of the demo, which has no dots.
+async function eachStepOfDemo(page, visit) {
+  const { choices } = JSON.parse(STORIES.find(({ name }) => name === "system-demo").text);
+  for (let step = 1; step <= choices.filter(({ say }) => say).length; step += 1) {
+    if (step > 1) await page.locator(".next").dispatchEvent("click");
+    await settled(page);
+    await visit(step);
+  }
+}
+
 // Calls `visit` at each step of the story that is told.
 export async function eachStep(page, visit) {
+  if (await page.locator(".demo").count()) return eachStepOfDemo(page, visit);
   const steps = Math.max(1, await page.locator(".dots .dot").count());
   for (let step = 0; step < steps; step += 1) {
     await (step > 0 ? goToStep(page, step + 1) : settled(page));

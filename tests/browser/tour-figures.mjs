@@ -1,5 +1,5 @@
-// Measures how soon the tour's first part is drawn over a phone's connection, with nothing in the browser's cache: from
-// its own address, and from its button on the first page. A benchmark, not a test.
+// Measures how soon the demo and the tour are drawn over a phone's connection, with nothing in the browser's cache: from
+// their addresses, and from the demo's button on the first page. A benchmark, not a test.
 // usage: node tour-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 
 import { chromium } from "playwright-core";
@@ -18,12 +18,15 @@ async function drawn() {
   return performance.now();
 }
 
+const visit = (fragment) => async (page) => {
+  await page.goto(url + fragment, { waitUntil: "commit" });
+  return page.evaluate(drawn);
+};
+
 const ways = {
-  "from its address": async (page) => {
-    await page.goto(`${url}#tour=1`, { waitUntil: "commit" });
-    return page.evaluate(drawn);
-  },
-  "from its button": async (page) => {
+  "the tour, from its address": visit("#tour=1"),
+  "the demo, from its address": visit("#demo"),
+  "the demo, from its button": async (page) => {
     await page.goto(url);
     const pressed = await page.locator(".door").first().evaluate((button) => (button.click(), performance.now()));
     return (await page.evaluate(drawn)) - pressed;

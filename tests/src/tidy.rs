@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 41] = [
+pub const PAGE_ORDER: [&str; 42] = [
     "browser",
     "app",
     "screens/recording",
@@ -59,6 +59,7 @@ pub const PAGE_ORDER: [&str; 41] = [
     "screens/list",
     "screens/code_editor",
     "screens/exercise",
+    "screens/demo",
     "screens/tour",
     "screens/paper",
     "screens/story",

@@ -48,11 +48,11 @@ export const loadPacked = async (user) => {
   await Promise.all((await pack).filter(({ users }) => users.includes(user)).map(({ load }) => load()));
 };
 
-// Every link waits for the viewer, and the tour then for four labs and for the whole system. Requested one after the other, they
-// would leave the network idle in between.
+// Every link waits for the viewer, and the tour and the demo then for four labs and for the whole system. Requested one after the
+// other, they would leave the network idle in between.
 const early = new Map();
 if (location.hash.length > 1) {
-  for (const name of location.hash.startsWith("#tour=") ? OF_TOUR : OF_LINK) {
+  for (const name of /^#(tour=|demo)/.test(location.hash) ? OF_TOUR : OF_LINK) {
     const address = new URL(name, import.meta.url).href;
     early.set(address, fetch(address));
   }

@@ -32,6 +32,16 @@ fn a_link_is_read_as_people_and_chats_pass_it_on() {
 }
 
 #[test]
+fn the_demo_has_a_word_of_its_own() {
+    let third = ShortLink { story: Story::DEMO, step: 2 };
+    assert_eq!(third.to_string(), "demo&step=3");
+    for link in ["#demo", "https://example.edu/#Demo.", "#story=system-demo"] {
+        assert_eq!(ShortLink::read(link), Some(Ok(ShortLink::to(Story::DEMO))), "{link}");
+    }
+    assert_eq!(ShortLink::read("#demon"), None);
+}
+
+#[test]
 fn what_does_not_exist_is_named() {
     let unknown = |link: &str| ShortLink::read(link).and_then(Result::err);
     assert_eq!(unknown("story=paxos"), Some(Unknown::Story("paxos".to_owned())));

@@ -215,6 +215,7 @@ impl Action {
                 embed.has(Control::Step)
             }
             Self::Play(Play::Speed(_) | Play::Faster(_)) => embed.has(Control::Speed),
+            Self::Story(action) => action.control().is_some_and(|control| embed.has(control)),
             Self::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge) => true,
             Self::Branch(_) | Self::NextBranch => embed.has(Control::Branch),
             Self::Page(Page::Language(action)) => matches!(action, languages::Action::Next),

@@ -8,7 +8,7 @@
 use std::fmt::Debug;
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
 use yew::prelude::*;
@@ -92,7 +92,7 @@ pub trait LazyUi: Debug + Sync {
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
 
     /// Draws the story editor, if it is open.
-    fn form(&self, model: &Model, page: &Context) -> Option<Form>;
+    fn story_editor(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
 
     /// Draws the screen that covers the run, if there is one.
     fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -132,19 +132,6 @@ pub trait LazyUi: Debug + Sync {
 
     /// Draws the runs side by side. `room` is the stage of the run that is shown.
     fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html;
-}
-
-/// The story editor's parts of a story's page.
-#[derive(Clone, Debug)]
-pub struct Form {
-    /// The form that replaces the sentence.
-    pub strip: Html,
-    /// The list of questions, beside the picture.
-    pub panel: Option<Html>,
-    /// The tools below the picture.
-    pub foot: Html,
-    /// The timeline.
-    pub course: Html,
 }
 
 /// Replacements for parts of a story's page.
@@ -304,25 +291,8 @@ impl LazyUi for WholeLazyUi {
         view::paper::handout(model, telling, page)
     }
 
-    fn form(&self, model: &Model, page: &Context) -> Option<Form> {
-        let (author, run) = (&model.per_run.author, &model.run);
-        if !author.writes() {
-            return None;
-        }
-        let own = page.of(Action::Author);
-        let (names, language) = (run.session.names(), page.language);
-        let say = |choice: &Choice| Some(language.choice_label(names, choice));
-        let asking = author.asking.as_ref();
-        let command = page.dispatch.reform(Action::from);
-        let selected =
-            || crate::screens::story::what_if::selected(run, &page.of(Action::Story), &command);
-        let faults = self.tool(model, page).or_else(selected);
-        Some(Form {
-            strip: story_editor::view::strip(author, run, &own),
-            panel: asking.map(|asking| story_editor::panel::panel(author, asking, run, &own)),
-            foot: story_editor::view::foot(author, run, &own, faults),
-            course: story_editor::course::course(author, run, &own, &say),
-        })
+    fn story_editor(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
+        model.per_run.author.writes().then(|| view::story_editor::page(model, telling, page))
     }
 
     fn finder(&self, model: &Model, page: &Context) -> Option<Html> {

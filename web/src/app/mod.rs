@@ -5,6 +5,7 @@
 //! [`view`] draws it.
 
 pub mod action;
+pub mod demo;
 pub mod effect;
 pub(crate) mod features;
 pub mod keys;

@@ -20,6 +20,7 @@ use crate::player::timeline::Timeline;
 use crate::screens::catalogue::Find;
 use crate::screens::code_editor::Writing;
 use crate::screens::comparison::Board;
+use crate::screens::demo::Show;
 use crate::screens::exercise::Solving;
 use crate::screens::exercise_editor::Editor;
 use crate::screens::list::Lists;
@@ -116,6 +117,7 @@ pub struct Model {
 pub struct PerRun {
     /// The story editor's state.
     pub author: Author,
+    pub demo: Show,
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
     pub exercise_editor: Option<Box<Editor>>,
@@ -140,6 +142,7 @@ impl PerRun {
     pub(crate) fn of(scenario: &Scenario) -> Self {
         Self {
             author: Author::default(),
+            demo: Show::default(),
             exercise: None,
             exercise_editor: None,
             quiz: None,

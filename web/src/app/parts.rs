@@ -24,6 +24,7 @@ use lockstep_core::lab::parts::{
     Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
 };
 
+use crate::app::demo::Demo;
 use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::screen::lazy::LazyScreen;
@@ -83,6 +84,8 @@ pub struct LabParts {
     pub texts: &'static LabTexts,
     /// Fetches the engine that it needs before it is installed, if it runs users' code.
     pub engine: Option<fn() -> Coming>,
+    /// The demo, if its story is of this lab.
+    pub demo: Option<&'static dyn Demo>,
 }
 
 /// The texts of a lab. They load with the lab, or with the lazy UI chunk if that comes first.
@@ -128,6 +131,7 @@ static SCREENS: [OnceLock<&'static dyn LazyScreen>; Part::SCREENS.len()] =
 static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 static VIEWER: OnceLock<&'static dyn Viewer> = OnceLock::new();
 static LABORATORY: OnceLock<&'static dyn Laboratory> = OnceLock::new();
+static DEMO: OnceLock<&'static dyn Demo> = OnceLock::new();
 
 /// Installs the viewer chunk once it has loaded.
 pub fn install_viewer(parts: &'static ViewerParts) {
@@ -181,6 +185,9 @@ pub fn install(parts: &'static LabParts) {
     install_lab(parts.core);
     install_page(parts.page);
     install_texts(parts.texts);
+    if let Some(demo) = parts.demo {
+        let _ = DEMO.set(demo);
+    }
 }
 
 /// Installs a lab's picture and views.
@@ -211,6 +218,14 @@ pub fn lazy_ui() -> Option<&'static dyn LazyUi> {
     #[cfg(not(target_family = "wasm"))]
     LAZY_UI.get_or_init(|| &crate::app::lazy_ui::LAZY_UI);
     LAZY_UI.get().copied()
+}
+
+/// Returns the demo, if its lab has loaded.
+#[must_use]
+pub fn demo() -> Option<&'static dyn Demo> {
+    #[cfg(not(target_family = "wasm"))]
+    DEMO.get_or_init(|| &crate::app::demo::WholeDemo);
+    DEMO.get().copied()
 }
 
 /// Returns a chunk of screens, if it has loaded.

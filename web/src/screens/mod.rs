@@ -6,6 +6,7 @@
 pub mod catalogue;
 pub mod code_editor;
 pub mod comparison;
+pub mod demo;
 pub mod exercise;
 pub mod exercise_editor;
 pub mod list;

@@ -82,6 +82,15 @@ impl AddedStory {
     /// Every such story, sorted by name.
     pub const ALL: [Self; COUNT] = TABLES.0;
 
+    /// Finds the added story with this name.
+    pub(super) const fn named(name: &str) -> Self {
+        let mut index = 0;
+        while !NAMES[index].eq_ignore_ascii_case(name) {
+            index += 1;
+        }
+        Self::ALL[index]
+    }
+
     /// Returns its section: the questions of its lab.
     #[must_use]
     pub const fn section(self) -> Section {

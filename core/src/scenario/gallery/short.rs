@@ -1,8 +1,8 @@
 //! Short links: a story of the gallery by its name, and one of its steps by its number.
 //!
 //! `#story=minority-leader&step=3` can be read out, typed from a handout, and fits a small QR code.
-//! A part of the tour is `#tour=6a`. Unlike a full link, a short one holds no digest: it opens the
-//! story as this version tells it.
+//! A part of the tour is `#tour=6a`, and the demo is `#demo`. Unlike a full link, a short one holds
+//! no digest: it opens the story as this version tells it.
 
 use std::fmt;
 
@@ -76,6 +76,8 @@ impl ShortLink {
         Some(if let Some(name) = value(link, "story=") {
             let story = Story::ALL.into_iter().find(|story| story.name() == name);
             story.ok_or_else(|| Unknown::Story(quoted(&name)))
+        } else if value(link, "demo").is_some_and(|rest| rest.is_empty()) {
+            Ok(Story::DEMO)
         } else {
             let number = value(link, "tour=")?;
             let story = TourPart::of_number(&number).map(Story::of_tour);
@@ -122,6 +124,7 @@ impl fmt::Display for ShortLink {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.story.tour_part() {
             Some(part) => write!(out, "tour={}", part.number())?,
+            None if self.story == Story::DEMO => out.write_str("demo")?,
             None => write!(out, "story={}", self.story.name())?,
         }
         if self.step > 0 { write!(out, "&step={}", self.step + 1) } else { Ok(()) }

@@ -3,8 +3,9 @@
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::update::page;
+use crate::app::update::{page, playing};
 use crate::screens::tour::{Action, FAILED_OR_RECOVERED};
+use crate::shared::run::Play;
 use crate::tools::inspect::Tab;
 use crate::tools::quiz;
 use crate::tools::search::{self, Filter};
@@ -13,7 +14,7 @@ use crate::tools::search::{self, Filter};
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let mut effects = features::story::visit_laboratory(model);
     model.per_run.metrics.is_open = action == Action::Metrics;
-    model.shows_details = !model.per_run.metrics.is_open;
+    model.shows_details = matches!(action, Action::Events | Action::Quiz);
     match action {
         Action::Events => {
             page::show_tab(model, Tab::Events);
@@ -21,6 +22,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             effects.extend(features::search::update(model, search::Action::Filter(filter)));
         }
         Action::Quiz => effects.extend(features::quiz::update(model, quiz::Action::Show)),
+        Action::Play => effects.extend(playing::play(model, Play::Start)),
         Action::Metrics => {}
     }
     effects

@@ -28,7 +28,7 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{is_here, lazy_ui, viewer};
+use crate::app::parts::{demo, is_here, lazy_ui, viewer};
 use crate::app::screen;
 use crate::app::speech::Pace;
 use crate::player::playback::update as playback;
@@ -88,7 +88,8 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
     let frame_ms = if let Action::Frame(now_ms) = action { Some(now_ms) } else { None };
     let before = Before::of(model, frame_ms);
     model.run.lists_operations = model.tab == Tab::Clients;
-    let routed = lazy_ui().and_then(|lazy_ui| lazy_ui.route(model, &action));
+    let routed = demo().and_then(|demo| demo.route(model, &action));
+    let routed = routed.or_else(|| lazy_ui()?.route(model, &action));
     let mut effects = routed.unwrap_or_else(|| act(model, action));
     if let Some(telling) = &mut model.story {
         story::update::judge_guess(telling, &model.run);
@@ -150,8 +151,12 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects
 }
 
-/// Chooses the picture for the story's step and the run's places.
+/// Lets the demo go on to its next step, and chooses the picture for the story's step and the run's
+/// places.
 pub(crate) fn arrange_picture(model: &mut Model) {
+    if let Some(demo) = demo() {
+        demo.keep_up(model);
+    }
     features::labs::follow_story(model);
     features::map::keep_up(model);
     crate::labs::arrange(&mut model.run);

@@ -1,6 +1,7 @@
 //! The ways into the labs: the lower part of the first page, and the laboratory's lab chooser.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
@@ -23,13 +24,15 @@ const TARGET: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16zm0 2a6 6 0 1 1 0 12 6 
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct Props {
     page: Context,
-    tour: Entry,
+    /// The way back into the tour, if the reader has begun it.
+    tour: Option<Entry>,
 }
 
-/// Draws the first page's buttons for the labs, the tour, the outages, the exercises, the
+/// Draws the first page's buttons for the labs, the demo, the outages, the exercises, the
 /// editor and the list of stories.
 pub(crate) fn first_page(model: &Model, page: &Context) -> Html {
-    html! { <Doors page={page.clone()} tour={entry(&model.tour, page.language)} /> }
+    let tour = (!model.tour.last.is_empty()).then(|| entry(&model.tour, page.language));
+    html! { <Doors page={page.clone()} {tour} /> }
 }
 
 /// Draws the buttons. As a component, it is skipped in the frames that move the cluster above it.
@@ -56,13 +59,19 @@ fn Doors(props: &Props) -> Html {
             </button>
         }
     };
-    let about_tour = tr!(language, "The system, step by step");
+    // A reader who has begun the tour can continue it. The whole system's door has the demo too.
+    let (title, about, story) = match tour {
+        Some(tour) => (&*tour.title, tr!(language, "The system, step by step"), tour.story),
+        None => {
+            let about = tr!(language, "The system in three minutes");
+            (tr!(language, "Watch the demo"), about, Story::DEMO)
+        }
+    };
     let about_outages = tr!(language, "Replay GitHub, AWS and others");
     let about_exercises = tr!(language, "Homework and practice");
     let stories = tr!(language, "All stories");
     let about_stories = tr!(language, "Search, or follow the course");
     let show = |shown| Action::Find(catalogue::Action::Show(shown));
-    let start_tour = Action::Open(Open::Story(tour.story));
     let (outages, exercises) = (catalogue::outages(language), exercise::list::heading(language));
     let [own, about_own] = code_editor::list::door(language);
     let open_own = Action::Open(Open::Lab(features::code_editor::LAB));
@@ -70,7 +79,7 @@ fn Doors(props: &Props) -> Html {
         <>
             { families(language, lab) }
             <div class="other-doors">
-                { door(paths::TOUR, &tour.title, about_tour, start_tour) }
+                { door(paths::TOUR, title, about, Action::Open(Open::Story(story))) }
                 { door(paths::OUTAGE, outages, about_outages, show(Screen::search(outages))) }
                 { door(TARGET, exercises, about_exercises, show(Screen::Exercises)) }
                 { door(code_editor::list::ICON, own, about_own, open_own) }

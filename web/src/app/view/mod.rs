@@ -27,6 +27,7 @@ pub(crate) mod run_bar;
 pub(crate) mod sentence;
 pub(crate) mod stage_card;
 pub(crate) mod story;
+pub(crate) mod story_editor;
 pub(crate) mod story_futures;
 pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;

@@ -5,9 +5,8 @@ use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
-use crate::app::lazy_ui::Form;
 use crate::app::model::Model;
-use crate::app::parts::{lazy_ui, viewer};
+use crate::app::parts::{demo, lazy_ui, viewer};
 use crate::app::view::{Context, header, notice, stage_card};
 use crate::app::words::stated;
 use crate::labs;
@@ -18,7 +17,7 @@ use crate::screens::story::{Telling, answers, course, strip};
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::{Language, tr};
 
-/// Draws a story, or the screen that covers it.
+/// Draws a story, its editor, the demo, or the screen that covers them.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
@@ -28,8 +27,9 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         let class = if explains { "page told" } else { "page told asking" };
         return html! { <div {class}>{ bar }{ finder }</div> };
     }
-    if let Some(form) = lazy_ui().and_then(|lazy_ui| lazy_ui.form(model, page)) {
-        return written(model, telling, page, form);
+    let editor = lazy_ui().and_then(|lazy_ui| lazy_ui.story_editor(model, telling, page));
+    if let Some(other) = editor.or_else(|| demo()?.page(model, page)) {
+        return other;
     }
     let (run, own) = (&model.run, page.of(Action::Story));
     let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
@@ -73,27 +73,6 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
                     { instead.foot.unwrap_or_else(|| foot(model, telling, page)) }
                     { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
                 }
-                { notice::shown(model, page) }
-            </main>
-            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
-        </div>
-    }
-}
-
-/// Draws the story editor's page.
-fn written(model: &Model, telling: &Telling, page: &Context, form: Form) -> Html {
-    let Form { strip, panel, foot, course } = form;
-    let asks = panel.is_some().then_some("asks-class");
-    let is_open = model.per_run.author.hides_answers() && telling.asked(&model.run).is_some();
-    html! {
-        <div class={classes!("page", "told", is_open.then_some("asking"))}>
-            { header::bar(model, page) }
-            <main class={classes!("telling", "writing", asks)}>
-                { strip }
-                <div class="picture">{ stage_card::drawing(model, page) }</div>
-                { for panel }
-                { foot }
-                { course }
                 { notice::shown(model, page) }
             </main>
             { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }

@@ -1,7 +1,7 @@
 //! The labs' names and emblems on the first page and in the lab chooser.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, Story, SystemStory};
+use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, Story};
 use yew::prelude::*;
 
 use crate::labs::first_story;
@@ -57,7 +57,7 @@ pub(crate) fn opening(lab: Lab) -> Story {
         Lab::Locks => Story::Locks(LockStory::OppositeOrder),
         Lab::Brokers => Story::Brokers(BrokerStory::FiftyRuns),
         Lab::Detectors => Story::Detectors(DetectorStory::DeadSlowCut),
-        Lab::System => Story::System(SystemStory::MachineCrash),
+        Lab::System => Story::DEMO,
         _ => first_story(lab),
     }
 }

@@ -34,12 +34,15 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::screens::story::pace::Pace;
+use crate::shared::run::embed::Control;
 use crate::shared::run::speed::Tempo;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 
 /// The interval within which a second press counts as an accidental double press.
 const DOUBLE_PRESS_MS: f64 = 500.0;
+/// The minimum length of a swipe, in pixels.
+const SWIPE: i32 = 60;
 
 /// The state of story mode.
 #[derive(Clone, Debug, Default)]
@@ -126,6 +129,8 @@ pub struct Way {
     pub hurry: Option<f64>,
     /// The step at which the playback ends, or `None` if it ends at no step.
     pub to: Option<usize>,
+    /// Whether that step already counts as the current one, so that its sentence is shown.
+    pub is_announced: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,6 +165,21 @@ pub enum Action {
     Press(i32),
     /// The finger lifts at this x coordinate. A long enough swipe changes the step.
     Lift(i32),
+}
+
+impl Action {
+    /// Returns the control that an embedded page needs for the action, or `None` if it never takes
+    /// the action.
+    #[must_use]
+    pub const fn control(&self) -> Option<Control> {
+        match self {
+            Self::Halt | Self::Again => Some(Control::Play),
+            Self::Tempo(_) => Some(Control::Speed),
+            Self::Branch(_) => Some(Control::Branch),
+            Self::Tell(_) | Self::LookInside | Self::RunTimers => None,
+            _ => Some(Control::Step),
+        }
+    }
 }
 
 /// A request to the rest of the page.
@@ -206,6 +226,12 @@ impl Telling {
     #[must_use]
     pub fn is_left(&self, run: &Run) -> bool {
         self.branch != run.session.current_branch()
+    }
+
+    /// Ends a touch on the sentence at the x coordinate `at`, and returns the action of a swipe.
+    pub fn swipe(&mut self, at: i32) -> Option<Action> {
+        let way = at - self.pressed.take()?;
+        (way.abs() >= SWIPE).then_some(if way < 0 { Action::Next } else { Action::Back })
     }
 
     /// Tells whether a playback is in progress, other than the home page's timers.
@@ -259,6 +285,9 @@ impl Telling {
     /// Returns the index of the current step, or `None` if the story has no steps.
     #[must_use]
     pub fn step(&self, run: &Run) -> Option<usize> {
+        if let Some(Way { to, is_announced: true, .. }) = self.way {
+            return to;
+        }
         let steps = self.steps(run);
         let begun = steps.partition_point(|caption| caption.at <= run.scene.moment);
         if steps.is_empty() { None } else { Some(begun.saturating_sub(1)) }

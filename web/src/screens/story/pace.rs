@@ -94,7 +94,30 @@ impl Pace {
     /// Returns a constant pace at which timers can be seen to run.
     #[must_use]
     pub fn slow(from_us: u64, to_us: u64) -> Self {
-        Self { knots: vec![(0.0, from_us), (real(to_us - from_us) / 8.0, to_us)] }
+        Self::even(from_us, to_us, real(to_us - from_us) / 8.0)
+    }
+
+    /// Returns the constant pace that takes `lasts_ms`.
+    #[must_use]
+    pub fn even(from_us: u64, to_us: u64, lasts_ms: f64) -> Self {
+        Self { knots: vec![(0.0, from_us), (lasts_ms, to_us)] }
+    }
+
+    /// Fits the pace into three phases, which end at `ends_ms`: it hurries to `begin_us`, plays the
+    /// remainder in its own proportions, and rests just before its end.
+    #[must_use]
+    pub fn in_phases(&self, begin_us: u64, ends_ms: [f64; 3]) -> Self {
+        let [hurried_ms, played_ms, rested_ms] = ends_ms;
+        let first = self.knots.partition_point(|(_, time_us)| *time_us <= begin_us).max(1);
+        let skipped_ms = self.knots[first - 1].0;
+        let scale = (played_ms - hurried_ms) / (self.lasts_ms() - skipped_ms).max(1.0);
+        let resting_us = self.knots[self.knots.len() - 1].1.saturating_sub(1).max(begin_us);
+        let mut knots = vec![self.knots[0], (hurried_ms, begin_us)];
+        for (at_ms, time_us) in &self.knots[first..] {
+            knots.push((hurried_ms + (at_ms - skipped_ms) * scale, resting_us.min(*time_us)));
+        }
+        knots.push((rested_ms, resting_us));
+        Self { knots }
     }
 
     /// Returns the simulated time after `watched_ms` of playback.
@@ -177,6 +200,14 @@ mod tests {
         for (sent_us, due_us) in flights {
             assert!(seen_ms(sent_us, due_us) >= 590, "{sent_us} to {due_us}: {pace:?}");
         }
+    }
+
+    #[test]
+    fn a_pace_in_phases_hurries_plays_and_rests() {
+        let pace = Pace::of(0, 1_020_000, &[1_000_000, 1_010_000], &[]);
+        let phased = pace.in_phases(1_000_000, [500.0, 2_500.0, 4_000.0]);
+        let times = [250.0, 500.0, 1_500.0, 2_500.0, 3_999.0].map(|at_ms| phased.time_us(at_ms));
+        assert_eq!(times, [500_000, 1_000_000, 1_010_000, 1_019_999, 1_019_999]);
     }
 
     #[test]

@@ -94,7 +94,7 @@ fn is_leaving(telling: &Telling) -> bool {
 }
 
 /// Returns a callback for swipes. It ignores the mouse, which selects text instead.
-fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent> {
+pub(crate) fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<PointerEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         if event.pointer_type() == "touch" {
@@ -160,7 +160,7 @@ pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
 
 /// Returns the callback for Next. It ignores the second click of a double click, which would skip a
 /// sentence.
-fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
+pub(crate) fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         if event.detail() < 2 {

@@ -1,7 +1,5 @@
 //! Applies story mode's actions: moving between steps, and judging guesses.
 
-use std::cmp::Ordering;
-
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Scenario, Wording, Words};
@@ -23,8 +21,6 @@ const LONGEST_FRAME_MS: f64 = 100.0;
 pub(crate) const TIMERS_FRAME_MS: u32 = 1_000;
 /// The time in which fast-forward finishes a playback.
 const HURRY_MS: f64 = 400.0;
-/// The minimum length of a swipe, in pixels.
-const SWIPE: i32 = 60;
 /// The maximum number of simulation steps per frame.
 const PLAYED_STEPS: u64 = 6_000;
 
@@ -50,14 +46,7 @@ pub(crate) fn update(
         Action::Choose(nth) => return choose(telling, run, nth),
         Action::RunTimers => run_timers(telling, run),
         Action::Press(at) => telling.pressed = Some(at),
-        Action::Lift(at) => {
-            let way = telling.pressed.take().map_or(0, |from| at - from);
-            match way.cmp(&0) {
-                _ if way.abs() < SWIPE => {}
-                Ordering::Less => return next(telling, run),
-                _ => return leave_or_back(telling, run),
-            }
-        }
+        Action::Lift(at) => return telling.swipe(at).and_then(|swipe| update(story, run, swipe)),
         Action::Taller(on) => telling.is_tall = on,
         Action::LookInside => return Some(Request::LookInside),
         Action::Tell(_) => {}
@@ -256,13 +245,15 @@ fn again(telling: &mut Telling, run: &mut Run) {
     set_way(telling, run, pace, to);
 }
 
-fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) {
+/// Starts a playback that ends at the step `to`, if any.
+pub(crate) fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) {
     run.player.last_frame_ms = None;
-    telling.way = Some(Way { pace, watched_ms: 0.0, is_stopped: false, hurry: None, to });
+    let (is_stopped, is_announced) = (false, false);
+    telling.way = Some(Way { pace, watched_ms: 0.0, is_stopped, hurry: None, to, is_announced });
 }
 
 /// Plays a fixed stretch of a run without captions, such as the reader's own branch.
-fn play_on(telling: &mut Telling, run: &mut Run) {
+pub(crate) fn play_on(telling: &mut Telling, run: &mut Run) {
     let to_us = (run.session.moment().time_us + STRETCH_US).min(LONGEST_RUN_US);
     play_to(telling, run, to_us);
 }
@@ -310,7 +301,7 @@ fn back(telling: &mut Telling, run: &mut Run) {
 }
 
 /// Jumps to a step, and clears the playback and the guess.
-fn go(telling: &mut Telling, run: &mut Run, step: usize) {
+pub(crate) fn go(telling: &mut Telling, run: &mut Run, step: usize) {
     (telling.way, telling.guess, telling.verdict) = (None, None, None);
     (telling.is_home, telling.answered) = (false, None);
     set_out(telling, run, step);

@@ -33,6 +33,8 @@ pub enum Action {
     Metrics,
     /// The search for the planted bug.
     Quiz,
+    /// The picture, with the run playing on. The demo ends with this.
+    Play,
 }
 
 impl Action {

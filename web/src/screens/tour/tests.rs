@@ -9,6 +9,7 @@ use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
+use crate::app::view::rendered::Rendered;
 use crate::player::interventions::Command;
 use crate::screens::story;
 use crate::screens::tour;
@@ -48,6 +49,18 @@ fn each_part_has_an_address_and_leads_to_the_next() {
         act(&mut model, [Action::Story(story::Action::Next)]);
         go_to_end(&mut model);
     }
+}
+
+#[test]
+fn the_conclusion_says_first_what_held() {
+    let mut model = page();
+    act(&mut model, [visit("tour=10")]);
+    settle(&mut model);
+    assert!(Rendered::of(&model).text("#sentence").starts_with("Much held"));
+    go_to_end(&mut model);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.texts(".questions h3"), ["What held", "Where the limits are"]);
+    assert_eq!(shown.texts(".question-card").len(), TourPart::ALL.len() - 1);
 }
 
 #[test]

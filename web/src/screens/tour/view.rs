@@ -7,7 +7,11 @@ use crate::screens::story::Telling;
 use crate::screens::tour::{Action, Tour};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
+
+/// The parts whose claims held.
+const HELD: [TourPart; 4] =
+    [TourPart::Introduction, TourPart::Election, TourPart::Deadlock, TourPart::Coherence];
 
 /// The link from the first page to the tour.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +37,8 @@ pub(crate) fn offer(telling: &Telling, page: &Page<Action>) -> Option<Html> {
     })
 }
 
-/// Draws the common claims about such systems, at the end of the tour. Each opens its part.
+/// Draws the common claims about such systems, at the end of the tour: first those that held. Each
+/// opens its part.
 pub(crate) fn claims(
     telling: &Telling,
     run: &Run,
@@ -55,7 +60,13 @@ pub(crate) fn claims(
             </li>
         })
     };
+    let others = TourPart::ALL.into_iter().filter(|part| !HELD.contains(part));
     Some(html! {
-        <div class="questions"><ul>{ for TourPart::ALL.into_iter().filter_map(card) }</ul></div>
+        <div class="questions">
+            <h3>{ tr!(language, "What held") }</h3>
+            <ul>{ for HELD.into_iter().filter_map(card) }</ul>
+            <h3>{ tr!(language, "Where the limits are") }</h3>
+            <ul>{ for others.filter_map(card) }</ul>
+        </div>
     })
 }

@@ -27,6 +27,7 @@ impl Language {
             Action::Events => tr!(self, "Show the events"),
             Action::Metrics => tr!(self, "Show the metrics"),
             Action::Quiz => tr!(self, "Find the planted bug"),
+            Action::Play => tr!(self, "Break it yourself"),
         }
     }
 
@@ -52,7 +53,7 @@ impl Language {
                 [tr!(self, "A timeout means failure"), tr!(self, "The request may have succeeded")]
             }
             TourPart::Deadlock => [
-                tr!(self, "Deadlock is prevented"),
+                tr!(self, "No deadlock lasts"),
                 tr!(self, "It is detected, and a client is aborted"),
             ],
             TourPart::Delivery => [

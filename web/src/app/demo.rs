@@ -1,0 +1,172 @@
+//! The demo on the page. It lies in the chunk of its story's lab, so other links do not load it.
+
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::app::action::{Action, Open};
+use crate::app::effect::Effect;
+use crate::app::model::Model;
+use crate::app::parts::{lazy_ui, viewer};
+use crate::app::update::update;
+use crate::app::view::{Context, header, notice, stage_card};
+use crate::labs;
+use crate::player::interventions::{self, Tool, condition};
+use crate::screens::demo::{self, Command, Mode};
+use crate::screens::list;
+use crate::screens::screen::Screen;
+use crate::screens::story::{self, Telling};
+use crate::screens::tour;
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::run::{Play, Run, Selection};
+use crate::shared::words::{Language, sentences};
+
+/// The interface through which earlier chunks call the demo. Each method does nothing unless the
+/// demo is shown.
+pub trait Demo: Sync {
+    /// Applies an action that has a meaning of its own in the demo. Returns `None` if it is applied
+    /// as usual.
+    fn route(&self, model: &mut Model, action: &Action) -> Option<Vec<Effect>>;
+
+    /// Lets the demo go on, after every action.
+    fn keep_up(&self, model: &mut Model);
+
+    /// Draws the whole page.
+    fn page(&self, model: &Model, page: &Context) -> Option<Html>;
+}
+
+/// The implementation of the demo.
+#[derive(Debug)]
+pub struct WholeDemo;
+
+/// Returns the demo's story, if it is on the screen.
+fn shown(model: &Model) -> Option<&Telling> {
+    let is_visible = matches!(model.screen, Screen::Story);
+    model.story.as_ref().filter(|telling| is_visible && telling.story == Some(Story::DEMO))
+}
+
+impl Demo for WholeDemo {
+    fn route(&self, model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
+        let (telling, run) = (shown(model)?, &model.run);
+        let is_left = telling.is_left(run);
+        let command = match action {
+            Action::Story(story::Action::Next) | Action::Play(Play::Step(1)) => Command::Next,
+            Action::Story(story::Action::Back) | Action::Play(Play::Step(-1)) => Command::Back,
+            Action::Story(story::Action::To(step)) => Command::To(*step),
+            Action::Story(story::Action::Lift(at)) => {
+                let swipe = model.story.as_mut()?.swipe(*at)?;
+                return self.route(model, &Action::Story(swipe));
+            }
+            Action::Story(story::Action::Halt) | Action::Play(Play::Toggle) => {
+                match model.per_run.demo.mode {
+                    _ if run.window.reduced_motion => Command::Next,
+                    Mode::Plays => Command::Pause,
+                    _ => Command::Play,
+                }
+            }
+            Action::Play(Play::Start) => Command::Play,
+            Action::Play(Play::Stop) => Command::Pause,
+            Action::Touch(node) => return stop_or_start(model, *node),
+            Action::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge | Play::Step(_)) => {
+                model.story.as_mut()?.way = None;
+                carry_out(model, Command::Pause);
+                return None;
+            }
+            // Any other tap in the picture holds the story still.
+            Action::Labs(_) | Action::Interventions(interventions::Action::Press(_))
+                if !is_left =>
+            {
+                carry_out(model, Command::Pause);
+                return None;
+            }
+            _ => return None,
+        };
+        if command == Command::Next && !is_left && telling.is_at_end(run) {
+            return Some(leave(model));
+        }
+        carry_out(model, command);
+        Some(Vec::new())
+    }
+
+    fn keep_up(&self, model: &mut Model) {
+        let is_shown = shown(model).is_some();
+        if (!is_shown || model.dialog.is_some()) && model.per_run.demo.mode == Mode::Plays {
+            carry_out(model, Command::Pause);
+        }
+        if let Some(telling) = model.story.as_mut().filter(|_| is_shown) {
+            // The export of a video moves the run itself.
+            telling.way.take_if(|_| model.per_run.film.taking.is_some());
+            // A reader who comes back with the browser's Back button has tapped before.
+            let is_new = model.trail.opened.as_ref().is_some_and(|opened| !opened.by_browser);
+            let may_play = is_new || !model.trail.has_come_back;
+            demo::update::keep_up(&mut model.per_run.demo, telling, &mut model.run, may_play);
+        }
+    }
+
+    fn page(&self, model: &Model, page: &Context) -> Option<Html> {
+        let (telling, run, show) = (shown(model)?, &model.run, &model.per_run.demo);
+        let (own, language) = (page.of(Action::Story), page.language);
+        let outcome = telling.is_left(run).then(|| outcome(run, telling, language));
+        let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
+        let tool = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page));
+        Some(html! {
+            <div class={classes!("page", "told", "demo", run.window.projector.then_some("large"))}>
+                { header::bar(model, page) }
+                <main class="telling">
+                    { demo::view::strip(show, telling, run, &own, outcome) }
+                    <div class="picture">{ stage_card::drawing(model, page) }</div>
+                    if let Some(tool) = tool {
+                        <div class="foot"><div class="foot-row">{ tool }</div></div>
+                    }
+                    { demo::view::bar(show, telling, run, &own, &open) }
+                    { notice::shown(model, page) }
+                </main>
+                { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
+            </div>
+        })
+    }
+}
+
+/// Says what the reader has done, and how the system fares. A failed check comes first.
+fn outcome(run: &Run, telling: &Telling, language: Language) -> [String; 2] {
+    let moves = lazy_ui().and_then(|lazy_ui| lazy_ui.after_move(run, language, ""));
+    let state = || {
+        let (_, trade) = labs::head(run.scene.lab, language, &run.scene);
+        sentences([&language.demo_leader(run.scene.view.situation.leader), &trade])
+    };
+    let failure = viewer().and_then(|viewer| viewer.trouble(run, telling, language));
+    [moves.unwrap_or_default(), failure.unwrap_or_else(state)]
+}
+
+fn carry_out(model: &mut Model, command: Command) {
+    if let Some(telling) = &mut model.story {
+        demo::update::update(&mut model.per_run.demo, telling, &mut model.run, command);
+    }
+}
+
+/// Goes on from the last step: to the next item of a list, or else to the laboratory.
+fn leave(model: &mut Model) -> Vec<Effect> {
+    let next = match &model.story {
+        Some(telling) if telling.is_listed => Action::List(list::Action::Next),
+        _ if model.run.window.embed.is_some() => return Vec::new(),
+        _ => Action::Tour(tour::Action::Play),
+    };
+    update(model, next)
+}
+
+/// Crashes a tapped node, or restarts it. Returns `None` if the tap is not meant for that.
+fn stop_or_start(model: &mut Model, node: NodeId) -> Option<Vec<Effect>> {
+    let has_tool = !matches!(model.per_run.interventions.tool, Tool::None);
+    let exists = node.0 < model.run.session.names().count();
+    if has_tool || !exists || !shows(model.run.window.embed, Control::Act) {
+        return None;
+    }
+    let command = match condition(&model.run.scene.view, node) {
+        (true, _) => interventions::Command::Crash,
+        (false, _) => interventions::Command::Restart,
+    };
+    model.run.selection = Some(Selection::Node(node));
+    let effects = update(model, command.into());
+    model.run.selection = None;
+    Some(effects)
+}

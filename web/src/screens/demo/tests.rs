@@ -1,0 +1,216 @@
+//! Tests of the demo, without a browser.
+
+use lockstep_core::check::Verdict;
+use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::sim::process::NodeId;
+
+use crate::app::action::{Action, Open};
+use crate::app::model::Model;
+use crate::app::update::tests::{act, fragment, page, settle};
+use crate::app::view::rendered::Rendered;
+use crate::screens::demo::Mode;
+use crate::screens::demo::scenes::Scene;
+use crate::screens::story::Action::{Back, Halt, Next, To};
+use crate::shared::run::embed::Embed;
+use crate::shared::run::{Origin, Play};
+
+/// The longest time that a frame may cover, which keeps these tests short.
+const FRAME_MS: f64 = 100.0;
+const N3: NodeId = NodeId(2);
+
+fn visit(mut model: Model, fragment: &str) -> Model {
+    act(&mut model, [Action::Open(Open::Visit(None, fragment.to_owned()))]);
+    model
+}
+
+fn opened(fragment: &str) -> Model {
+    visit(page(), fragment)
+}
+
+/// Sends the frames of some seconds, as far as the page asks for them.
+fn watch(model: &mut Model, seconds: u32) {
+    let start_ms = model.run.player.last_frame_ms.unwrap_or(0.0);
+    for frame in 1..=seconds * 10 {
+        if model.is_moving() {
+            act(model, [Action::Frame(start_ms + f64::from(frame) * FRAME_MS)]);
+        }
+    }
+}
+
+fn step(model: &Model) -> usize {
+    model.story.as_ref().and_then(|telling| telling.step(&model.run)).expect("it is told")
+}
+
+fn now_us(model: &Model) -> u64 {
+    model.run.scene.moment.time_us
+}
+
+fn sentence(model: &Model) -> String {
+    Rendered::of(model).text("#sentence")
+}
+
+#[test]
+fn left_alone_it_moves_at_once_and_tells_every_step_within_four_minutes() {
+    let mut model = opened("demo");
+    assert_eq!(now_us(&model), 0);
+    assert!(sentence(&model).starts_with("Three machines start"));
+    let (mut told, mut seconds) = (vec![0], 0);
+    while model.is_moving() {
+        watch(&mut model, 1);
+        assert!(now_us(&model) > 0);
+        let is_last = told.len() == model.run.captions.len();
+        seconds += u32::from(!is_last || model.story.as_ref().is_some_and(is_announcing));
+        if told.last() != Some(&step(&model)) {
+            told.push(step(&model));
+        }
+    }
+    assert_eq!(told, Vec::from_iter(0..model.run.captions.len()));
+    assert!((150..=240).contains(&seconds), "{seconds} s");
+    assert!(sentence(&model).starts_with("The system survived"));
+    assert_eq!(now_us(&model), model.run.until_us, "the picture has kept running");
+    assert!(!model.run.scene.checks.iter().any(|it| matches!(it.verdict, Verdict::Fails(_))));
+}
+
+fn is_announcing(telling: &crate::screens::story::Telling) -> bool {
+    telling.way.as_ref().is_some_and(|way| way.is_announced)
+}
+
+#[test]
+fn it_has_eight_scenes_and_at_most_450_words_in_single_sentences() {
+    let model = opened("demo");
+    let steps = model.run.told_on(0);
+    assert!(Scene::ALL.into_iter().all(|scene| (2..=8).contains(&scene.steps(&steps).len())));
+    let words: usize = steps.iter().map(|step| step.english.split(' ').count()).sum();
+    assert!(words <= 450, "{words}");
+    assert!(steps.iter().all(|step| !step.english.contains(". ") && step.ask.is_none()));
+}
+
+#[test]
+fn a_tap_on_next_plays_one_step_and_then_waits() {
+    let mut model = opened("demo");
+    watch(&mut model, 1);
+    act(&mut model, [Action::Story(Next)]);
+    assert!(sentence(&model).starts_with("n3's timer"));
+    settle(&mut model);
+    assert_eq!((step(&model), now_us(&model)), (1, model.run.captions[1].at.time_us));
+    act(&mut model, [Action::Story(Back)]);
+    settle(&mut model);
+    assert_eq!((step(&model), model.per_run.demo.mode), (0, Mode::Waits));
+}
+
+#[test]
+fn it_pauses_and_goes_on() {
+    for toggle in [Action::Story(Halt), Action::Play(Play::Toggle)] {
+        let mut model = opened("demo");
+        watch(&mut model, 1);
+        act(&mut model, [toggle.clone()]);
+        assert!(!model.is_moving());
+        act(&mut model, [toggle]);
+        watch(&mut model, 5);
+        assert_eq!(step(&model), 1);
+    }
+}
+
+#[test]
+fn with_reduced_motion_it_waits_and_jumps_from_step_to_step() {
+    let mut model = page();
+    model.run.window.reduced_motion = true;
+    let mut model = visit(model, "demo");
+    assert!(!model.is_moving() && Rendered::of(&model).texts(".scenes .play").is_empty());
+    act(&mut model, [Action::Story(Next), Action::Play(Play::Toggle)]);
+    assert!(!model.is_moving());
+    assert_eq!(now_us(&model), model.run.captions[2].at.time_us);
+}
+
+#[test]
+fn a_step_has_an_address_that_plays_it() {
+    let mut model = opened("demo&step=5");
+    watch(&mut model, 1);
+    assert!(sentence(&model).starts_with("It asks the leader"));
+    assert!(now_us(&model) < model.run.captions[4].at.time_us);
+    assert_eq!(fragment(&act(&mut model, [Action::Share])), "demo&step=5");
+}
+
+#[test]
+fn the_bar_names_the_scene_and_leads_to_its_part_of_the_tour() {
+    let mut model = opened("demo");
+    let first = Scene::Deadlock.steps(&model.run.told_on(0)).start;
+    act(&mut model, [Action::Story(To(first))]);
+    watch(&mut model, 1);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.text(".scenes [aria-current]"), "Deadlock");
+    assert_eq!(shown.text(".asked"), "The system in three minutes · 3 of 8");
+    assert_eq!(shown.texts(".scene-track [width='100%']").len(), 2);
+    let addresses = Scene::ALL.map(|scene| ShortLink::to(Story::of_tour(scene.part())).to_string());
+    let parts = addresses.each_ref().map(|address| address.trim_start_matches("tour="));
+    assert_eq!(parts, ["3", "1", "6a", "6c", "6b", "7", "8", "10"]);
+}
+
+#[test]
+fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
+    let mut model = opened("demo&step=5");
+    watch(&mut model, 1);
+    act(&mut model, [Action::Touch(N3)]);
+    assert!(sentence(&model).starts_with("Nobody leads"), "{}", sentence(&model));
+    watch(&mut model, 30);
+    let shown = Rendered::of(&model);
+    assert!(shown.text(".asked").starts_with("You crashed n3."));
+    assert!(shown.text("#sentence").contains("1 shipped"), "{}", shown.text("#sentence"));
+    assert_eq!(shown.text(".demo-strip .hint"), "Tap n3 to start it again.");
+    act(&mut model, [Action::Touch(N3)]);
+    assert!(model.run.scene.view.servers[2].up);
+
+    // The link of the changed run opens as that run, and still leads back to the demo.
+    let link = fragment(&act(&mut model, [Action::Share]));
+    let mut received = opened(&link);
+    settle(&mut received);
+    assert_eq!(received.run.session.digest(), model.run.session.digest());
+    assert_eq!(Rendered::of(&received).text(".back"), "Back to the demo");
+
+    act(&mut model, [Action::Story(Back)]);
+    watch(&mut model, 1);
+    assert_eq!((step(&model), model.run.scene.branch), (4, 0));
+    assert_eq!(model.per_run.demo.mode, Mode::Plays);
+}
+
+#[test]
+fn the_last_step_leads_into_the_playing_laboratory() {
+    let last = opened("demo").run.captions.len();
+    let mut model = opened(&format!("demo&step={last}"));
+    watch(&mut model, 10);
+    assert_eq!(Rendered::of(&model).text(".next"), "Break it yourself");
+    act(&mut model, [Action::Story(Next)]);
+    assert!(model.story.is_none() && model.run.player.playing && !model.preferences.laboratory);
+    assert_eq!(model.run.origin, Origin::Gallery(Story::DEMO));
+}
+
+#[test]
+fn the_first_page_offers_the_demo_until_the_tour_is_begun() {
+    let mut model = page();
+    let doors = |model: &mut Model| {
+        act(model, [Action::Open(Open::Welcome)]);
+        Rendered::of(model).texts(".door b").remove(0)
+    };
+    assert_eq!(doors(&mut model), "Watch the demo");
+    act(&mut model, [Action::Open(Open::Story(Story::DEMO))]);
+    assert_eq!((model.per_run.demo.mode, now_us(&model)), (Mode::Plays, 0));
+    assert_eq!(doors(&mut visit(model, "tour=3")), "Continue the tour: part 3");
+}
+
+#[test]
+fn an_embedded_story_takes_the_steps_that_its_controls_allow() {
+    let embed = |query| Embed::of_query(query).expect("it is embedded");
+    for action in [Next, Back, To(3), Halt].map(Action::Story) {
+        assert!(action.is_allowed(embed("?embed")), "{action:?}");
+        assert!(!action.is_allowed(embed("?embed&controls=speed")), "{action:?}");
+    }
+    for (query, can_break) in [("?embed", false), ("?embed&controls=act", true)] {
+        let mut model = page();
+        model.run.window.embed = Some(embed(query));
+        let mut model = visit(model, "demo");
+        watch(&mut model, 1);
+        act(&mut model, [Action::Touch(N3)]);
+        assert_eq!(model.run.scene.view.servers[2].up, !can_break, "{query}");
+        assert_eq!(Rendered::of(&model).texts(".demo-strip .hint").len(), usize::from(can_break));
+    }
+}

@@ -1,0 +1,167 @@
+//! The demo's strip with the sentence, and its bar of scenes.
+
+use lockstep_core::scenario::gallery::Story;
+use yew::prelude::*;
+
+use crate::screens::demo::scenes::Scene;
+use crate::screens::demo::{Mode, Show};
+use crate::screens::story::strip::{finger, next_once};
+use crate::screens::story::{Action, Telling};
+use crate::shared::run::Run;
+use crate::shared::run::embed::{Control, shows};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
+use crate::shared::words::number::{real, whole};
+use crate::shared::words::{Language, columns, say, text, tr};
+
+/// The width in columns above which a sentence gets a smaller font, and may take two lines.
+const LONG: usize = 78;
+
+/// Returns the step that is shown, or at which the reader has left the story.
+pub(crate) fn shown_step(show: &Show, telling: &Telling, run: &Run) -> usize {
+    let left_at = telling.left_at.filter(|_| telling.is_left(run));
+    show.next_step.or(left_at).or_else(|| telling.step(run)).unwrap_or(0)
+}
+
+/// Draws the strip. After an intervention, `outcome` says what the reader did and what has followed.
+pub(crate) fn strip(
+    show: &Show,
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    outcome: Option<[String; 2]>,
+) -> Html {
+    let (language, step) = (page.language, shown_step(show, telling, run));
+    let caption = telling.steps(run)[step];
+    let [above, sentence] = outcome.unwrap_or_else(|| {
+        let sentence = language.caption(&caption.english, &caption.indonesian);
+        [language.demo_place(Scene::of(caption)), sentence.to_owned()]
+    });
+    let class = classes!("sentence", (columns(&sentence) > LONG).then_some("long"));
+    html! {
+        <section class="demo-strip" aria-labelledby="sentence">
+            <div
+                class="saying"
+                onpointerdown={finger(page, Action::Press)}
+                onpointerup={finger(page, Action::Lift)}
+            >
+                <div class="above">
+                    <p class="asked">{ above }</p>
+                    if shows(run.window.embed, Control::Act) {
+                        <p class="hint">{ hint(run, language) }</p>
+                    }
+                </div>
+                <h2 id="sentence" {class} aria-live="polite">{ sentence }</h2>
+            </div>
+            if shows(run.window.embed, Control::Step) {
+                { buttons(show, telling, run, page) }
+            }
+        </section>
+    }
+}
+
+/// Says what a tap on a machine does.
+fn hint(run: &Run, language: Language) -> String {
+    match run.scene.view.servers.iter().find(|server| !server.up).map(|server| server.name) {
+        Some(machine) => say!(language, "Tap {machine} to start it again."),
+        None => tr!(language, "Tap a machine to stop it.").to_owned(),
+    }
+}
+
+/// Draws Back and Next, each labelled with its current effect.
+fn buttons(show: &Show, telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    let (step, is_left) = (shown_step(show, telling, run), telling.is_left(run));
+    let is_last = step + 1 == telling.steps(run).len();
+    let back = match is_left {
+        true => text!("Back to the demo"),
+        false => text!("Back", context = "button in a story"),
+    };
+    let next = match is_last {
+        _ if is_left => (show.mode != Mode::Plays).then_some(text!("Go on")),
+        true if telling.is_last_item => Some(text!("Back to the list")),
+        true if telling.is_listed => Some(text!("Next in the list")),
+        true => run.window.embed.is_none().then_some(text!("Break it yourself")),
+        false => Some(text!("Next", context = "button in a story")),
+    };
+    html! {
+        <div class="on">
+            <button
+                class="button back"
+                aria-disabled={(step == 0 && !is_left).to_string()}
+                onclick={page.on::<MouseEvent>(Action::Back)}
+            >
+                { page.language.translate(back) }
+            </button>
+            if let Some(next) = next {
+                <button class="primary next" onclick={next_once(page)}>
+                    { page.language.translate(next) }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Draws the bar: the button that plays and pauses, the scenes, and the way into the tour.
+pub(crate) fn bar(
+    show: &Show,
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    open: &Callback<Story>,
+) -> Html {
+    let (language, steps, step) =
+        (page.language, telling.steps(run), shown_step(show, telling, run));
+    let current = Scene::of(steps[step]);
+    let played = real(step as u64) + share_of_step(show, telling);
+    let item = |scene: Scene| {
+        let own = scene.steps(&steps);
+        let share = (played - real(own.start as u64)) / real(own.len() as u64);
+        let width = format!("{}%", whole(100.0 * share.clamp(0.0, 1.0)));
+        html! {
+            <li key={scene as u8}>
+                <button
+                    aria-current={(scene == current).then_some("step")}
+                    onclick={page.on::<MouseEvent>(Action::To(own.start))}
+                >
+                    <svg class="scene-track" aria-hidden="true"><rect {width} height="100%" /></svg>
+                    <span class="scene-name">{ language.scene(scene) }</span>
+                </button>
+            </li>
+        }
+    };
+    let (label, picture) = match show.mode {
+        Mode::Plays => (tr!(language, "Pause the demo"), paths::PAUSE),
+        _ => (tr!(language, "Play the demo"), paths::PLAY),
+    };
+    let part = Story::of_tour(current.part());
+    html! {
+        <nav class="scenes" aria-label={tr!(language, "Scenes")}>
+            if !run.window.reduced_motion && shows(run.window.embed, Control::Play) {
+                <button
+                    class="play"
+                    aria-label={label}
+                    title={label}
+                    onclick={page.on::<MouseEvent>(Action::Halt)}
+                >
+                    { icon(picture) }
+                </button>
+            }
+            <ol>{ for Scene::ALL.into_iter().map(item) }</ol>
+            if run.window.embed.is_none() {
+                <button class="more-about" onclick={open.reform(move |_| part)}>
+                    { language.more_about(current) }
+                    { icon(paths::NEXT) }
+                </button>
+            }
+        </nav>
+    }
+}
+
+/// Returns how much of the shown step has been played, from 0 to 1.
+fn share_of_step(show: &Show, telling: &Telling) -> f64 {
+    match &telling.way {
+        _ if show.next_step.is_some() => 0.0,
+        Some(way) if way.is_announced => way.watched_ms / way.pace.lasts_ms(),
+        _ => 1.0,
+    }
+}
