@@ -23,11 +23,13 @@ pub enum Setting {
     KnownOrders,
     /// The mechanism that detects failed brokers.
     RingBy,
+    /// Whether customers rush the shop: they look at prices and order without a pause.
+    Rush,
 }
 
 impl Setting {
     /// Every setting, in the order of its number.
-    pub const ALL: [Self; 2] = [Self::KnownOrders, Self::RingBy];
+    pub const ALL: [Self; 3] = [Self::KnownOrders, Self::RingBy, Self::Rush];
 
     /// Returns the setting's name in scenario files and results.
     #[must_use]
@@ -35,6 +37,7 @@ impl Setting {
         match self {
             Self::KnownOrders => "known_orders",
             Self::RingBy => "ring_by",
+            Self::Rush => "rush",
         }
     }
 
@@ -42,7 +45,7 @@ impl Setting {
     #[must_use]
     pub const fn bounds(self) -> Bounds {
         match self {
-            Self::KnownOrders => Bounds::SWITCH,
+            Self::KnownOrders | Self::Rush => Bounds::SWITCH,
             Self::RingBy => Bounds::new(0, RING_BY.len() as u64 - 1),
         }
     }
@@ -51,7 +54,7 @@ impl Setting {
     #[must_use]
     pub fn options(self) -> Vec<&'static str> {
         match self {
-            Self::KnownOrders => Vec::new(),
+            Self::KnownOrders | Self::Rush => Vec::new(),
             Self::RingBy => RING_BY.map(|by| by.map_or("keeper", Detector::name)).into(),
         }
     }
@@ -64,12 +67,14 @@ pub struct Features {
     pub known_orders: bool,
     /// The detector whose reports remove brokers from the ring, if any.
     pub ring_by: Option<Detector>,
+    /// Whether customers rush the shop.
+    pub rush: bool,
 }
 
 impl Default for Features {
     /// Returns the defaults. They must never change, because shared URLs omit default values.
     fn default() -> Self {
-        Self { known_orders: true, ring_by: None }
+        Self { known_orders: true, ring_by: None, rush: false }
     }
 }
 
@@ -82,6 +87,7 @@ impl Features {
             Setting::RingBy => {
                 RING_BY.iter().position(|by| *by == self.ring_by).unwrap_or(0) as u64
             }
+            Setting::Rush => self.rush.into(),
         }
     }
 
@@ -91,6 +97,7 @@ impl Features {
         match setting {
             Setting::KnownOrders => self.known_orders = value != 0,
             Setting::RingBy => self.ring_by = RING_BY[value],
+            Setting::Rush => self.rush = value != 0,
         }
     }
 }

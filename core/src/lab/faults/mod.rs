@@ -109,6 +109,20 @@ pub fn draw_with_liars(seed: u64, demand: Demand, max_liars: Option<u8>) -> Draw
     if let Some(max) = max_liars.filter(|_| demand.lab.can_lie()) {
         profile.allow_liars(max, &mut rng.apart(Apart::Liars));
     }
+    play(seed, profile, rng)
+}
+
+/// Generates the run for `seed` with the rush on. A lab without a rush runs as under [`draw`].
+#[must_use]
+pub fn draw_with_rush(seed: u64, demand: Demand) -> Drawn {
+    let mut rng = Rng::new(seed);
+    let mut profile = FaultProfile::draw(&mut rng, demand);
+    demand.lab.fault_model().add_rush(&mut profile, &mut rng.apart(Apart::Rush));
+    play(seed, profile, rng)
+}
+
+/// Plays a run under the faults of `profile`.
+fn play(seed: u64, profile: FaultProfile, rng: Rng) -> Drawn {
     let config = profile.config.clone();
     let mut run = config.begin(seed, false);
     let mut nemesis = Nemesis::new(profile, rng);

@@ -27,6 +27,9 @@ pub(crate) trait FaultModel: Sync {
     /// Disables the faults and settings that would violate the assumptions of this lab's checks.
     fn keep_assumptions(&self, _: &mut FaultProfile) {}
 
+    /// Puts the run under the lab's heaviest workload, if it has a rush.
+    fn add_rush(&self, _: &mut FaultProfile, _: &mut Rng) {}
+
     /// Tells whether a node may stay down during the fault-free period. By default only clients
     /// may, which are numbered after all other named nodes.
     fn spares(&self, config: &LabConfig, node: NodeId) -> bool {

@@ -33,6 +33,8 @@ pub enum Apart {
     DefaultSettings = 95,
     /// Whether a run has settings close to the defaults, and which.
     CloseSettings = 130,
+    /// The equipment of a run with the rush on.
+    Rush = 179,
     /// Whether disks are slower than the protocol's timeouts, and by how much.
     SlowDisks = 96,
     /// The frequency of lies, if the user asks for liars.

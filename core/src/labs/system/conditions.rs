@@ -6,7 +6,9 @@ use crate::check::Assumption;
 use crate::lab::Choice;
 use crate::lab::LabConfig;
 use crate::lab::machine::Ask;
+use crate::lab::numbered::AnySetting;
 use crate::labs::locks::protocol::payload::Order;
+use crate::labs::system::protocol::rules::Setting;
 use crate::registry::OwnConfig;
 use crate::sim::disk::DiskSpeed;
 
@@ -54,7 +56,15 @@ pub(super) fn deadline_us(config: &LabConfig) -> Option<u64> {
 const fn reset_harmless(config: &mut LabConfig, default: &LabConfig) {
     config.features.snapshot_every = default.features.snapshot_every;
     config.features.pipeline = default.features.pipeline;
-    let (SystemConfig { locks, cache, queue, .. }, default) = (own_mut(config), own(default));
+    // A faster network delays nothing.
+    let (network, usual) = (&mut config.network, default.network);
+    if network.delay_min_us <= usual.delay_min_us && network.delay_max_us <= usual.delay_max_us {
+        (network.delay_min_us, network.delay_max_us) = (usual.delay_min_us, usual.delay_max_us);
+    }
+    let (SystemConfig { locks, cache, queue, features, .. }, default) =
+        (own_mut(config), own(default));
+    features.rush = default.features.rush;
+    cache.features.capacity = default.cache.features.capacity;
     locks.features.victim = default.locks.features.victim;
     locks.features.overtaking = default.locks.features.overtaking;
     cache.features.exclusive = default.cache.features.exclusive;
@@ -84,8 +94,10 @@ pub(crate) fn has_default_settings(config: &LabConfig) -> bool {
 }
 
 /// Returns the assumption that `choice` violates for the rest of the run, if any.
-pub(super) const fn taken_by(choice: &Choice) -> Option<Assumption> {
+pub(super) fn taken_by(choice: &Choice) -> Option<Assumption> {
     match choice {
+        // The rush is a workload.
+        Choice::Set { setting, .. } if *setting == AnySetting::Shop(Setting::Rush).number() => None,
         Choice::Set { .. }
         | Choice::Network(_)
         | Choice::Link { .. }

@@ -5,7 +5,7 @@
 //! If a layer's bug is planted, that layer leads.
 
 use super::LAYERS;
-use super::conditions::{MIN_PERCENT, timeouts};
+use super::conditions::{MIN_PERCENT, deadline_us, timeouts};
 use super::config::{MAX_LINES, Size, SystemConfig, own, own_mut};
 use crate::check::MAX_DRIFT_PPM;
 use crate::lab::LabConfig;
@@ -107,6 +107,19 @@ impl FaultModel for SystemFaults {
         let once =
             AnySetting::Broker(crate::labs::brokers::protocol::setting::Setting::EffectsOnce);
         profile.own_settable.retain(|(setting, _)| *setting != once);
+    }
+
+    /// Switches the rush on. Most runs with the default settings get the rush's equipment too.
+    fn add_rush(&self, profile: &mut FaultProfile, rng: &mut Rng) {
+        if deadline_us(&profile.config).is_some() {
+            if !rng.once_in(4) {
+                profile.config.equip_for_rush();
+            }
+            // A rush takes more steps a second, and deadlines must still pass between faults.
+            (profile.steps, profile.gap) = (2 * profile.steps, 2 * profile.gap);
+        }
+        own_mut(&mut profile.config).features.rush = true;
+        profile.own_settable.push((Setting::Rush.into(), Bounds::SWITCH));
     }
 
     /// Tells whether `node` is a worker, a shop, or the last of at least three machines.

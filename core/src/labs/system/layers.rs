@@ -9,6 +9,7 @@ use std::any::{Any, TypeId};
 
 use super::config::{memory_store, own};
 use super::lanes;
+use super::rush::{Customers, VISIT_TIMER};
 use super::trade::Trade;
 use crate::check::{First, LaneState};
 use crate::lab::LabConfig;
@@ -67,6 +68,7 @@ pub(super) struct Layers {
     home: Option<CacheNode>,
     pub(super) detector: Option<DetectorNode>,
     pub(super) trade: Trade,
+    pub(super) customers: Customers,
     pub(super) features: Features,
     pub(super) bugs: Bugs,
     /// The last state that each layer has written.
@@ -108,6 +110,7 @@ impl Layers {
             home: cache(names.count() + node.0),
             detector: idle.detector_nodes().into_iter().nth(node.index()),
             trade,
+            customers: Customers::new(own.locks.resources.len()),
             features: own.features,
             bugs,
             written: KeptTogether::default(),
@@ -316,6 +319,7 @@ impl OwnParty for Layers {
             self.tell(context.node(), true, context);
         }
         self.write_first_prices(context);
+        self.welcome_customer(context);
         self.do_business(context);
     }
 
@@ -344,11 +348,13 @@ impl OwnParty for Layers {
     }
 
     fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
-        if timer == Timer::Load {
-            self.make_up_order(context);
-        } else {
-            let (layer, timer) = timer.split();
-            self.turn(Layer::ALL[layer], context, |party, context| party.timeout(timer, context));
+        let (layer, timer) = timer.split();
+        match (Layer::ALL[layer], timer) {
+            (Layer::Locks, Timer::Load) => self.make_up_order(context),
+            VISIT_TIMER => self.welcome_customer(context),
+            (layer, _) => {
+                self.turn(layer, context, |party, context| party.timeout(timer, context));
+            }
         }
         self.do_business(context);
     }
@@ -389,6 +395,7 @@ impl OwnParty for Layers {
         for layer in Layer::ALL {
             self.turn(layer, context, |party, context| party.adjust(slept, context));
         }
+        self.welcome_customer(context);
         self.do_business(context);
     }
 

@@ -28,6 +28,7 @@ mod link;
 mod meter;
 mod monitor;
 mod part;
+mod rush;
 pub mod stories;
 pub mod timing;
 pub mod tour;

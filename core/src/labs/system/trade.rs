@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers};
+use super::rush::PACKING_US;
 use crate::lab::LabConfig;
 use crate::lab::machine::carried::PartyOf;
 use crate::lab::machine::{Context, Own, Payload};
@@ -129,7 +130,7 @@ impl Layers {
         }
     }
 
-    /// Makes a shop order a random item. Called when an idle shop's load timer expires.
+    /// Makes a shop order a random item. Called when the shop is idle, under load or in a rush.
     pub(super) fn make_up_order(&mut self, context: &mut Context<'_>) {
         let Trade::Shop(_, orders) = &self.trade else { return };
         let drawn = context.random_between(ITEM_STREAM, 0, orders.len() as u64 - 1);
@@ -140,11 +141,7 @@ impl Layers {
     /// Runs the shop's logic after an event on this node.
     pub(super) fn do_business(&mut self, context: &mut Context<'_>) {
         match (&mut self.trade, self.features.ring_by) {
-            (Trade::Shop(..), _) => {
-                while let Some(wish) = self.wish(context.true_now_us()) {
-                    self.grant(wish, context);
-                }
-            }
+            (Trade::Shop(..), _) => self.run_till(context),
             (Trade::Machine(reporter, _), Some(by)) => {
                 let detector = self.detector.as_ref().expect("a machine has detectors");
                 if let Some(report) = reporter.due(detector, by, context.now_us()) {
@@ -157,6 +154,16 @@ impl Layers {
             // Reports are switched off: add back the brokers that they removed.
             (Trade::Store(_), None) => self.keep_out(NodeSet::EMPTY, context),
             _ => {}
+        }
+        if self.features.rush {
+            self.serve_customers(context);
+        }
+    }
+
+    /// Carries out the till's requests until it has none.
+    pub(super) fn run_till(&mut self, context: &mut Context<'_>) {
+        while let Some(wish) = self.wish(context.true_now_us()) {
+            self.grant(wish, context);
         }
     }
 
@@ -177,7 +184,9 @@ impl Layers {
                 self.ask(Operation::Read(Address { line, word: 0 }).into(), context);
             }
             Wish::Put(body) => {
-                self.ask(QueueOrder::Put(Draft { body, ..Draft::default() }, 1).into(), context);
+                let work_us = self.features.rush.then_some(PACKING_US);
+                let draft = Draft { body, work_us, ..Draft::default() };
+                self.ask(QueueOrder::Put(draft, 1).into(), context);
             }
             // The lock client treats an errand as work, so fire its work timer.
             Wish::GoOn => {

@@ -156,6 +156,13 @@ impl Language {
                      membership controller, but may mistake a slow broker for a dead one.",
                 ),
             ],
+            Setting::Rush => [
+                tr!(self, "Rush"),
+                tr!(
+                    self,
+                    "Customers look at prices, prices change, and the shops order without a pause.",
+                ),
+            ],
         }
     }
 }
