@@ -106,7 +106,7 @@ impl Meter for ClusterMeter {
 }
 
 /// Tells whether a leader is up and a majority of its cluster, itself included, follows it.
-fn has_leader(run: &Run) -> bool {
+pub(crate) fn has_leader(run: &Run) -> bool {
     let up = run.world.nodes().iter().filter(|node| node.up);
     let servers = up.filter_map(|node| node.process.server());
     servers.clone().filter(|server| server.is_leader()).any(|leader| {

@@ -79,13 +79,28 @@ impl Durations {
     pub(crate) fn spread(&self, buckets: std::ops::Range<u32>) -> Spread {
         let first = self.few.partition_point(|few| few.bucket < buckets.start);
         let end = self.few.partition_point(|few| few.bucket < buckets.end);
-        let mut seen = self.few[first..end.max(first)].to_vec();
-        arrange(&mut seen, |few| (few.longest_us.into(), 0));
-        let count: u64 = seen.iter().map(|few| u64::from(few.count)).sum();
+        let seen = &self.few[first..end.max(first)];
+        // The page asks in every frame, so the samples are counted by class instead of sorted.
+        let classes = || seen.iter().map(|few| few.class);
+        let Some((lowest, highest)) = classes().min().zip(classes().max()) else {
+            return Spread::default();
+        };
+        let mut counts = vec![0; usize::from(highest - lowest) + 1];
+        for few in seen {
+            counts[usize::from(few.class - lowest)] += u64::from(few.count);
+        }
+        let count: u64 = counts.iter().sum();
         // A percentile is the shortest duration that `percent` % of the samples do not exceed.
         let percentile = |percent: u64| {
-            let mut left = (count * percent).div_ceil(100);
-            let found = seen.iter().find(|few| {
+            let (mut left, mut class) = ((count * percent).div_ceil(100), lowest);
+            while left > counts[usize::from(class - lowest)] {
+                left -= counts[usize::from(class - lowest)];
+                class += 1;
+            }
+            let mut alike: Vec<Few> =
+                seen.iter().filter(|few| few.class == class).copied().collect();
+            arrange(&mut alike, |few| (few.longest_us.into(), 0));
+            let found = alike.iter().find(|few| {
                 left = left.saturating_sub(few.count.into());
                 left == 0
             });

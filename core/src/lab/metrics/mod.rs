@@ -16,11 +16,13 @@
 //!
 //! - [`mod@record`]: the measured values over time.
 //! - [`durations`]: histograms of durations over time.
+//! - [`Exact`]: the values that are taken at each step.
 //! - [`survey`]: replays and measures a run.
 //! - [`mod@text`]: output in the Prometheus text format.
 
 pub mod durations;
 mod ended;
+mod exact;
 mod kernel;
 pub mod record;
 pub mod survey;
@@ -30,6 +32,7 @@ use std::fmt::Debug;
 
 pub use durations::Spread;
 pub use ended::Ended;
+pub use exact::Exact;
 pub use record::{Record, Series};
 pub use survey::Survey;
 pub use text::text;

@@ -4,7 +4,7 @@
 //! playing. It measures its branch only up to the edge: the furthest point seen so far.
 
 use super::kernel::Kernel;
-use super::{Meter, Record};
+use super::{Exact, Meter, Record};
 use crate::lab::cluster::meter::{ClientMeter, ClusterMeter};
 use crate::lab::session::EventReader;
 use crate::lab::{Session, Timed};
@@ -15,6 +15,7 @@ pub struct Survey {
     reader: EventReader,
     meters: Vec<Box<dyn Meter>>,
     record: Record,
+    exact: Exact,
     /// The [`Session::revision`] at which the survey was last known to be valid.
     revision: u64,
     /// The branch's choices at that revision.
@@ -50,6 +51,7 @@ impl Survey {
             reader: session.reader(branch, 0),
             meters,
             record,
+            exact: Exact::new(session.names().servers.into(), lab.has_raft()),
             revision: session.revision(),
             choices: session.choices_of(branch).to_vec(),
         }
@@ -59,6 +61,12 @@ impl Survey {
     #[must_use]
     pub const fn record(&self) -> &Record {
         &self.record
+    }
+
+    /// Returns the measurements so far that were taken at each step.
+    #[must_use]
+    pub const fn exact(&self) -> &Exact {
+        &self.exact
     }
 
     /// Returns the time, in microseconds, up to which the measurements are valid for `branch`. A
@@ -107,7 +115,9 @@ impl Survey {
             let next = self.reader.steps() + 1;
             for event in session.read(&mut self.reader, next, 1) {
                 self.meters.iter_mut().for_each(|meter| meter.see(&event, &mut self.record));
+                self.exact.see(&event);
             }
+            self.exact.look(due_us, self.reader.run());
             self.record.reach(due_us);
         }
         let is_done = self.reader.steps() >= last || self.reader.has_ended();
@@ -122,6 +132,7 @@ impl Survey {
 
     /// Samples and closes every bucket that has ended by `time_us`.
     fn pass(&mut self, time_us: u64) {
+        self.exact.pass(time_us);
         while self.record.next_end_us() <= time_us {
             self.look(self.record.next_end_us());
             self.record.close();
