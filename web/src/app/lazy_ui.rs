@@ -20,6 +20,7 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::app::update::Before;
 use crate::app::view::Context;
+use crate::app::view::sentence::Sentence;
 use crate::app::{features, screen, update, view};
 use crate::player::interventions;
 use crate::player::map;
@@ -129,6 +130,9 @@ pub trait LazyUi: Debug + Sync {
 
     /// Draws the open dialog.
     fn dialog(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the metrics. If they have targets, it puts the verdict into `sentence`.
+    fn metrics(&self, model: &Model, page: &Context, sentence: &mut Sentence) -> Html;
 
     /// Draws the runs side by side. `room` is the stage of the run that is shown.
     fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html;
@@ -354,6 +358,10 @@ impl LazyUi for WholeLazyUi {
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {
         view::dialogs::open(model, page)
+    }
+
+    fn metrics(&self, model: &Model, page: &Context, sentence: &mut Sentence) -> Html {
+        view::metrics::charts(model, page, sentence)
     }
 
     fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html {

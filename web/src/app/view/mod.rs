@@ -14,6 +14,7 @@ pub(crate) mod exercise_editor;
 pub(crate) mod finder;
 pub(crate) mod header;
 pub(crate) mod language_menu;
+pub(crate) mod metrics;
 pub(crate) mod node_menu;
 pub(crate) mod notice;
 pub(crate) mod page_menu;

@@ -14,7 +14,7 @@ use crate::shared::words::{Language, tr};
 
 /// The texts above and below the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Sentence {
+pub struct Sentence {
     /// The sentence in large type.
     pub(crate) headline: String,
     /// Whether it reports a failed check.

@@ -21,7 +21,6 @@ use crate::shared::table::Own;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{text, tr};
 use crate::tools::inspect::Tab;
-use crate::tools::metrics;
 
 /// The size of the text round a drawing, in pixels at the usual text size.
 const EM_PX: f64 = 14.0;
@@ -45,6 +44,8 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     if let Some(step) = banner.as_ref().and_then(|_| run.last_step(page.language)) {
         sentence.below = step.sentence;
     }
+    let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);
+    let charts = charts.map(|lazy_ui| lazy_ui.metrics(model, page, &mut sentence));
     let tray = lazy_ui().and_then(|lazy_ui| lazy_ui.tray(model, page));
     let by_hand = tray.is_some().then_some("by-hand");
     let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
@@ -59,11 +60,7 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
                 aria-labelledby="headline"
             >
                 { tray.unwrap_or_default() }
-                if model.per_run.metrics.is_open {
-                    { charts(model, page) }
-                } else {
-                    { drawing(model, page) }
-                }
+                { charts.unwrap_or_else(|| drawing(model, page)) }
                 { last_step(&sentence.below) }
                 <div class="tools-box">
                     if shows(run.window.embed, Control::Act) {
@@ -79,19 +76,6 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
             </section>
         </>
     }
-}
-
-/// Draws the run's metrics over the time that the timeline shows.
-fn charts(model: &Model, page: &Context) -> Html {
-    let page = page.of(Action::Metrics);
-    let window = model.per_run.timeline.window_us(&model.run);
-    metrics::view::charts(
-        &model.per_run.metrics,
-        &model.run,
-        model.per_run.branches.other(),
-        window,
-        &page,
-    )
 }
 
 /// Draws the stage, and beside it the runs of other configurations if there are any.

@@ -4,7 +4,7 @@ use lockstep_core::lab::Choice;
 use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::parts::{demo, lazy_ui, viewer};
 use crate::app::view::{Context, header, notice, stage_card};
@@ -32,7 +32,6 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         return other;
     }
     let (run, own) = (&model.run, page.of(Action::Story));
-    let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
     let class = classes!(
         "page",
         "told",
@@ -44,8 +43,8 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let (names, language) = (run.session.names(), page.language);
     let say = |choice: &Choice| Some(viewer()?.choice(language, names, choice));
     let doors = || lazy_ui().map(|lazy_ui| lazy_ui.doors(model, page)).unwrap_or_default();
-    let claims = || viewer()?.claims(model, language, &open);
-    let picture = || claims().unwrap_or_else(|| stage_card::drawing(model, page));
+    let cards = || viewer()?.cards(model, page);
+    let picture = || cards().unwrap_or_else(|| stage_card::drawing(model, page));
     let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
     let instead = viewer().and_then(|viewer| viewer.instead(model, page)).unwrap_or_default();

@@ -5,7 +5,6 @@
 //! the viewer takes the actions that go through a story, and the others wait.
 
 use lockstep_core::lab::{Choice, Lab, Names};
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption};
 use yew::prelude::*;
 
@@ -16,6 +15,7 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
 use crate::app::view::Context;
+use crate::app::view::sentence::Sentence;
 use crate::app::{features, screen, view};
 use crate::labs::Shown;
 use crate::player::interventions::lie;
@@ -67,8 +67,8 @@ pub trait Viewer: Sync {
     /// Draws the row below a story's picture: hints, and the actions for the selection.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
 
-    /// Draws the claims that replace the picture at the end of the tour.
-    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html>;
+    /// Draws the cards that replace a story's picture, if any: its figures, or the tour's claims.
+    fn cards(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Draws the legend of a story's folded timeline.
     fn lane_legend(&self, model: &Model, language: Language) -> Html;
@@ -223,8 +223,12 @@ impl Viewer for WholeViewer {
         html! { <>{ of_tour.or(result).unwrap_or_default() }{ write }{ row }{ moves }</> }
     }
 
-    fn claims(&self, model: &Model, language: Language, open: &Callback<Story>) -> Option<Html> {
-        tour::view::claims(model.story.as_ref()?, &model.run, language, open)
+    fn cards(&self, model: &Model, page: &Context) -> Option<Html> {
+        if model.per_run.metrics.in_story.is_some() {
+            return Some(lazy_ui()?.metrics(model, page, &mut Sentence::default()));
+        }
+        let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
+        tour::view::claims(model.story.as_ref()?, &model.run, page.language, &open)
     }
 
     fn lane_legend(&self, model: &Model, language: Language) -> Html {

@@ -4,6 +4,7 @@
 //! [`LabPage`](crate::labs::LabPage), [`LabWords`] and [`LabForm`].
 
 pub(crate) mod doors;
+pub(crate) mod metrics;
 
 use lockstep_core::lab::Lab;
 

@@ -14,8 +14,6 @@ use crate::shared::words::number::real;
 pub const WIDTH: f64 = 300.0;
 /// The height of a chart in SVG units.
 pub const HEIGHT: f64 = 60.0;
-/// The margin above the highest value, so that its line is not clipped.
-const ROOM: f64 = 2.0;
 
 /// The drawing of one metric.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,16 +28,17 @@ pub struct Chart {
 /// column must hold several samples to be meaningful.
 const fn columns(kind: Kind) -> u64 {
     match kind {
-        Kind::Count | Kind::Level | Kind::Age => 150,
-        Kind::Rate | Kind::Share => 60,
-        Kind::Duration => 40,
+        Kind::Count | Kind::Level | Kind::Age => 100,
+        Kind::Rate | Kind::Share => 40,
+        Kind::Duration => 30,
     }
 }
 
-/// Returns the width of a column, which is a whole number of the record's buckets.
-fn stretch_us(record: &Record, kind: Kind, window: Window) -> u64 {
+/// Returns the width of a column, such that the window has at least `columns` of them. It is a
+/// power of two of the record's buckets, so that it rarely changes while the window grows.
+pub(super) fn column_us(record: &Record, columns: u64, window: Window) -> u64 {
     let width_us = record.width_us();
-    (window.length_us() / columns(kind) / width_us).max(1) * width_us
+    width_us << (window.length_us() / columns / width_us).max(1).ilog2()
 }
 
 /// Tells whether too little of a column has elapsed for its rate or percentile to be meaningful.
@@ -88,7 +87,7 @@ fn values(record: &Record, series: &Series, from_us: u64, to_us: u64) -> Vec<Opt
 #[must_use]
 pub fn at(record: &Record, series: &Series, window: Window, time_us: u64) -> Vec<Option<f64>> {
     let kind = series.metric().kind;
-    let stretch_us = stretch_us(record, kind, window);
+    let stretch_us = column_us(record, columns(kind), window);
     let column = |nth: u64| {
         let from_us = nth * stretch_us;
         let to_us = (from_us + stretch_us).min(record.end_us()).max(from_us + 1);
@@ -121,7 +120,7 @@ pub fn chart(
     least_top: f64,
 ) -> Chart {
     let kind = series.metric().kind;
-    let stretch_us = stretch_us(record, kind, window);
+    let stretch_us = column_us(record, columns(kind), window);
     let first_us = window.from_us / stretch_us * stretch_us;
     let starts = (0..).map(|nth| first_us + nth * stretch_us);
     let starts = starts.take_while(|from_us| *from_us < end_us.min(window.to_us));
@@ -146,7 +145,7 @@ pub fn chart(
         for ([from_us, to_us], values) in &columns {
             let value = values.get(line).copied().flatten();
             if let Some(value) = value {
-                let y = HEIGHT - value / top * (HEIGHT - ROOM);
+                let y = HEIGHT - value / top * HEIGHT;
                 strokes::step(&mut path, [x(*from_us), x(*to_us)], y, is_open);
             }
             is_open = value.is_some();
@@ -157,7 +156,7 @@ pub fn chart(
 }
 
 /// Rounds up to 1, 2 or 5 times a power of ten.
-fn round(highest: f64) -> f64 {
+pub(super) fn round(highest: f64) -> f64 {
     let mut decade = 1.0;
     loop {
         for step in [decade, 2.0 * decade, 5.0 * decade] {
@@ -201,7 +200,7 @@ mod tests {
             chart(record, elections, Window::new(0, 4_000_000), 4_000_000, 0.0);
         assert_eq!((lines.len(), top), (1, 2.0), "two were won");
         assert!(lines[0].starts_with("M 0 60"), "it begins with nothing: {}", lines[0]);
-        assert!(lines[0].ends_with("V 2H 300"), "and ends at the upper edge: {}", lines[0]);
+        assert!(lines[0].ends_with("V 0H 300"), "and ends at the upper edge: {}", lines[0]);
         let halfway = chart(record, elections, Window::new(0, 4_000_000), 2_000_000, 0.0);
         assert!(halfway.lines[0].ends_with("H 150"), "what is ahead is not drawn");
     }

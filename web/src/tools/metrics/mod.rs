@@ -1,4 +1,4 @@
-//! The metrics of a run, as small charts over the timeline's window.
+//! The metrics of a run: four large figures, and all others folded into groups.
 //!
 //! The data comes from the core's [`Survey`], which replays the run and measures it. It works one
 //! slice per frame while the charts are open or two branches are compared, and partial results are
@@ -6,10 +6,18 @@
 //! as far as it is still valid, until the new one has caught up. Compared branches are both
 //! measured, and their charts stand side by side.
 //!
-//! [`mod@chart`] builds the paths, and `readings` the numbers beside them. For a comparison,
-//! `terms` draws the terms above the lanes, and `totals` the table of differences.
+//! A lab's [`figure`]s are drawn as `cards`, from the paths of `marks`. The folded `groups` have
+//! those of [`mod@chart`], and the numbers of `readings`. Both put them into a `plot`, which has
+//! the axes and the run's `faults`. For a comparison, `terms` draws the terms above the lanes, and
+//! `totals` the table of differences.
 
+mod cards;
 pub mod chart;
+mod faults;
+pub(crate) mod figure;
+pub(crate) mod groups;
+mod marks;
+mod plot;
 mod readings;
 pub(crate) mod terms;
 #[cfg(test)]
@@ -19,18 +27,47 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
+use std::fmt::Debug;
+
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Record, Survey};
+use lockstep_core::sim::time::Window;
+
+use crate::shared::run::Run;
+
+/// The shortest time axis, in microseconds.
+const MIN_AXIS_US: u64 = 1_000;
 
 /// The state of the charts, and the measurements so far.
 #[derive(Debug, Default)]
 pub struct Metrics {
-    /// Whether the charts replace the stage's drawing.
+    /// Whether the charts replace the stage's drawing in the laboratory.
     pub is_open: bool,
+    /// The four figures, if they replace a story's picture.
+    pub in_story: Option<InStory>,
     /// The time under the pointer on one of the charts.
     pub pointed_us: Option<u64>,
+    /// The index of the figure whose chart a phone shows.
+    open_figure: usize,
+    /// The index of the unfolded group.
+    open_group: Option<usize>,
     /// The measurements of the current branch, and of the compared one.
-    sides: [Side; 2],
+    sides: [Option<Box<dyn Measuring>>; 2],
+}
+
+/// The four figures as a story shows them: up to the cursor, and without controls.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct InStory {
+    /// The index of the highlighted figure.
+    pub highlighted: Option<usize>,
+}
+
+/// A [`Side`] as a trait object, which keeps the code that drops a survey out of the first chunk.
+trait Measuring: Debug {
+    fn shown(&self) -> Option<&Survey>;
+
+    /// Measures up to `most` more steps of `branch`. Returns `true` if work remains.
+    fn work(&mut self, session: &Session, branch: usize, most: u64) -> bool;
 }
 
 /// The measurements of one branch: the survey that is shown, and the one that will replace it.
@@ -44,6 +81,10 @@ struct Side {
 pub enum Action {
     /// Opens or closes the charts.
     Toggle,
+    /// Shows the chart of the figure with this index, on a phone.
+    OpenFigure(usize),
+    /// Unfolds the group with this index, or folds it again.
+    ToggleGroup(usize),
     /// The pointer is at this fraction of a chart's width, or has left it.
     Point(Option<f64>),
     /// Moves the cursor to the time at this fraction of a chart's width.
@@ -68,22 +109,45 @@ impl Metrics {
     /// valid, in microseconds.
     #[must_use]
     pub fn measured(&self, session: &Session, branch: usize) -> Option<(&Record, u64)> {
-        let survey = self.sides[usize::from(branch != session.current_branch())].shown.as_ref()?;
-        let record = survey.record();
-        let end_us = record.end_us().min(survey.holds_until_us(session, branch));
-        Some((record, end_us.min(session.branch_edge(branch).time_us)))
+        self.survey(session, branch).map(|(survey, end_us)| (survey.record(), end_us))
+    }
+
+    fn survey(&self, session: &Session, branch: usize) -> Option<(&Survey, u64)> {
+        let side = self.sides[usize::from(branch != session.current_branch())].as_ref()?;
+        let survey = side.shown()?;
+        let end_us = survey.record().end_us().min(survey.holds_until_us(session, branch));
+        Some((survey, end_us.min(session.branch_edge(branch).time_us)))
     }
 
     /// Measures up to `most` more steps of the current branch, and of `other`. Returns `true` if
     /// work remains.
     pub fn work(&mut self, session: &Session, other: Option<usize>, most: u64) -> bool {
-        let [own, compared] = &mut self.sides;
-        let more = other.is_some_and(|other| compared.work(session, other, most));
-        own.work(session, session.current_branch(), most) || more
+        let mut has_more = false;
+        for (side, branch) in self.sides.iter_mut().zip([Some(session.current_branch()), other]) {
+            let Some(branch) = branch else { continue };
+            let side = side.get_or_insert_with(|| Box::new(Side::default()));
+            has_more |= side.work(session, branch, most);
+        }
+        has_more
     }
 }
 
-impl Side {
+/// Returns the time axis of all charts: the run so far, unless the timeline is `zoomed` in. A story
+/// does not show what comes after its cursor.
+pub(crate) fn axis(run: &Run, other: Option<usize>, zoomed: Option<Window>) -> Window {
+    let so_far = |end_us: u64| Window::new(0, end_us.max(MIN_AXIS_US));
+    if run.is_told() {
+        return so_far(run.scene.moment.time_us);
+    }
+    let other_us = other.map_or(0, |other| run.session.branch_edge(other).time_us);
+    zoomed.unwrap_or_else(|| so_far(run.scene.edge.time_us.max(other_us)))
+}
+
+impl Measuring for Side {
+    fn shown(&self) -> Option<&Survey> {
+        self.shown.as_deref()
+    }
+
     fn work(&mut self, session: &Session, branch: usize, most: u64) -> bool {
         if let Some(shown) = &mut self.shown
             && shown.goes_on(session, branch)

@@ -20,7 +20,11 @@ pub(crate) fn update(
     match action {
         // A story keeps its stage, because its sentences refer to the picture.
         Action::Toggle if run.is_told() => {}
-        Action::Toggle => metrics.is_open ^= true,
+        Action::Toggle => (metrics.is_open, metrics.pointed_us) = (!metrics.is_open, None),
+        Action::OpenFigure(index) => metrics.open_figure = index,
+        Action::ToggleGroup(index) => {
+            metrics.open_group = (metrics.open_group != Some(index)).then_some(index);
+        }
         Action::Point(share) => metrics.pointed_us = share.map(time_us),
         Action::Go(share) => {
             metrics.pointed_us = None;
@@ -30,11 +34,12 @@ pub(crate) fn update(
     None
 }
 
-/// Measures another slice if the charts are open or the run is compared with the branch `other`. A
+/// Measures another slice if the charts are shown or the run is compared with the branch `other`. A
 /// seek in progress has priority. Returns `true` if there is more to measure.
 pub(crate) fn measure(metrics: &mut Metrics, run: &Run, other: Option<usize>) -> bool {
-    let is_shown = metrics.is_open || other.is_some();
-    if !is_shown || run.is_told() || run.session.is_travelling() {
+    let is_shown =
+        if run.is_told() { metrics.in_story.is_some() } else { metrics.is_open || other.is_some() };
+    if !is_shown || run.session.is_travelling() {
         return false;
     }
     metrics.work(&run.session, other, MEASURED_STEPS)

@@ -1,22 +1,23 @@
-//! Draws a chart for each metric, in place of the stage's drawing.
+//! Draws the metrics in place of the stage's drawing: four figures, a small picture, and the groups.
 //!
-//! All charts share the timeline's window, and one vertical line marks the cursor or the pointer.
-//! The values at that moment are also shown as text, so screen readers can skip the drawings.
+//! All charts share one time axis, and one vertical line marks the cursor or the pointer. The
+//! values at that moment are also shown as text, so screen readers can skip the drawings.
 
-use lockstep_core::lab::metrics::{Record, Series, Split};
+use lockstep_core::lab::metrics::{Exact, Record, Series};
 use lockstep_core::sim::time::Window;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::player::timeline::Frame;
 use crate::player::timeline::frame::RULER;
-use crate::shared::run::{Run, Selection};
+use crate::shared::geometry::Form;
+use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
-use crate::shared::words::number::{fraction, tenths};
-use crate::shared::words::tr;
-use crate::tools::metrics::chart::{Chart, HEIGHT, WIDTH, at, chart, is_told_apart};
-use crate::tools::metrics::readings::{MAX_TOLD, Reading, readings, shown_lines};
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, tr};
+use crate::tools::metrics::cards::Card;
+use crate::tools::metrics::faults::Faults;
+use crate::tools::metrics::figure::{self, Figure, Reading};
+use crate::tools::metrics::groups::{self, Grouping};
 use crate::tools::metrics::{Action, Metrics};
 
 /// Draws the button that toggles the charts.
@@ -33,78 +34,142 @@ pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
     }
 }
 
-/// The data for one branch's charts.
-#[derive(Clone, Copy, Debug)]
-struct Measured<'a> {
-    run: &'a Run,
-    /// The branch's name, if two branches are compared.
-    name: Option<&'a str>,
-    record: &'a Record,
-    /// The time up to which the branch has been measured.
-    end_us: u64,
-    window: Window,
-    /// The time under the pointer.
-    pointed_us: Option<u64>,
+/// The contents of the metrics that the rest of the page decides.
+#[derive(Debug)]
+pub(crate) struct Contents {
+    /// The figures that the lab puts first.
+    pub(crate) figures: &'static [Figure],
+    pub(crate) grouping: Grouping,
+    /// The compared branch, if any.
+    pub(crate) other: Option<usize>,
+    pub(crate) axis: Window,
+    /// The stage's drawing.
+    pub(crate) picture: Html,
 }
 
-/// Draws all charts over `window`. `other` is the compared branch, if any.
-pub(crate) fn charts(
-    metrics: &Metrics,
-    run: &Run,
-    other: Option<usize>,
-    window: Window,
-    page: &Page<Action>,
-) -> Html {
-    let names = run.branch_names(page.language);
-    let of_branch = |branch: usize| {
-        let (record, end_us) = metrics.measured(&run.session, branch)?;
-        let name = other.map(|_| names[branch]);
-        Some(Measured { run, name, record, end_us, window, pointed_us: metrics.pointed_us })
-    };
-    let Some(own) = of_branch(run.session.current_branch()) else {
-        return html! {
-            <p class="charts nothing">{ tr!(page.language, "Measuring the run …") }</p>
-        };
-    };
-    let other = other.and_then(of_branch);
-    let figure = |nth: usize| figure(own, other, page, nth);
-    html! {
-        <ul
-            class={classes!("charts", other.map(|_| "pairs"))}
-            tabindex="0"
-            aria-label={tr!(page.language, "Metrics")}
-        >
-            if run.session.was_manual() {
-                <li class="led-by-hand">{ tr!(
-                    page.language,
-                    "This run was led by hand: latencies and rates include the waits for a tap.",
-                ) }</li>
-            }
-            <>{ for (0..own.record.series().len()).map(figure) }</>
-        </ul>
+/// The data for one branch's charts.
+#[derive(Debug)]
+pub(super) struct Measured<'a> {
+    pub(super) run: &'a Run,
+    pub(super) page: &'a Page<Action>,
+    pub(super) branch: usize,
+    /// The branch's name, if two branches are compared.
+    pub(super) name: Option<&'a str>,
+    pub(super) record: &'a Record,
+    pub(super) exact: &'a Exact,
+    pub(super) faults: Faults,
+    pub(super) axis: Window,
+    /// The time up to which the charts are drawn.
+    pub(super) end_us: u64,
+    /// The time under the pointer.
+    pub(super) pointed_us: Option<u64>,
+    /// The time of the numbers: that of the pointer or the cursor, as far as it is measured.
+    pub(super) time_us: u64,
+}
+
+impl<'a> Measured<'a> {
+    /// Finds a metric by its name.
+    pub(super) fn series(&self, name: &str) -> Option<&'a Series> {
+        self.record.series().iter().find(|series| series.metric().name == name)
     }
 }
 
-/// Draws one metric: its name, its chart, and the other branch's chart on the same scale.
-fn figure(own: Measured<'_>, other: Option<Measured<'_>>, page: &Page<Action>, nth: usize) -> Html {
-    let draw = |Measured { record, window, end_us, .. }, least_top| {
-        chart(record, &record.series()[nth], window, end_us, least_top)
+/// Draws the metrics. If the figures have targets, it also returns a headline and a remark on them.
+pub(crate) fn charts(
+    metrics: &Metrics,
+    run: &Run,
+    contents: Contents,
+    page: &Page<Action>,
+) -> (Html, Option<(String, String)>) {
+    let Contents { figures, grouping, other, axis, picture } = contents;
+    let (language, now_us, is_told) = (page.language, run.scene.moment.time_us, run.is_told());
+    let names = run.branch_names(language);
+    let pointed_us = metrics.pointed_us.filter(|_| !run.player.playing && !is_told);
+    let of_branch = |branch: usize| {
+        let (survey, end_us) = metrics.survey(&run.session, branch)?;
+        let end_us = if is_told { end_us.min(now_us) } else { end_us };
+        Some(Measured {
+            run,
+            page,
+            branch,
+            name: other.map(|_| names[branch]),
+            record: survey.record(),
+            exact: survey.exact(),
+            faults: Faults::of(&run.session, branch, axis, end_us, language),
+            axis,
+            end_us,
+            pointed_us,
+            time_us: pointed_us.unwrap_or(now_us).min(end_us),
+        })
     };
-    let mut drawn = draw(own, 0.0);
-    let beside = other.map(|other| {
-        let beside = draw(other, drawn.top);
-        if beside.top > drawn.top {
-            drawn = draw(own, beside.top);
-        }
-        one(&other, page, nth, &beside)
-    });
-    let name = own.record.series()[nth].metric().name;
+    let Some(own) = of_branch(run.session.current_branch()) else {
+        let text = tr!(language, "Measuring the run …");
+        return (html! { <p class="charts nothing">{ text }</p> }, None);
+    };
+    let mut sides = vec![own];
+    sides.extend(other.and_then(of_branch));
+    let figures = figure::chosen(figures, sides[0].record);
+    let readings: Vec<Reading> = figures.iter().map(|figure| figure.read(&sides[0])).collect();
+    let is_measuring = sides[0].end_us < now_us && !run.player.playing;
+    let headline = language.targets_met(&readings, is_measuring);
+
+    let is_list = run.window.form == Form::Narrow;
+    let highlighted = metrics.in_story.filter(|_| is_told).and_then(|it| it.highlighted);
+    let open_group = metrics.open_group.filter(|_| !is_told);
+    let card = |(index, (figure, reading)): (usize, (&Figure, &Reading))| {
+        let has_chart = match is_list {
+            true => index == highlighted.unwrap_or(metrics.open_figure),
+            false => open_group.is_none(),
+        };
+        let card = Card { index, figure, has_chart, is_highlighted: highlighted == Some(index) };
+        card.draw(&sides, *reading, is_list && !is_told)
+    };
+    // A phone unfolds a group below its line. Elsewhere, it takes the room of the four charts.
+    let unfolded = open_group.map(|index| groups::charts(&sides, grouping, index));
+    let (in_list, in_place) = if is_list { (unfolded, None) } else { (None, unfolded) };
+    let class = classes!(
+        "charts",
+        other.map(|_| "pairs"),
+        is_list.then_some("as-list"),
+        in_place.is_some().then_some("has-group"),
+    );
+    let html = html! {
+        <div {class} role="group" tabindex="0" aria-label={tr!(language, "Metrics")}>
+            <div class="key-area">
+                if run.session.was_manual() {
+                    <p class="led-by-hand">{ tr!(
+                        language,
+                        "This run was led by hand: latencies and rates include the waits for a tap.",
+                    ) }</p>
+                }
+                <ul class="key-figures">
+                    { for figures.iter().zip(&readings).enumerate().map(card) }
+                </ul>
+                { in_place.unwrap_or_default() }
+            </div>
+            <div class="key-aside">
+                { thumbnail(run, picture, page) }
+                if !is_told {
+                    { groups::list(&sides[0], grouping, open_group, &in_list.unwrap_or_default()) }
+                }
+            </div>
+        </div>
+    };
+    (html, headline)
+}
+
+/// Draws the small picture. The stage is laid out for its `room`, and takes no input here.
+fn thumbnail(run: &Run, picture: Html, page: &Page<Action>) -> Html {
     html! {
-        <li key={name} class="chart">
-            <h3>{ page.language.metric(own.run.session.config().lab(), name) }</h3>
-            { one(&own, page, nth, &drawn) }
-            { beside.unwrap_or_default() }
-        </li>
+        <div class="card thumbnail">
+            if !run.is_told() {
+                <h3>{ page.language.lab(run.scene.layout.lab) }</h3>
+                <button onclick={page.on::<MouseEvent>(Action::Toggle)}>
+                    { tr!(page.language, "Enlarge") }
+                </button>
+            }
+            <div class="room" inert=true>{ picture }</div>
+        </div>
     }
 }
 
@@ -123,119 +188,4 @@ pub(crate) fn pointed(pointed_us: Option<u64>, frame: &Frame, language: Language
         }
     };
     html! { <g class="pointed">{ for time_us.map(mark) }</g> }
-}
-
-/// Draws one branch's chart of a metric, and its values at the cursor or the pointer.
-fn one(measured: &Measured<'_>, page: &Page<Action>, nth: usize, drawn: &Chart) -> Html {
-    let Measured { run, name, record, end_us, window, pointed_us } = *measured;
-    let series = &record.series()[nth];
-    let metric = series.metric();
-    let now_us = run.session.moment().time_us;
-    let time_us = pointed_us.unwrap_or(now_us);
-    let picked = match (metric.split, run.selection) {
-        (Split::Node, Some(Selection::Node(node))) => Some(node.index()),
-        _ => None,
-    };
-    let shown = shown_lines(series, drawn.lines.len());
-    let many = shown.len() > MAX_TOLD;
-    let is_named = is_told_apart(series);
-    let line = |(nth, line): (usize, &usize)| {
-        let class = match picked {
-            Some(picked) if picked == *line => "plotted picked".to_owned(),
-            _ if (many && !is_named) || picked.is_some() => "plotted one-of-many".to_owned(),
-            _ => format!("plotted nth-{nth}"),
-        };
-        html! { <path key={nth} {class} d={drawn.lines[*line].clone()} /> }
-    };
-    let upright = |class: &'static str, time_us: u64| {
-        let is_seen = window.from_us <= time_us && time_us <= window.to_us;
-        let x = tenths(fraction(window.from_us, window.to_us, time_us) * WIDTH);
-        let path = if is_seen { format!("M{x} 0V{HEIGHT}") } else { String::new() };
-        html! { <path {class} d={path} /> }
-    };
-    let [press, turn, leave] =
-        [Gesture::Press, Gesture::Move, Gesture::Leave].map(|gesture| pointer(page, gesture));
-    html! {
-        <>
-            <p class={classes!("values", (many && is_named).then_some("many"))}>
-                if let Some(name) = name {
-                    <b>{ name.to_owned() }</b>
-                }
-                if time_us <= end_us {
-                    { for values(measured, page, series, time_us, picked) }
-                }
-            </p>
-            <div
-                class="plot"
-                onpointerdown={press}
-                onpointermove={turn}
-                onpointerleave={leave}
-            >
-                <svg
-                    viewBox={format!("0 0 {WIDTH} {HEIGHT}")}
-                    preserveAspectRatio="none"
-                    aria-hidden="true"
-                >
-                    <g>{ for shown.iter().enumerate().map(line) }</g>
-                    { upright("now", now_us) }
-                    { upright("pointed", pointed_us.unwrap_or(u64::MAX)) }
-                </svg>
-                <span class="top" aria-hidden="true">
-                    { page.language.metric_value(metric, drawn.top) }
-                </span>
-            </div>
-        </>
-    }
-}
-
-/// Draws a metric's values at a time.
-fn values(
-    measured: &Measured<'_>,
-    page: &Page<Action>,
-    series: &Series,
-    time_us: u64,
-    picked: Option<usize>,
-) -> Vec<Html> {
-    let Measured { run, record, window, .. } = *measured;
-    let values = at(record, series, window, time_us);
-    let reading = |Reading { name, class, text }| {
-        html! { <span key={name.clone()} {class}><small>{ name }</small>{ " " }{ text }</span> }
-    };
-    let readings = readings(page.language, &run.session, series, &values, picked);
-    readings.into_iter().map(reading).collect()
-}
-
-/// A pointer event on a chart.
-#[derive(Clone, Copy, Debug)]
-enum Gesture {
-    Press,
-    Move,
-    Leave,
-}
-
-/// Returns a chart's pointer callback. A press or a drag moves the cursor, and hovering shows the
-/// values.
-fn pointer(page: &Page<Action>, gesture: Gesture) -> Callback<PointerEvent> {
-    let dispatch = page.dispatch.clone();
-    Callback::from(move |event: PointerEvent| {
-        let target = event.target_dyn_into::<Element>();
-        let Some(plot) = target.and_then(|target| target.closest(".plot").ok().flatten()) else {
-            return;
-        };
-        let area = plot.get_bounding_client_rect();
-        let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-        let share = share.clamp(0.0, 1.0);
-        let is_held = event.buttons() & 1 == 1;
-        let action = match gesture {
-            Gesture::Press => {
-                // Capture the pointer, so that a drag continues outside the chart.
-                let _ = plot.set_pointer_capture(event.pointer_id());
-                Action::Go(share)
-            }
-            Gesture::Move if is_held => Action::Go(share),
-            Gesture::Move => Action::Point(Some(share)),
-            Gesture::Leave => Action::Point(None),
-        };
-        dispatch.emit(action);
-    })
 }

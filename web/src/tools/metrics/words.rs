@@ -1,10 +1,12 @@
 //! The names of metrics, and the formatting of their values.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::metrics::{Kind, Metric};
+use lockstep_core::lab::metrics::{Kind, Metric, Split};
+use lockstep_core::sim::time::SECOND_US;
 
 use crate::shared::words::number::{grouped, microseconds, tenths};
-use crate::shared::words::{Language, tr, words};
+use crate::shared::words::{Language, plural, say, tr, words};
+use crate::tools::metrics::figure::{Figure, Measure, Reading, Target, Unit, Verdict};
 
 impl Language {
     /// Formats the range of `values`, or one number if its ends are equal.
@@ -65,9 +67,106 @@ impl Language {
     }
 }
 
+/// The texts of the four figures.
+impl Language {
+    /// Returns a figure's title, which says how its metric is summarized.
+    pub(super) fn figure_title(self, lab: Lab, figure: &Figure, metric: &Metric) -> String {
+        if let Some(title) = figure.title {
+            return self.translate(title).to_owned();
+        }
+        let name = self.metric(lab, metric.name);
+        match figure.measure {
+            Measure::Leaderless => tr!(self, "Longest time without a leader").to_owned(),
+            Measure::Quietest => tr!(self, "Messages of the quietest machine, peak").to_owned(),
+            Measure::Median => say!(self, "{name}, median"),
+            Measure::Share | Measure::Total => say!(self, "{name}, so far"),
+            Measure::Highest if metric.split != Split::Whole => say!(self, "{name}, highest"),
+            Measure::Highest | Measure::Sum => name.to_owned(),
+        }
+    }
+
+    /// Formats a figure's value as a number and a unit. `is_precise` adds a decimal, so that a
+    /// value just outside its target does not look like the target's bound.
+    pub(super) fn amount(self, unit: Unit, value: u64, is_precise: bool) -> (String, &'static str) {
+        match unit {
+            Unit::Count => (grouped(value), ""),
+            Unit::PerSecond => (grouped(value), tr!(self, "a second", context = "unit of a rate")),
+            Unit::PerMille if is_precise => (self.tenths(value), "%"),
+            Unit::PerMille => (grouped((value + 5) / 10), "%"),
+            Unit::Time if value < 10_000 || is_precise && value < 100_000 => {
+                (self.brief(value / 100 * 100_000), "ms")
+            }
+            Unit::Time if value < SECOND_US => (grouped((value + 500) / 1_000), "ms"),
+            Unit::Time | Unit::Seconds => (self.brief(value / 10_000 * 10_000), "s"),
+        }
+    }
+
+    /// Formats a value for an axis or a target. A rate has no unit there.
+    pub(super) fn short_amount(self, unit: Unit, value: u64) -> String {
+        match self.amount(unit, value, false) {
+            (number, name) if value == 0 || name.is_empty() || unit == Unit::PerSecond => number,
+            (number, name) => format!("{number} {name}"),
+        }
+    }
+
+    /// Describes a target.
+    pub(super) fn figure_target(self, unit: Unit, target: Target) -> String {
+        let range = match target {
+            Target::Below(limit) => {
+                let limit = self.short_amount(unit, limit);
+                return say!(self, "target: below {limit}");
+            }
+            Target::AtLeast(min) => self.short_amount(unit, min),
+            Target::Between(min, max) => {
+                format!("{}–{}", self.amount(unit, min, false).0, self.short_amount(unit, max))
+            }
+        };
+        say!(self, "target: {range}")
+    }
+
+    /// Names a figure's verdict.
+    pub(super) fn figure_verdict(self, verdict: Verdict) -> &'static str {
+        match verdict {
+            Verdict::Unknown => tr!(self, "No data yet"),
+            Verdict::Met => tr!(self, "Met", context = "a target"),
+            Verdict::Below => tr!(self, "Below", context = "a target"),
+            Verdict::Above => tr!(self, "Above", context = "a target"),
+        }
+    }
+
+    /// Returns a headline that counts the targets that are met, and a remark on those without data.
+    /// Returns `None` if no figure has a target.
+    pub(super) fn targets_met(
+        self,
+        readings: &[Reading],
+        is_measuring: bool,
+    ) -> Option<(String, String)> {
+        let verdicts = || readings.iter().filter_map(|reading| reading.verdict);
+        let count = |wanted| verdicts().filter(|verdict| *verdict == wanted).count();
+        let (all, met, unknown) =
+            (verdicts().count(), count(Verdict::Met), count(Verdict::Unknown));
+        let headline = match met {
+            _ if all == 0 => return None,
+            _ if is_measuring => tr!(self, "Measuring the run …").to_owned(),
+            _ if unknown == all => tr!(self, "No target has data yet.").to_owned(),
+            _ if met == all => say!(self, "All {all} targets are met."),
+            _ => plural!(
+                self,
+                met,
+                "{met} of {all} targets is met.",
+                "{met} of {all} targets are met."
+            ),
+        };
+        let remark = (unknown > 0 && unknown < all && !is_measuring).then(|| {
+            plural!(self, unknown, "{unknown} has no data yet.", "{unknown} have no data yet.")
+        });
+        Some((headline, remark.unwrap_or_default()))
+    }
+}
+
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::metrics::{Split, Survey};
+    use lockstep_core::lab::metrics::Survey;
 
     use super::*;
     use crate::labs::first_story;

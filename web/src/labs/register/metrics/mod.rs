@@ -1,0 +1,153 @@
+//! The figures that each lab's metrics open with, and the groups that all metrics fold into.
+//!
+//! Only the lazy UI reads these tables, so they add nothing to a lab's own chunk.
+
+use lockstep_core::lab::Lab;
+use lockstep_core::sim::time::SECOND_US;
+
+use crate::shared::words::number::grouped;
+use crate::shared::words::{Language, plural, say, text, tr};
+use crate::tools::metrics::figure::Measure::{Highest, Median, Share, Sum, Total};
+use crate::tools::metrics::figure::{Figure, Target};
+use crate::tools::metrics::groups::Grouping;
+
+const SENT: Figure = Figure::new(Total, "messages_sent");
+const REQUEST_LATENCY: Figure = Figure::new(Median, "request_latency");
+const LOCK_WAIT: Figure = Figure::new(Median, "lock_wait");
+const HIT_RATE: Figure = Figure::new(Share, "cache_accesses").titled(text!("Cache hits, so far"));
+
+const SYSTEM: &[Figure] = &[
+    Figure::LEADERLESS
+        .titled(text!("Longest election (time without a leader)"))
+        .with_target(Target::Below(SECOND_US)),
+    LOCK_WAIT.with_target(Target::Between(10_000, 50_000)),
+    Figure::QUIETEST.with_target(Target::AtLeast(1_000)),
+    HIT_RATE.with_target(Target::Between(850, 950)),
+];
+const RAFT: &[Figure] = &[
+    Figure::LEADERLESS,
+    Figure::new(Total, "elections"),
+    Figure::new(Median, "commit_latency"),
+    REQUEST_LATENCY,
+];
+const LOCKS: &[Figure] = &[
+    LOCK_WAIT,
+    Figure::new(Sum, "lock_waiters"),
+    Figure::new(Total, "lock_grants"),
+    Figure::new(Total, "transaction_aborts"),
+];
+const CACHE: &[Figure] = &[
+    HIT_RATE,
+    Figure::new(Total, "cache_misses"),
+    Figure::new(Total, "cache_invalidations"),
+    Figure::new(Total, "cache_write_backs"),
+];
+const BROKERS: &[Figure] = &[
+    Figure::new(Sum, "queue_messages"),
+    Figure::new(Highest, "queue_oldest_message_age"),
+    Figure::new(Median, "queue_put_latency"),
+    Figure::new(Total, "queue_redeliveries"),
+];
+const DETECTORS: &[Figure] = &[
+    Figure::new(Median, "detector_detection_time"),
+    Figure::new(Total, "detector_false_alarms").titled(text!("False positives of all detectors")),
+    Figure::new(Total, "crashes"),
+    SENT,
+];
+const GENERALS: &[Figure] = &[
+    SENT,
+    Figure::new(Total, "messages_lost"),
+    Figure::new(Highest, "generals_heard").titled(text!("Last message received")),
+    Figure::new(Sum, "generals_attacked").titled(text!("Generals who have attacked")),
+];
+/// Single-decree Paxos has no slots, so the disk writes move up there.
+const PAXOS: &[Figure] = &[
+    Figure::new(Highest, "paxos_round").titled(text!("Highest round promised")),
+    Figure::new(Highest, "paxos_applied").titled(text!("Highest slot applied")),
+    SENT,
+    Figure::new(Total, "disk_writes"),
+    Figure::new(Total, "messages_lost"),
+];
+const COMMIT: &[Figure] = &[
+    Figure::new(Sum, "commit_in_doubt").titled(text!("Participants in doubt")),
+    Figure::new(Sum, "commit_balance").titled(text!("Sum of all balances")),
+    SENT,
+    Figure::new(Total, "disk_writes"),
+];
+const PBFT: &[Figure] = &[
+    Figure::new(Highest, "pbft_view").titled(text!("Highest view")),
+    Figure::new(Highest, "pbft_executed").titled(text!("Highest number executed")),
+    REQUEST_LATENCY,
+    SENT,
+];
+const QUORUMS: &[Figure] = &[
+    REQUEST_LATENCY,
+    Figure::new(Highest, "quorums_siblings").titled(text!("Most values for one key")),
+    Figure::new(Sum, "quorums_hints").titled(text!("Hints waiting for handoff")),
+    SENT,
+];
+/// A program need not show a term or a commit index. The kernel's metrics then fill the places.
+const CODE: &[Figure] = &[
+    Figure::new(Highest, "code_term").titled(text!("Highest term")),
+    Figure::new(Highest, "code_commit").titled(text!("Highest commit index")),
+    SENT,
+    Figure::new(Total, "messages_lost"),
+];
+
+/// Lists the figures that a lab puts first. A declared lab without a line here gets its first four
+/// metrics: its gauges, then its clients' latency, then its traffic.
+pub(crate) const fn figures(lab: Lab) -> &'static [Figure] {
+    match lab {
+        Lab::Raft => RAFT,
+        Lab::Locks => LOCKS,
+        Lab::Cache => CACHE,
+        Lab::Generals => GENERALS,
+        Lab::Brokers => BROKERS,
+        Lab::Detectors => DETECTORS,
+        Lab::System => SYSTEM,
+        Lab::Paxos => PAXOS,
+        Lab::Commit => COMMIT,
+        Lab::Pbft => PBFT,
+        Lab::Quorums => QUORUMS,
+        Lab::Code => CODE,
+        #[allow(unreachable_patterns, reason = "there may be no other declared lab")]
+        _ => &[],
+    }
+}
+
+/// The groups of all labs' metrics: one for each layer.
+pub(crate) const GROUPING: Grouping = Grouping { title, total };
+
+/// Returns the title of a metric's group, which follows from the first word of its name.
+fn title(language: Language, lab: Lab, metric: &str) -> &'static str {
+    match metric.split('_').next().unwrap_or_default() {
+        "messages" | "disk" | "crashes" => tr!(language, "Traffic", context = "group of metrics"),
+        "request" | "requests" => tr!(language, "Clients"),
+        "shop" => tr!(language, "Orders", context = "group of metrics"),
+        "lock" | "transaction" => language.lab(Lab::Locks),
+        "cache" => language.lab(Lab::Cache),
+        "queue" => language.lab(Lab::Brokers),
+        "detector" => language.lab(Lab::Detectors),
+        _ if lab.has_raft() => language.lab(Lab::Raft),
+        _ => language.lab(lab),
+    }
+}
+
+/// Says the total of a metric that sums up its group.
+fn total(language: Language, metric: &str, total: u64) -> Option<String> {
+    let count = grouped(total);
+    Some(match metric {
+        "shop_parcels" => say!(language, "{count} shipped"),
+        "elections" => plural!(language, total, "{count} election", "{count} elections"),
+        "transaction_aborts" => plural!(language, total, "{count} abort", "{count} aborts"),
+        "cache_misses" => plural!(language, total, "{count} miss", "{count} misses"),
+        "queue_redeliveries" => {
+            plural!(language, total, "{count} redelivery", "{count} redeliveries")
+        }
+        "messages_sent" => plural!(language, total, "{count} message", "{count} messages"),
+        "detector_false_alarms" => {
+            plural!(language, total, "{count} false positive", "{count} false positives")
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,225 @@
+//! A figure: one number that summarizes a metric up to a moment, perhaps with a target.
+
+use std::ops::Range;
+
+use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
+use lockstep_core::sim::time::SECOND_US;
+
+use crate::shared::run::Run;
+use crate::shared::words::Text;
+use crate::tools::metrics::view::Measured;
+
+/// The number of figures that the metrics open with.
+const FIGURES: usize = 4;
+
+/// A function that explains why a figure misses its target, given a branch and a time on it.
+pub(crate) type Explain = fn(&Run, usize, u64) -> Option<Text>;
+
+/// The definition of a figure.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Figure {
+    /// The name of the metric.
+    pub(super) metric: &'static str,
+    pub(super) measure: Measure,
+    /// The title, unless it follows from the metric and the measure.
+    pub(super) title: Option<Text>,
+    pub(super) target: Option<Target>,
+    pub(super) explain: Option<Explain>,
+}
+
+/// A way to summarize a metric.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Measure {
+    /// The longest time without a leader.
+    Leaderless,
+    /// The highest number of messages that every server has sent within one whole second.
+    Quietest,
+    /// The median of all durations.
+    Median,
+    /// The share of all events that have the label's first value.
+    Share,
+    /// The number of all events.
+    Total,
+    /// The sum of a gauge's lines.
+    Sum,
+    /// The highest of a gauge's lines.
+    Highest,
+}
+
+/// The unit of a figure's value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Unit {
+    Count,
+    PerSecond,
+    /// Tenths of a percent.
+    PerMille,
+    /// Microseconds, shown as milliseconds or seconds.
+    Time,
+    /// Microseconds, shown as seconds.
+    Seconds,
+}
+
+/// The values that a figure should have, in its unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Target {
+    Below(u64),
+    /// Both bounds are included.
+    Between(u64, u64),
+    AtLeast(u64),
+}
+
+/// The relation of a figure to its target.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    /// The run has no data to decide it.
+    Unknown,
+    Met,
+    Below,
+    Above,
+}
+
+/// A figure at one moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Reading {
+    pub(super) value: Option<u64>,
+    /// The verdict, if the figure has a target.
+    pub(super) verdict: Option<Verdict>,
+}
+
+impl Target {
+    /// Returns the lower and the upper bound, where it has them.
+    pub(super) const fn bounds(self) -> [Option<u64>; 2] {
+        match self {
+            Self::Below(limit) => [None, Some(limit)],
+            Self::Between(min, max) => [Some(min), Some(max)],
+            Self::AtLeast(min) => [Some(min), None],
+        }
+    }
+
+    pub(super) const fn judge(self, value: u64) -> Verdict {
+        match self {
+            Self::Below(limit) if value >= limit => Verdict::Above,
+            Self::Between(_, max) if value > max => Verdict::Above,
+            Self::Between(min, _) | Self::AtLeast(min) if value < min => Verdict::Below,
+            _ => Verdict::Met,
+        }
+    }
+}
+
+impl Figure {
+    /// The longest time without a leader, in a lab that runs Raft.
+    pub(crate) const LEADERLESS: Self = Self::new(Measure::Leaderless, "leaderless_time");
+    /// The messages of the quietest server, in the best whole second.
+    pub(crate) const QUIETEST: Self = Self::new(Measure::Quietest, "messages_sent");
+
+    pub(crate) const fn new(measure: Measure, metric: &'static str) -> Self {
+        Self { metric, measure, title: None, target: None, explain: None }
+    }
+
+    /// Returns the figure that suits a metric's type.
+    pub(super) const fn of(metric: &Metric) -> Self {
+        let measure = match (metric.kind, metric.split) {
+            (Kind::Duration, _) => Measure::Median,
+            (Kind::Share, _) => Measure::Share,
+            (Kind::Count | Kind::Rate, _) => Measure::Total,
+            (Kind::Level, Split::Label(..)) => Measure::Sum,
+            _ if metric.is_additive => Measure::Sum,
+            _ => Measure::Highest,
+        };
+        Self::new(measure, metric.name)
+    }
+
+    pub(crate) const fn titled(self, title: Text) -> Self {
+        Self { title: Some(title), ..self }
+    }
+
+    pub(crate) const fn with_target(self, target: Target) -> Self {
+        Self { target: Some(target), ..self }
+    }
+
+    pub(crate) const fn explained_by(self, explain: Explain) -> Self {
+        Self { explain: Some(explain), ..self }
+    }
+
+    pub(super) const fn unit(&self, metric: &Metric) -> Unit {
+        match (self.measure, metric.kind) {
+            (Measure::Leaderless, _) => Unit::Seconds,
+            (Measure::Quietest, _) => Unit::PerSecond,
+            (Measure::Share, _) => Unit::PerMille,
+            (_, Kind::Age | Kind::Duration) => Unit::Time,
+            _ => Unit::Count,
+        }
+    }
+
+    /// Returns the value and the verdict at the time of the numbers.
+    pub(super) fn read(&self, measured: &Measured<'_>) -> Reading {
+        let time_us = measured.time_us;
+        let value =
+            measured.series(self.metric).and_then(|series| self.value(measured, series, time_us));
+        // The first election can miss its target before it is over, but cannot meet it.
+        let is_open = self.measure == Measure::Leaderless
+            && measured.exact.leaderless_us().first().is_none_or(|first| first.end > time_us);
+        let judge = |target: Target| match value.map(|value| target.judge(value)) {
+            Some(Verdict::Met) if is_open => Verdict::Unknown,
+            verdict => verdict.unwrap_or(Verdict::Unknown),
+        };
+        Reading { value, verdict: self.target.map(judge) }
+    }
+
+    /// Returns the value at `time_us`, or `None` if there is no data yet.
+    pub(super) fn value(
+        &self,
+        measured: &Measured<'_>,
+        series: &Series,
+        time_us: u64,
+    ) -> Option<u64> {
+        let record = measured.record;
+        let at = |line| record.at(series, line, time_us);
+        let sum = || (0..series.lines()).map(at).sum::<u64>();
+        match self.measure {
+            Measure::Leaderless => leaderless(measured, time_us).map(|it| it.end - it.start).max(),
+            Measure::Quietest => whole_seconds(measured, time_us).iter().copied().max(),
+            Measure::Median => {
+                let spread = record.spread(series, 0, time_us + record.width_us());
+                (spread.count > 0).then_some(spread.p50_us)
+            }
+            Measure::Share => (at(0) * 1_000).checked_div(sum()),
+            Measure::Total | Measure::Sum => Some(sum()),
+            Measure::Highest => {
+                let is_known = |line: &usize| record.is_known_at(series, *line, time_us);
+                (0..series.lines()).filter(is_known).map(at).max()
+            }
+        }
+    }
+}
+
+/// Lists the times without a leader up to `until_us`.
+pub(super) fn leaderless<'a>(
+    measured: &Measured<'a>,
+    until_us: u64,
+) -> impl Iterator<Item = Range<u64>> + use<'a> {
+    let begun = measured.exact.leaderless_us().iter().take_while(move |it| it.start <= until_us);
+    begun.map(move |it| it.start..it.end.min(until_us))
+}
+
+/// Returns the quietest server's messages in each second that has ended by `until_us`.
+pub(super) fn whole_seconds<'a>(measured: &Measured<'a>, until_us: u64) -> &'a [u64] {
+    let all = measured.exact.fewest_sent();
+    let ended = usize::try_from(until_us / SECOND_US).unwrap_or(usize::MAX);
+    all.get(..ended).unwrap_or(all)
+}
+
+/// Returns the four figures of a run: those that its lab has `listed`, and then its first other
+/// metrics. A gauge that no node has is left out.
+pub(super) fn chosen(listed: &[Figure], record: &Record) -> Vec<Figure> {
+    let has_data = |series: &&Series| {
+        !series.metric().is_gauge_of_nodes() || (0..series.lines()).any(|it| series.has_value(it))
+    };
+    let metrics = || record.series().iter().filter(has_data).map(Series::metric);
+    let mut figures = listed.to_vec();
+    figures.retain(|figure| metrics().any(|metric| metric.name == figure.metric));
+    let others = metrics().filter(|metric| listed.iter().all(|it| it.metric != metric.name));
+    figures.extend(others.map(Figure::of));
+    figures.truncate(FIGURES);
+    figures
+}
