@@ -2,11 +2,14 @@
 //!
 //! Only the lazy UI reads these tables, so they add nothing to a lab's own chunk.
 
-use lockstep_core::lab::Lab;
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::system::protocol::rules::Setting;
 use lockstep_core::sim::time::SECOND_US;
 
+use crate::shared::run::Run;
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, plural, say, text, tr};
+use crate::shared::words::{Language, Text, plural, say, text, tr};
 use crate::tools::metrics::figure::Measure::{Highest, Median, Share, Sum, Total};
 use crate::tools::metrics::figure::{Figure, Target};
 use crate::tools::metrics::groups::Grouping;
@@ -21,7 +24,7 @@ const SYSTEM: &[Figure] = &[
         .titled(text!("Longest election (time without a leader)"))
         .with_target(Target::Below(SECOND_US)),
     LOCK_WAIT.with_target(Target::Between(10_000, 50_000)),
-    Figure::QUIETEST.with_target(Target::AtLeast(1_000)),
+    Figure::QUIETEST.with_target(Target::AtLeast(1_000)).explained_by(without_rush),
     HIT_RATE.with_target(Target::Between(850, 950)),
 ];
 const RAFT: &[Figure] = &[
@@ -113,6 +116,16 @@ pub(crate) const fn figures(lab: Lab) -> &'static [Figure] {
         #[allow(unreachable_patterns, reason = "there may be no other declared lab")]
         _ => &[],
     }
+}
+
+/// Explains too few messages, if the rush has not been on up to `time_us`.
+fn without_rush(run: &Run, branch: usize, time_us: u64) -> Option<Text> {
+    let rush = AnySetting::Shop(Setting::Rush);
+    let start = Choice::Set { setting: rush.number(), value: 1 };
+    let mut choices = run.session.choices_of(branch).iter();
+    let has_rushed = run.session.config().setting(rush) == Some(1)
+        || choices.any(|(at, choice)| at.time_us <= time_us && *choice == start);
+    (!has_rushed).then_some(text!("The rush is off."))
 }
 
 /// The groups of all labs' metrics: one for each layer.
