@@ -29,6 +29,8 @@ mod meter;
 mod monitor;
 mod part;
 mod rush;
+pub mod route;
+mod routes;
 pub mod stories;
 pub mod timing;
 pub mod tour;

@@ -6,6 +6,7 @@ use std::any::Any;
 use super::conditions::{deadline_us, taken_by};
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers, Turns};
+use super::routes::{Places, Routes};
 use super::timing::Timings;
 use super::view::{SystemView, shop_view};
 use crate::check::{Assumption, Check, Failure, Verdict, Void};
@@ -14,7 +15,7 @@ use crate::lab::LabView;
 use crate::lab::machine::{Ask, Payload};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::view::OwnView;
-use crate::lab::{Choice, Names, Node};
+use crate::lab::{Choice, Names, Node, NodeName};
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::brokers::protocol::message::Order as QueueOrder;
 use crate::labs::brokers::protocol::setting::Sync;
@@ -22,6 +23,7 @@ use crate::labs::cache::CacheWatch;
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::system::checks::{ShopCheck, ShopMonitor};
+use crate::labs::system::protocol::order::OrderId;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
 use crate::sim::process::NodeId;
@@ -36,6 +38,8 @@ pub(super) struct SystemMonitor {
     detectors: DetectorMonitor,
     pub(super) shop: ShopMonitor,
     timings: Timings,
+    /// The routes of orders, if the run is drawn.
+    routes: Option<Box<Routes>>,
     names: Names,
     /// For each node, the turn counts of its layers at the last observation.
     turns: Vec<Turns>,
@@ -69,6 +73,7 @@ impl SystemMonitor {
             detectors: DetectorMonitor::default(),
             shop,
             timings: Timings::new(names.count()),
+            routes: None,
             names,
             turns: vec![Turns::default(); names.count().into()],
         }
@@ -128,6 +133,47 @@ impl SystemMonitor {
         }
     }
 
+    /// Shows the routes a message that is about to be handled.
+    fn foresee_for_routes(&mut self, coming: &Coming<'_, Node>) {
+        let (Some(routes), Coming::Message(flight)) = (&mut self.routes, coming) else { return };
+        let (from, to) = (flight.id.from, flight.id.to);
+        match &flight.message {
+            Message::Answer { request, .. } => routes.foresee_answer(from, to, *request),
+            Message::Parcel(Payload::Broker(packet)) => routes.foresee_packet(from, to, packet),
+            Message::Parcel(payload) => {
+                if let Some(message) = payload.cache_packet().and_then(|packet| packet.message()) {
+                    routes.foresee_coherence(from, to, message);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Shows the routes the shops that a step may have changed.
+    fn observe_routes(&mut self, stepped: Stepped, world: &World<Node>) {
+        let Some(routes) = &mut self.routes else { return };
+        let changed = self.names.nodes().filter(|it| stepped.node.is_none_or(|node| node == it.0));
+        for (node, name) in changed {
+            let NodeName::Client(number) = name else { continue };
+            let here = layers(world, node);
+            let Some((till, shop)) = here.till().zip(here.neighbours()) else { continue };
+            let id = till.open().map(|order| order.id);
+            let put = shop.producer.puts().last().filter(|put| {
+                shop.producer.attempts().is_some()
+                    && OrderId::of_message(&put.content.draft.body) == id
+            });
+            let ring = self.queue.ring();
+            let places = Places {
+                stage: id.and_then(|id| self.timings.of(id).stage),
+                home: &|line| NodeId(self.cache.checks.home_of(line).0 % self.names.count()),
+                broker: put.zip(ring).map(|(put, ring)| ring.places(put.content.key, 0).owner),
+            };
+            let state = (shop, till.open());
+            routes.observe_shop((node, number), state, &places, &self.timings, world.now_us());
+        }
+        routes.review(&self.timings, world.now_us());
+    }
+
     /// Shows the shop's monitor the records that a node keeps. `client_ran` tells whether its lock
     /// client has had a turn, without which no script or order begins or ends.
     fn read_records(&mut self, node: NodeId, client_ran: bool, world: &World<Node>) {
@@ -166,6 +212,9 @@ impl OwnMonitor for SystemMonitor {
         OwnMonitor::foresee(&mut self.queue, coming, world);
         OwnMonitor::foresee(&mut self.detectors, coming, world);
         self.foresee_for_shop(coming, world);
+        if self.routes.is_some() {
+            self.foresee_for_routes(coming);
+        }
     }
 
     fn observe(&mut self, stepped: Stepped, world: &World<Node>) {
@@ -201,6 +250,9 @@ impl OwnMonitor for SystemMonitor {
             OwnMonitor::observe(&mut self.queue, stepped, world);
             let till = |shop| layers(world, shop).till().expect("a shop has a till");
             self.shop.observe_fault_free(&self.queue, till, world.into());
+        }
+        if self.routes.is_some() {
+            self.observe_routes(stepped, world);
         }
     }
 
@@ -248,6 +300,7 @@ impl OwnMonitor for SystemMonitor {
 
     fn record_for_drawing(&mut self, config: &LabConfig) {
         self.locks.record_for_drawing(config);
+        self.routes = Some(Box::default());
     }
 
     fn view(&self, world: &World<Node>, names: Names, view: &LabView) -> Option<OwnView> {
@@ -260,7 +313,8 @@ impl OwnMonitor for SystemMonitor {
         else {
             unreachable!("each layer has its view")
         };
-        let shop = shop_view(world, names, (view, &locks), &self.shop, &self.timings);
+        let records = (&self.timings, self.routes.as_deref());
+        let shop = shop_view(world, names, (view, &locks), &self.shop, records);
         Some(OwnView::System(Box::new(SystemView { locks, cache, queue, detectors, shop })))
     }
 }

@@ -62,6 +62,15 @@ pub struct Timing {
 }
 
 impl Timing {
+    /// Creates the timing of a script that spends all its time in the first stage.
+    pub(super) fn of_locks(began_us: u64, ended_us: Option<u64>) -> Self {
+        let mut timing = Self { stage: Some(Stage::Lock), since_us: began_us, ..Self::default() };
+        if let Some(ended_us) = ended_us {
+            switch(&mut timing, None, ended_us);
+        }
+        timing
+    }
+
     /// Returns the time spent in each of [`Stage::ALL`] up to `now_us`, in microseconds.
     #[must_use]
     pub fn spent_us(&self, now_us: u64) -> [u64; Stage::ALL.len()] {

@@ -3,7 +3,9 @@
 use serde::Serialize;
 
 use super::monitor::layers;
-use super::timing::{Timing, Timings};
+use super::route::Route;
+use super::routes::Routes;
+use super::timing::{Stage, Timing, Timings};
 use crate::lab::LabView;
 use crate::lab::view::OwnView;
 use crate::lab::{Names, Node, NodeName};
@@ -12,14 +14,19 @@ use crate::labs::cache::CacheView;
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::detectors::DetectorsView;
 use crate::labs::locks::LocksView;
+use crate::labs::locks::protocol::Owner;
 use crate::labs::locks::protocol::payload::Verdict;
+use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
 use crate::labs::system::checks::{OrderOutcome, ShopMonitor};
-use crate::labs::system::protocol::order::{End, Order};
+use crate::labs::system::protocol::order::{End, Order, OrderId};
+use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
 /// The number of parcels listed, and of orders listed per shop.
 const LISTED: usize = 8;
+/// The number of each shop's latest orders that are searched for the followed one.
+const SEARCHED: usize = 1_024;
 
 /// The visible state of the whole system.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -52,6 +59,45 @@ pub struct ShopView {
     /// The numbers of the store's last sales, if the shops number each attempt: `c1-7/2`.
     #[serde(skip)]
     pub numbered_sales: Vec<String>,
+    /// The order that a picture follows: one at a time, until it has finished. It may be a script
+    /// that only takes locks. This field and the next two are empty unless the run is a session's.
+    #[serde(skip)]
+    pub followed: Option<OrderView>,
+    /// The latest orders that are under way.
+    #[serde(skip)]
+    pub under_way: Vec<OrderPlace>,
+    /// The number of parcels that the post has refused, because it had shipped their orders.
+    #[serde(skip)]
+    pub refused_parcels: u64,
+    /// For each machine, the locks that are held according to its own copy of the table.
+    #[serde(skip)]
+    pub held_locks: Vec<Vec<HeldLock>>,
+}
+
+/// A lock that is held.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct HeldLock {
+    /// The index of its item in [`ShopView::stock`].
+    pub item: usize,
+    /// Its first holder.
+    pub holder: NodeName,
+    /// Whether it is held in the shared mode.
+    pub is_shared: bool,
+    /// The client at the front of its queue.
+    pub waiter: Option<NodeName>,
+    /// The length of its queue.
+    pub waiting: u32,
+}
+
+/// The place of an order that is under way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OrderPlace {
+    /// The order.
+    pub id: OrderId,
+    /// Its stage.
+    pub stage: Stage,
+    /// The node of that stage: see [`Route::node`].
+    pub node: Option<NodeId>,
 }
 
 /// An item for sale.
@@ -95,6 +141,9 @@ pub struct OrderView {
     /// The time that it has spent in each stage.
     #[serde(skip)]
     pub timing: Timing,
+    /// The nodes that it has passed. Empty unless the run is a session's.
+    #[serde(skip)]
+    pub route: Route,
 }
 
 impl LabView {
@@ -110,7 +159,7 @@ pub(super) fn shop_view(
     names: Names,
     (view, locks): (&LabView, &LocksView),
     monitor: &ShopMonitor,
-    timings: &Timings,
+    (timings, routes): (&Timings, Option<&Routes>),
 ) -> ShopView {
     let stacks = || names.nodes().map(|(node, _)| layers(world, node));
     let orders =
@@ -132,8 +181,24 @@ pub(super) fn shop_view(
         _ => (name, "up"),
     });
     let vault = stacks().find_map(|here| here.locks.as_ref()?.0.vault());
-    let order =
-        |order: &Order| order_view(order, monitor.order_outcome(order.id), timings.of(order.id));
+    let order = |order: &Order| {
+        let id = order.id;
+        let timing = routes.map_or_else(|| timings.of(id), |routes| routes.timing(id, timings));
+        let route = routes.and_then(|routes| routes.route(id)).cloned().unwrap_or_default();
+        order_view(order, monitor.order_outcome(id), timing, route)
+    };
+    let followed = routes.and_then(|routes| {
+        let id = routes.followed?;
+        let till = layers(world, names.id(NodeName::Client(id.shop))?).till()?;
+        let ordered = || till.orders().take(SEARCHED).find(|order| order.id == id).cloned();
+        Some(order(&routes.lock_only(id).or_else(ordered)?))
+    });
+    let place = |id: &OrderId| {
+        let stage = timings.of(*id).stage?;
+        Some(OrderPlace { id: *id, stage, node: routes?.route(*id)?.node(stage) })
+    };
+    let handovers = routes.map_or(0, |routes| routes.handovers);
+    let tables = world.nodes().iter().filter_map(|node| node.process.server()?.machine().locks());
     ShopView {
         nodes: nodes.collect(),
         stock: stock.collect(),
@@ -141,7 +206,25 @@ pub(super) fn shop_view(
         parcels: last.map(ToString::to_string).collect(),
         shipped: parcels.len() as u64,
         numbered_sales: vault.map(|vault| numbered_sales(vault, names)).unwrap_or_default(),
+        followed,
+        under_way: routes.iter().flat_map(|routes| &routes.open).filter_map(place).collect(),
+        refused_parcels: handovers.saturating_sub(parcels.len() as u64),
+        held_locks: tables.map(|table| held_locks(table, names)).collect(),
     }
+}
+
+fn held_locks(table: &LockTable, names: Names) -> Vec<HeldLock> {
+    let name = |owner: Owner| Some(names.name(owner.node()?));
+    let held = table.locks().filter_map(|(place, lock)| {
+        Some(HeldLock {
+            item: place.into(),
+            holder: name(lock.holders().next()?.0)?,
+            is_shared: !lock.is_held_exclusively(),
+            waiter: lock.queue().next().and_then(|waiter| name(waiter.owner)),
+            waiting: lock.queue_length(),
+        })
+    });
+    held.collect()
 }
 
 /// Returns the sales among the vault's last accesses whose number includes an attempt.
@@ -166,6 +249,7 @@ fn order_view(
     order: &Order,
     OrderOutcome { sales, parcels }: OrderOutcome,
     timing: Timing,
+    route: Route,
 ) -> OrderView {
     let Order { id, ref item, price, began_us, sent_us, end } = *order;
     OrderView {
@@ -180,5 +264,6 @@ fn order_view(
         parcels,
         end: end.map(End::name),
         timing,
+        route,
     }
 }
