@@ -152,7 +152,7 @@ fn drawn(
     let (backdrop, cast) = if shown.run.scene.layout.is_map() {
         (Html::default(), details.cast.clone())
     } else {
-        let footer = labs::page(shown.run.scene.lab).footer(shown);
+        let footer = labs::page(shown.run.scene.lab).footer(shown, &of_lab);
         (lab.backdrop(shown, &of_lab), html! { <>{ lab.cast(shown, &of_lab) }{ footer }</> })
     };
     let own = Additions {

@@ -56,11 +56,11 @@ pub(super) fn arrange(run: &mut Run) {
 }
 
 /// Tells whether a run is told with the four states: an introduction, a user's own run, or a story
-/// of the whole system that asks for a copy's state.
+/// of the whole system that is about a copy's state.
 fn is_about_stable_states(run: &Run) -> bool {
     let steps = || run.captions.iter();
     if run.scene.lab != Lab::Cache {
-        return steps().any(asks_for_state);
+        return steps().any(is_about_a_state);
     }
     let has_step = |time_us: &u64| steps().any(|step| step.at.time_us == *time_us);
     // The notes that a user writes on the page state no expectations, unlike a story's file.
@@ -85,6 +85,11 @@ pub(crate) fn names_transient_states(run: &Run) -> bool {
 /// Tells whether a step asks for the state of a copy.
 pub(crate) fn asks_for_state(step: &Caption) -> bool {
     step.ask.as_ref().and_then(Question::query).is_some_and(|query| query.starts_with("state "))
+}
+
+/// Tells whether a step asks for the state of a copy, or explains the exclusive state.
+pub(crate) fn is_about_a_state(step: &Caption) -> bool {
+    asks_for_state(step) || step.english.contains("Exclusive")
 }
 
 /// Chooses the line of the latest request. A line that the reader chooses stays until the next one.

@@ -1,176 +1,59 @@
-//! Where things stand: a card for each machine, and a row through all cards for each layer.
-//!
-//! Shops stand left of the machines; workers, store and post right of them, and on a phone all of
-//! these below. An open row takes its room from the others, and from the order's bars.
+//! The layouts of the whole system and of its layers, and the lanes of its messages and links.
 
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, Session};
+use lockstep_core::labs::system::timing::Stage;
 
 use crate::labs::brokers::ring;
 use crate::labs::system::layers;
-use crate::labs::system::layers::ROWS;
+use crate::labs::system::plan::Plan;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
 use crate::shared::table::Own;
 use crate::shared::words::number::whole;
 
-/// The height of a card's head.
-pub(super) const HEAD: f64 = 26.0;
-/// From one line of a card to the next.
-pub(super) const LINE: f64 = 17.0;
-/// The height of a row while another one is open.
-const FOLDED: f64 = 25.0;
-/// The room below the table, where cut links are drawn.
-const FOOT: f64 = 14.0;
-/// The least height of a row with two lines.
-const TIGHT_ROW: f64 = 35.0;
-/// Between cards that stand close.
-const GAP: f64 = 4.0;
-/// The width of a row's name that is written upwards, to leave a phone room for many machines.
-pub(super) const UPRIGHT: f64 = 26.0;
+/// The distance from one line of text to the next.
+pub(super) const LINE: f64 = 16.0;
+/// The length of the line that stands for a link to the store.
+const STORE_LINK: f64 = 44.0;
 
-/// What stands on the stage besides cards.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Places {
-    /// The rows, in the order of [`ROWS`].
-    pub(super) rows: [Area; 5],
-    /// The width of their names.
-    pub(super) label: f64,
-    /// The one that is open.
-    pub(super) open: Option<Lab>,
-}
-
-impl Places {
-    fn bottom(&self) -> f64 {
-        self.rows[ROWS.len() - 1].bottom()
-    }
-
-    /// Whether a card goes through all rows.
-    pub(super) fn spans(&self, card: Area) -> bool {
-        card.top < HEAD && card.bottom() > self.bottom() - 1.0
-    }
-}
-
-/// The table's places; nothing while a layer is alone.
-pub(super) fn places(layout: &Layout) -> Option<&Places> {
+/// Returns the plan of the whole picture, or `None` while a layer is shown alone.
+pub(super) fn plan(layout: &Layout) -> Option<&Plan> {
     layout.own.as_ref()?.get()
 }
 
-/// The row that is open.
-pub(super) fn open(layout: &Layout) -> Option<Lab> {
-    places(layout)?.open
-}
-
-/// The table of machines and layers.
-pub(super) fn table(names: Names, room: Room, told: bool, open: Option<Lab>) -> Layout {
-    let form = room.form;
-    // An open row takes the room of the order's bars.
-    let footer = if open.is_some() { 0.0 } else { footer_height(form, Lab::System) };
-    let spare = room.size_px.map_or(f64::MAX, |[_, px]| f64::from(px) - HEAD - FOOT - footer);
-    let (width, label, row) = match form {
-        Form::Wide if told => (1_000.0, 92.0, 50.0),
-        Form::Wide if open.is_some() => (900.0, 92.0, 41.0),
-        Form::Wide => (900.0, 92.0, (spare / 5.0).floor().clamp(TIGHT_ROW, 41.0)),
-        Form::Narrow if names.servers > 3 => (378.0, UPRIGHT, 64.0),
-        Form::Narrow => (378.0, 80.0, 42.0),
-    };
-    // Where there is room, the marks of cut links stay clear of the footer's text.
-    let clearance = if told { 8.0 } else { (spare - 5.0 * row).clamp(0.0, 8.0) };
-    let footer = if form == Form::Wide && open.is_none() { footer + clearance } else { footer };
-    let mut bottom = HEAD + 1.0;
-    let rows = ROWS.map(|lab| {
-        let height = match open {
-            Some(open) if open == lab => row + 4.0 * (row - FOLDED),
-            // A finger needs the whole row.
-            Some(_) if form == Form::Wide => FOLDED,
-            _ => row,
-        };
-        bottom += height;
-        Area::new(0.0, bottom - height, width, height)
-    });
-    let room = Area::new(label, 1.0, width - label - 2.0, bottom - 1.0);
-    let (frame, cards) = match form {
-        Form::Wide => (Layout::wide_frame(names.servers), side_by_side(names, room)),
-        Form::Narrow => (Layout::narrow_frame(names.servers), machines_first(names, room)),
-    };
+/// Lays out the whole picture.
+pub(super) fn whole_system(names: Names, room: Room, told: bool) -> Layout {
+    let plan = Plan::new(names, room, told);
     Layout {
-        width,
-        height: cards.iter().map(|card| card.bottom() + 1.0).fold(bottom + FOOT, f64::max) + footer,
+        width: plan.size.0,
+        height: plan.size.1,
         told,
-        others: cards.iter().map(|card| card.card()).collect(),
-        speakers: Some(cards.len()),
+        others: plan.cards().map(Area::card).collect(),
+        speakers: Some(names.count().into()),
         lab: Lab::System,
-        own: Some(Own::new(Places { rows, label, open })),
-        ..frame
+        own: Some(Own::new(plan)),
+        ..Layout::frame(names.servers, room.form)
     }
 }
 
-/// Returns the height of the footer below the picture of `lab`.
-const fn footer_height(form: Form, lab: Lab) -> f64 {
-    match (form, lab) {
-        (Form::Wide, Lab::System) => 2.0 * LINE + 10.0,
-        (Form::Narrow, Lab::System) => 4.0 * LINE + 14.0,
-        (Form::Wide, _) => 2.0 * LINE + 4.0,
-        (Form::Narrow, _) => 3.0 * LINE + 4.0,
+/// Returns the height of the footer below a layer.
+const fn footer_height(form: Form, told: bool) -> f64 {
+    match form {
+        Form::Wide => LINE + 6.0,
+        Form::Narrow if told => 3.0 * LINE + 7.0,
+        Form::Narrow => 2.0 * LINE,
     }
 }
 
-/// Returns the place of the footer. It stands below the closed table, and below a story's layer.
+/// Returns the place of the footer, if a layer is shown alone.
 pub(super) fn footer(layout: &Layout) -> Option<Area> {
-    let is_table = layout.lab == Lab::System;
-    let has_footer = if is_table { open(layout).is_none() } else { layout.told };
-    let gap = if is_table && layout.form == Form::Wide { 0.0 } else { 4.0 };
-    let height = footer_height(layout.form, layout.lab) - gap;
-    let left = places(layout).filter(|_| layout.form == Form::Wide).map_or(2.0, |it| it.label);
-    has_footer.then(|| Area::new(left, layout.height - height, layout.width - left - 2.0, height))
+    let height = footer_height(layout.form, layout.told);
+    let area = Area::new(2.0, layout.height - height, layout.width - 4.0, height);
+    (layout.lab != Lab::System).then_some(area)
 }
 
-/// The nth of so many columns, with gaps between them.
-fn column(room: Area, nth: u8, of: u8, gap: f64) -> Area {
-    let column = Area { width: room.width + gap, ..room }.column(nth, of);
-    Area { width: column.width - gap, ..column }
-}
-
-/// So many cards above each other.
-fn stack(room: Area, count: u8) -> impl Iterator<Item = Area> {
-    let pitch = (room.height + GAP) / f64::from(count);
-    (0..count).map(move |nth| Area {
-        top: room.top + pitch * f64::from(nth),
-        height: pitch - GAP,
-        ..room
-    })
-}
-
-fn side_by_side(names: Names, room: Area) -> Vec<Area> {
-    let Names { servers, clients, producers: shops, .. } = names;
-    let gap = if servers > 3 { GAP } else { room.width / 50.0 };
-    let nth = |nth| column(room, nth, servers + 3, gap);
-    let mut cards: Vec<Area> = (1..=servers).map(nth).collect();
-    for (place, count) in [(servers + 1, clients - shops), (0, shops), (servers + 2, 2)] {
-        cards.extend(stack(nth(place), count));
-    }
-    cards
-}
-
-fn machines_first(names: Names, room: Area) -> Vec<Area> {
-    let Names { servers, clients, producers: shops, .. } = names;
-    let (width, height) = (room.left + room.width - 2.0, HEAD + LINE + GAP);
-    let below = |nth: u8| {
-        // The marks of links to the small cards need a gap too.
-        let gap = if nth >= shops { 2.0 * FOOT - GAP } else { FOOT };
-        Area::new(2.0, room.bottom() + gap + f64::from(nth) * (height + GAP), width, height)
-    };
-    let (workers, in_row) = (clients - shops, (clients - shops + 2).min(4));
-    let small = |nth: u8| column(below(shops + nth / in_row), nth % in_row, in_row, GAP);
-    let gap = if servers > 4 { GAP / 2.0 } else { GAP };
-    let mut cards: Vec<Area> = (0..servers).map(|nth| column(room, nth, servers, gap)).collect();
-    cards.extend((0..workers).map(small));
-    cards.extend((0..shops).map(below));
-    cards.extend((workers..workers + 2).map(small));
-    cards
-}
-
-/// Lays out a layer as in its own lab. In a story, it leaves room for the footer. `shown` is
-/// the layer's present layout, whose picture is kept.
+/// Lays out a layer as in its own lab, with room for the footer. `shown` is the layer's present
+/// layout, whose picture is kept.
 pub(super) fn alone(
     session: &Session,
     room: Room,
@@ -179,8 +62,8 @@ pub(super) fn alone(
     shown: Option<&Layout>,
 ) -> Layout {
     let names = session.names();
-    let footer = if told { footer_height(room.form, lab) } else { 0.0 };
-    // A story's unit is about 5/4 of a pixel.
+    let footer = footer_height(room.form, told);
+    // A unit is about 5/4 of a pixel.
     let footer_px = u32::try_from(whole(footer * 1.25)).unwrap_or(0);
     let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);
     let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
@@ -201,36 +84,68 @@ pub(super) fn alone(
     Layout { height: layout.height + footer, colocated, ..layout }
 }
 
-/// A message flies along the foot of its row, where it covers no words. It leaves the row only
-/// for a card that the row does not go through.
+/// Returns the lane of a message, which joins the parts of its layer. Between two machines it is
+/// an arc, on a side of its own for each direction.
 pub(super) fn way(layout: &Layout, message: &MessageView) -> Option<Lane> {
-    let row = ROWS.iter().position(|lab| *lab == layers::of(message))?;
-    let y = places(layout)?.rows[row].bottom() - 2.0;
-    let [from, to] = [message.id.from, message.id.to].map(|node| {
-        let card = layout.card(node.index());
-        Point::new(card.middle(), y.max(card.top).min(card.bottom()))
-    });
-    Some(Lane { from, to, via: Some(Point::new(f64::midpoint(from.x, to.x), y)) })
+    let plan = plan(layout)?;
+    let end = |node: usize| match (plan.machines.get(node), layers::of(message)) {
+        (Some(machine), Lab::Raft) if message.entries > 0 => machine.log.centre(),
+        (Some(machine), Lab::Raft | Lab::Detectors) => machine.ring.centre(),
+        (_, Lab::Cache) => plan.station(Stage::Price, node),
+        (_, Lab::Brokers) => plan.station(Stage::Queue, node),
+        _ => plan.station(Stage::Lock, node),
+    };
+    let nodes = [message.id.from.index(), message.id.to.index()];
+    let [from, to] = nodes.map(end);
+    let [start, goal] = [from, to].map(|point| plan.split(point));
+    let via = match nodes.map(|node| node < plan.machines.len()) {
+        [true, true] => {
+            let side = if nodes[0] < nodes[1] { 40.0 } else { 75.0 };
+            plan.point(start.0 - side, f64::midpoint(start.1, goal.1))
+        }
+        [true, false] => plan.point(goal.0, start.1),
+        [false, true] => plan.point(start.0, goal.1),
+        [false, false] => from.towards(to, 0.5),
+    };
+    Some(Lane { from, to, via: Some(via) })
 }
 
-/// Returns a link, which is that of all layers. It is an arc below the table, or a short line down
-/// to a card that stands below the other one.
+/// Returns a link, which all layers share. It runs outside the cards, so that its marks can be seen
+/// and tapped.
 pub(super) fn link(layout: &Layout, from: usize, to: usize) -> Option<Lane> {
-    let y = places(layout)?.bottom();
-    let (start, end) = (layout.card(from), layout.card(to));
-    let (upper, lower) = if start.top < end.top { (start, end) } else { (end, start) };
-    if lower.top > y {
-        let left = upper.left.max(lower.left);
-        let right = (upper.left + upper.width).min(lower.left + lower.width);
-        let x = if left < right { f64::midpoint(left, right) } else { lower.middle() };
-        let [above, edge] = [lower.top - FOOT, lower.top].map(|y| Point::new(x, y));
-        let goes_down = start.top < end.top;
-        return Some(if goes_down {
-            Lane::straight(above, edge)
-        } else {
-            Lane::straight(edge, above)
-        });
-    }
-    let [from, to] = [from, to].map(|node| Point::new(layout.place(node).x, y));
-    Some(Lane { from, to, via: Some(Point::new(f64::midpoint(from.x, to.x), y + FOOT * 1.3)) })
+    let plan = plan(layout)?;
+    let (low, high) = (from.min(to), from.max(to));
+    let edges = |card: Area| {
+        let corner = plan.split(Point::new(card.left, card.top)).0;
+        let (middle, across) = plan.split(card.centre());
+        [corner, 2.0 * middle - corner].map(|along| plan.point(along, across))
+    };
+    let lane = match (plan.machines.get(low), plan.spot(high)) {
+        (Some(machine), None) => {
+            let [from, to] = [machine, plan.machines.get(high)?].map(|it| edges(it.front)[0]);
+            let (along, across) = plan.split(from.towards(to, 0.5));
+            Lane {
+                from,
+                to,
+                via: Some(plan.point(along - 18.0 - from.distance(to) / 12.0, across)),
+            }
+        }
+        (Some(machine), Some(spot)) => {
+            let [before, after] = edges(machine.front);
+            let is_shop = plan.split(spot.port).0 < plan.split(before).0;
+            let start = match (is_shop, spot == plan.store()) {
+                (true, _) => before,
+                (_, true) => after,
+                _ => edges(machine.back)[1],
+            };
+            Lane::straight(start, spot.port)
+        }
+        // The whole way to the store would lie under the machines.
+        (None, Some(spot)) if spot == plan.store() => {
+            let end = Point::new(spot.card.left, spot.card.centre().y);
+            Lane::straight(Point::new(end.x - STORE_LINK, end.y), end)
+        }
+        _ => return None,
+    };
+    Some(if from < to { lane } else { Lane { from: lane.to, to: lane.from, ..lane } })
 }

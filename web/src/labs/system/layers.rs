@@ -8,12 +8,13 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::registry::messages::OwnMessageView;
 
-use crate::labs::system::{geometry, own};
+use crate::labs::system::{own, traffic};
 use crate::shared::geometry::{Layout, STAGES};
 use crate::shared::ui::kinds::{Group, look};
 
-/// The rows of the table, from the top.
-pub(super) const ROWS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];
+/// The layers, from the lowest.
+pub(super) const LAYERS: [Lab; 5] =
+    [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];
 
 /// Returns the layer that a message belongs to.
 pub(super) const fn of(message: &MessageView) -> Lab {
@@ -53,9 +54,9 @@ pub(super) fn is_of_order(message: &MessageView) -> bool {
     carried(message).is_some() || is_of_shop && look(message.kind).group != Group::Beats
 }
 
-/// Returns the aspect for the timeline's lanes: that of the open row, or of the layer shown alone.
-pub(super) fn aspect(layout: &Layout, line: u8) -> u8 {
-    match geometry::open(layout).unwrap_or(layout.lab) {
+/// Returns the aspect for the timeline's lanes: that of the layer shown alone, or Raft's.
+pub(super) const fn aspect(layout: &Layout, line: u8) -> u8 {
+    match layout.lab {
         Lab::Cache => lanes::LINES + line,
         Lab::Brokers => lanes::QUEUE,
         Lab::Detectors => lanes::DETECTORS + line,
@@ -69,6 +70,7 @@ pub(super) fn stage(layout: &Layout, view: &mut LabView) {
     view.messages.retain(|message| message.id.from != message.id.to);
     let lab = layout.lab;
     if lab == Lab::System {
+        traffic::thin_out(layout, view);
         return;
     }
     let nodes = own(view).shop.nodes.iter().take(layout.bodies() - layout.colocated);

@@ -1,18 +1,23 @@
-//! The whole system's part of the page: a table of machines and layers.
+//! The whole system's part of the page: an order travels through machines and their layers.
 //!
-//! Each layer is delegated to its own lab through the tables of labs, so this chunk has none of
-//! their code. A layer can also be shown alone, with that lab's layout and picture.
+//! Each layer is delegated to its own lab through the tables of labs, so this chunk has only
+//! their shapes. A layer can also be shown alone, with that lab's layout and picture.
 
 pub(crate) mod form;
 pub(crate) mod geometry;
+mod journey;
 pub(crate) mod layers;
 pub(crate) mod orders;
+#[cfg(test)]
+mod picture_tests;
 mod pictures;
+mod plan;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
 #[cfg(test)]
 mod timing_tests;
+mod traffic;
 pub(crate) mod update;
 mod verbs;
 pub(crate) mod view;
@@ -62,19 +67,17 @@ impl LabStage for SystemPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        geometry::table(session.names(), room, false, None)
+        geometry::whole_system(session.names(), room, false)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        geometry::table(session.names(), room, true, None)
+        geometry::whole_system(session.names(), room, true)
     }
 
-    /// Keeps the layer that is shown, or the open row of the table.
+    /// Keeps the layer that is shown.
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
         match shown.lab {
-            Lab::System => {
-                geometry::table(session.names(), room, shown.told, geometry::open(shown))
-            }
+            Lab::System => geometry::whole_system(session.names(), room, shown.told),
             layer => geometry::alone(session, room, shown.told, layer, Some(shown)),
         }
     }
@@ -101,7 +104,7 @@ impl LabPage for SystemPage {
         (language.headline(&view.situation), language.shop_remark(&own(view).shop))
     }
 
-    /// Draws no legend, because the cards have their own labels.
+    /// Draws no legend, because the picture has its own labels.
     fn legend(&self, _: &Run, _: &Page<Action>) -> Html {
         Html::default()
     }
@@ -114,8 +117,8 @@ impl LabPage for SystemPage {
         pictures::show(run, step);
     }
 
-    fn footer(&self, shown: &Shown<'_>) -> Html {
-        view::footer::footer(shown)
+    fn footer(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+        view::footer::footer(shown, page)
     }
 
     fn show_layer(&self, run: &mut Run, layer: Lab) {
@@ -127,16 +130,11 @@ impl LabPage for SystemPage {
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::table::table(shown, page)
+        view::picture::picture(shown, page)
     }
 
     /// Labels the messages that put an order into the queue or deliver it with the order's name.
-    fn says(
-        &self,
-        shown: &Shown<'_>,
-        message: &MessageView,
-        _: Option<Transaction>,
-    ) -> Option<AttrValue> {
+    fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let is_named = matches!(message.kind, MessageKind::Request | MessageKind::Delivery);
         let name = layers::carried(message).filter(|_| is_named)?;
         Some(layers::order_in(&own(&shown.run.scene.view).queue, name).to_owned().into())
@@ -150,8 +148,7 @@ impl LabPage for SystemPage {
         if let Some(order) = lit.or(run.focus.traced) {
             return orders::of(run, message) != Some(order);
         }
-        geometry::open(&run.scene.layout)
-            .map_or_else(|| !layers::is_of_order(message), |open| open != layers::of(message))
+        !run.scene.view.manual && !traffic::is_current(&run.scene.view, message)
     }
 
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {

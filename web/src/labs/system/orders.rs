@@ -21,25 +21,17 @@ pub(super) fn followed(run: &Run) -> Option<&OrderView> {
     own(&run.scene.view).shop.orders.iter().find(|order| id(run, order) == Some(followed))
 }
 
-/// Returns the order for the bars: the followed order, or else the latest order of the shop that
-/// the selection or a question names. Failing that, it takes each shop's latest order and picks the
-/// longest waiting, or else the last to finish.
+/// Returns the order whose line is drawn: the one that the user follows, or else the latest order
+/// of the shop that the selection or a question names, or else the one that the run follows.
 pub(super) fn featured<'a>(shown: &Shown<'a>) -> Option<&'a OrderView> {
-    let run = shown.run;
-    let by_shop = own(&run.scene.view).shop.orders.chunk_by(|one, other| one.shop == other.shop);
-    let last = by_shop.filter_map(<[OrderView]>::first);
-    let of_shop = |shop: NodeName| last.clone().find(|order| order.shop == shop);
+    let (run, shop) = (shown.run, &own(&shown.run.scene.view).shop);
+    let of_shop = |name: NodeName| shop.orders.iter().find(|order| order.shop == name);
     let selected = || match run.selection? {
         Selection::Node(node) => of_shop(run.session.names().name(node)),
         _ => None,
     };
     let asked = || of_shop(shown.step?.ask.as_ref()?.query()?.split(' ').nth(1)?.parse().ok()?);
-    let waiting = last.clone().filter(|order| order.timing.stage.is_some());
-    followed(run)
-        .or_else(selected)
-        .or_else(asked)
-        .or_else(|| waiting.min_by_key(|order| order.began_us))
-        .or_else(|| last.clone().max_by_key(|order| order.timing.since_us))
+    followed(run).or_else(selected).or_else(asked).or(shop.followed.as_ref())
 }
 
 /// Returns the order that a message advances. A queue message names it. Any other belongs to its

@@ -1,13 +1,12 @@
-//! Chooses the picture for each step of a story: the layer that the step is about, or the table.
+//! Chooses the picture for each step of a story: the layer that it is about, or the whole.
 //!
 //! A story is recognised by the times of its steps, which never change. So it has the same pictures
-//! when it is opened from a file or a full link. All other runs are told with the table.
+//! when it is opened from a file or a full link. All other runs are told with the whole picture.
 
 use lockstep_core::lab::Lab::{self, Brokers, Cache, Detectors, Locks, Raft, System};
 use lockstep_core::scenario::Caption;
 
-use crate::labs::cache::picture::asks_for_state;
-use crate::labs::system::geometry;
+use crate::labs::cache::picture::is_about_a_state;
 use crate::labs::system::update::{Sight, look};
 use crate::shared::geometry::Form;
 use crate::shared::run::Run;
@@ -53,23 +52,22 @@ pub(super) fn of_story(steps: &[Caption]) -> Option<&'static [(u16, Lab)]> {
     PICTURES.into_iter().find(|all| times_us().eq(all.iter().map(|(ms, _)| u64::from(*ms) * 1_000)))
 }
 
+/// Tells whether the whole picture stands in for the cache layer. Six caches and their homes are
+/// too small to read on a phone, except in a story that shows the four states instead.
+pub(super) fn replaces_cache(run: &Run) -> bool {
+    run.scene.layout.form == Form::Narrow
+        && of_story(&run.captions).is_some_and(|all| all.iter().any(|(_, lab)| *lab == Cache))
+        && !run.captions.iter().any(is_about_a_state)
+}
+
 /// Puts the picture of a step on the stage. `step` is its index among the captions of the run.
 pub(super) fn show(run: &mut Run, step: usize) {
-    let pictures = of_story(&run.captions).unwrap_or_default();
-    let lab = pictures.get(step).map_or(System, |(_, lab)| *lab);
-    let layout = &run.scene.layout;
-    // Six caches and their homes are too small to read on a phone. The table's row stands in,
-    // except in a story that shows the four states.
-    let uses_row = layout.form == Form::Narrow
-        && pictures.iter().any(|(_, lab)| *lab == Cache)
-        && !run.captions.iter().any(asks_for_state);
-    let is_row_open = geometry::open(layout) == Some(Cache);
-    let (sight, is_shown) = match lab {
-        Cache if uses_row => (Sight::Table(Some(Cache)), is_row_open),
-        System => (Sight::Table(None), layout.lab == System && !(uses_row && is_row_open)),
-        _ => (Sight::Alone(lab), layout.lab == lab),
+    let lab = match of_story(&run.captions).and_then(|all| all.get(step)) {
+        Some((_, Cache)) if replaces_cache(run) => System,
+        Some((_, lab)) => *lab,
+        None => System,
     };
-    if !is_shown {
-        look(run, sight);
+    if run.scene.layout.lab != lab {
+        look(run, if lab == System { Sight::Whole } else { Sight::Alone(lab) });
     }
 }

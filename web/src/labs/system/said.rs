@@ -96,8 +96,7 @@ impl LabWords for SystemWords {
     fn hint(&self, language: Language) -> &'static str {
         tr!(
             language,
-            "Select a machine and crash it: its card shows what each layer loses. Select a row's \
-             name to expand the row.",
+            "Place an order, and crash a machine on its way. Select a heading to open its layer.",
         )
     }
 

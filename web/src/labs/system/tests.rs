@@ -1,10 +1,8 @@
 //! Tests of the whole system's page.
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::labs::locks::protocol::payload::Order;
-use lockstep_core::labs::system::config::Size;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::labs::system::stories::SystemStory;
 use lockstep_core::scenario::gallery::Story;
@@ -14,12 +12,10 @@ use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::labs::locks::form::ScriptForm;
-use crate::labs::system::layers::{self, ROWS};
+use crate::labs::system::layers::{self, LAYERS};
 use crate::labs::system::update::{Sight, look};
-use crate::labs::system::words::cell::{Card, Line};
-use crate::labs::system::{geometry, orders, own, pictures};
+use crate::labs::system::{orders, pictures};
 use crate::player::interventions::{Command, Deed};
-use crate::shared::geometry::Form;
 use crate::shared::words::Language;
 use crate::tools::new_run::NewRun;
 use crate::tools::quiz::Quiz;
@@ -44,42 +40,11 @@ fn each_list_of_pictures_belongs_to_exactly_one_story() {
 }
 
 #[test]
-fn a_crash_is_read_down_one_card() {
-    let model = at(4_000_000);
-    let (view, language) = (&*model.run.scene.view, Language::ENGLISH);
-    let card =
-        Card { language, view, system: own(view), node: NodeId(2), name: NodeName::Server(3) };
-    let first = |lab| match card.cell(lab, false).remove(0) {
-        Line::Text(_, text) => text,
-        tiles @ Line::Tiles(..) => panic!("{tiles:?}"),
-    };
-    assert_eq!(ROWS.map(first), ["term 1", "locks kept", "pen: lost?", "off the ring", "silent"]);
-}
-
-#[test]
-fn every_node_has_a_card_of_its_own_within_the_drawing() {
-    let mut config = LabConfig::of_system();
-    for (machines, workers, shops) in [(2, 1, 5), (2, 5, 1), (3, 2, 1), (4, 2, 2), (5, 1, 2)] {
-        config.resize_system(Size { machines, workers, shops });
-        for (form, open) in
-            [(Form::Wide, None), (Form::Wide, Some(Lab::Cache)), (Form::Narrow, None)]
-        {
-            let layout = geometry::table(config.names(), form.into(), false, open);
-            for node in 0..usize::from(config.names().count()) {
-                let card = layout.card(node);
-                assert!(card.left + card.width <= layout.width && card.bottom() <= layout.height);
-                assert_eq!(layout.node_at(layout.place(node)), Some(node));
-            }
-        }
-    }
-}
-
-#[test]
-fn a_layer_alone_shows_the_same_moment_and_a_story_the_table_again() {
+fn a_layer_alone_shows_the_same_moment_and_a_story_the_whole_again() {
     let mut run = at(802_000).run;
     let digest = run.scene.digest;
     let aspects = [lanes::RAFT, lanes::RAFT, lanes::LINES, lanes::QUEUE, lanes::DETECTORS];
-    for (lab, aspect) in ROWS.into_iter().zip(aspects) {
+    for (lab, aspect) in LAYERS.into_iter().zip(aspects) {
         look(&mut run, Sight::Alone(lab));
         assert_eq!((run.scene.layout.lab, run.aspect(), run.scene.digest), (lab, aspect, digest));
         let mut ways = run.scene.view.messages.iter().map(|message| run.scene.layout.way(message));

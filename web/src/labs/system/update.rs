@@ -14,11 +14,11 @@ use crate::shared::run::{Reason, Run, Selection};
 /// A view of the whole system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sight {
-    /// The table, with this row open.
-    Table(Option<Lab>),
+    /// The whole picture.
+    Whole,
     /// One layer, as in its own lab.
     Alone(Lab),
-    /// The table with this order followed. Choosing it again stops following it.
+    /// The picture with this order followed. Choosing it again stops following it.
     Order(Transaction),
 }
 
@@ -26,7 +26,7 @@ pub enum Sight {
 pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
     let (room, told) = (run.window.room(), run.is_told());
     let layout = match sight {
-        Sight::Table(open) => geometry::table(run.session.names(), room, told, open),
+        Sight::Whole => geometry::whole_system(run.session.names(), room, told),
         Sight::Alone(lab) => geometry::alone(&run.session, room, told, lab, None),
         Sight::Order(order) => {
             run.focus.traced = Some(order).filter(|order| run.focus.traced != Some(*order));

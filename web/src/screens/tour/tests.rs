@@ -144,15 +144,13 @@ fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
 }
 
 #[test]
-fn a_phone_shows_the_cache_as_an_open_row_of_the_table() {
+fn a_phone_shows_the_home_of_a_price_in_the_whole_picture_instead_of_the_cache() {
     let mut model = at_end_of("tour=1");
     model.run.window.form = Form::Narrow;
     model.run.lay_out(true);
-    let closed = model.run.scene.layout.clone();
-    for (step, is_open) in [(2, true), (3, false)] {
-        act(&mut model, [Action::Story(story::Action::To(step))]);
-        settle(&mut model);
-        let layout = &model.run.scene.layout;
-        assert_eq!((layout.lab, layout.others != closed.others), (Lab::System, is_open));
-    }
+    act(&mut model, [Action::Story(story::Action::To(2))]);
+    settle(&mut model);
+    assert_eq!(model.run.scene.layout.lab, Lab::System);
+    let machine = crate::app::view::rendered::Rendered::of(&model).text("[data-node=n2]");
+    assert!(machine.contains("home of book"), "{machine}");
 }

@@ -6,9 +6,9 @@ use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::{ItemView, OrderView};
 
-use crate::labs::system::own;
 use crate::labs::system::waiting::{Cause, cause};
-use crate::labs::system::words::cell::listed;
+use crate::labs::system::words::{Toned, listed};
+use crate::labs::system::{journey, own};
 use crate::shared::words::{Language, say, tr};
 
 /// The number of accesses from which a hit rate is meaningful.
@@ -39,6 +39,19 @@ impl Language {
         }
     }
 
+    /// Returns an order's state, and the reason for it if there is one.
+    pub(crate) fn order_status(self, view: &LabView, order: &OrderView) -> (Toned, Option<String>) {
+        let mut clients = own(view).locks.clients.iter();
+        let has_locks = order.route.is_lock_only
+            && order.timing.stage.is_some()
+            && clients
+                .any(|it| it.name == order.shop && it.waits.is_none() && !it.holds.is_empty());
+        if has_locks {
+            return (("good", say!(self, "granted", context = "a lock")), None);
+        }
+        (self.order_state(order), self.order_cause(view, order))
+    }
+
     /// Says why an order waits, or under which numbers it was sold more than once.
     pub(crate) fn order_cause(self, view: &LabView, order: &OrderView) -> Option<String> {
         if order.sales > 1 {
@@ -47,6 +60,12 @@ impl Language {
             let numbers = self.enumerated(numbers);
             return (!numbers.is_empty())
                 .then(|| say!(self, "as {numbers}", context = "sold under these order numbers"));
+        }
+        if order.timing.stage.is_none() && order.route.handovers > order.parcels {
+            return Some(say!(self, "the post refused a second parcel"));
+        }
+        if order.parcels > 0 && journey::reach(own(view), order).is_some() {
+            return Some(say!(self, "the queue has delivered it again"));
         }
         let cause = cause(view, order)?;
         let how = self.node_condition(cause.condition());
@@ -83,7 +102,9 @@ impl Language {
     /// Names an order, with its item and price.
     pub(crate) fn order_title(self, order: &OrderView) -> String {
         let (name, item) = (&order.name, order.item.as_deref().unwrap_or(""));
+        let shop = order.shop;
         match order.price {
+            _ if order.route.is_lock_only => say!(self, "{shop} asks for lock {item}"),
             Some(price) => say!(self, "Order {name}: {item}, price {price}"),
             None => say!(self, "Order {name}: {item}"),
         }

@@ -1,0 +1,151 @@
+//! The line of an order through the picture: its stations, its failed tries and its ticket.
+
+use lockstep_core::labs::system::SystemView;
+use lockstep_core::labs::system::route::FailedTry;
+use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::labs::system::view::OrderView;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::system::plan::Plan;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::tenths;
+
+/// The radius of the line's corners.
+const CORNER: f64 = 11.0;
+
+/// The way of an order, in the units of a plan.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Journey {
+    /// The stage that the ticket is at, or `None` at the post.
+    pub(super) reach: Option<Stage>,
+    /// The corners of the line, from the shop to the ticket.
+    pub(super) line: Vec<Point>,
+    /// The stations that the order has passed.
+    pub(super) passed: Vec<(Stage, Point)>,
+    /// Each failed try, with the corners of its stub.
+    pub(super) stubs: Vec<(FailedTry, [Point; 3])>,
+}
+
+/// Returns the furthest stage of an order, or `None` if it has reached the post. An order that
+/// has shipped is with a worker again while that worker packs a redelivery.
+pub(super) fn reach(system: &SystemView, order: &OrderView) -> Option<Stage> {
+    let route = &order.route;
+    let is_packed = || {
+        let mut workers = system.queue.consumers.iter();
+        let worker = workers.find(|it| it.up && Some(it.node) == route.node(Stage::Worker));
+        let mut held = worker.into_iter().flat_map(|worker| &worker.pocket);
+        held.any(|held| held.body.split(' ').next() == Some(&order.name))
+    };
+    match order.timing.stage {
+        Some(stage) => Some(stage),
+        None if route.deliveries > route.handovers && is_packed() => Some(Stage::Worker),
+        None if order.parcels > 0 => None,
+        None => {
+            let spent_us = order.timing.spent_us(0);
+            let last = Stage::ALL.into_iter().rfind(|stage| spent_us[*stage as usize] > 0);
+            last.or(Some(Stage::Lock))
+        }
+    }
+}
+
+/// Returns the centre of the tag of an order's item, among the `tags` of a machine.
+fn tag_of(system: &SystemView, order: &OrderView, tags: Area) -> Point {
+    let mut items = (0..3).zip(&system.shop.stock);
+    let nth = items.find(|(_, item)| Some(&item.name) == order.item.as_ref()).map_or(2, |it| it.0);
+    tags.column(nth, if system.shop.stock.len() > 2 { 3 } else { 2 }).centre()
+}
+
+impl Journey {
+    /// Traces the order of the shop on node `shop`. The ticket has covered the fraction `progress`
+    /// of the way to its present station.
+    pub(super) fn of(
+        plan: &Plan,
+        (system, order): (&SystemView, &OrderView),
+        shop: usize,
+        progress: f64,
+    ) -> Self {
+        let (reach, route) = (reach(system, order), &order.route);
+        let mut at = plan.station(Stage::Lock, shop);
+        let mut journey = Self { reach, line: vec![at], passed: Vec::new(), stubs: Vec::new() };
+        let leg = |from: Point, turn: usize, to: Point| {
+            let corner = |end: Point| plan.point(plan.turns[turn], plan.split(end).1);
+            [corner(from), corner(to), to]
+        };
+        let mut last_leg = 0;
+        for stage in Stage::ALL {
+            for failed in route.failed.iter().filter(|it| it.stage == stage) {
+                let mut end = plan.station(stage, failed.node.index());
+                if let (Stage::Lock, Some(machine)) =
+                    (stage, plan.machines.get(failed.node.index()))
+                {
+                    end = plan.point(plan.split(machine.pulses.centre()).0, machine.rail);
+                }
+                journey.stubs.push((*failed, leg(at, stage as usize, end)));
+            }
+            // A hit visits no machine, and neither does a price from another shop's cache.
+            let node = route.node(stage).map(NodeId::index);
+            let node = node.filter(|node| stage == Stage::Worker || *node < plan.machines.len());
+            let is_sale = stage == Stage::Sale
+                && (reach == Some(stage) || order.timing.spent_us(0)[stage as usize] > 0);
+            let station = node.map(|node| match plan.machines.get(node) {
+                Some(machine) if stage == Stage::Price => {
+                    plan.point(plan.split(tag_of(system, order, machine.tags)).0, machine.rail)
+                }
+                _ => plan.station(stage, node),
+            });
+            if let Some(station) = station.or(is_sale.then_some(plan.store().port)) {
+                last_leg = journey.line.len() - 1;
+                journey.line.extend(leg(at, stage as usize, station));
+                journey.passed.push((stage, station));
+                at = station;
+            }
+            if reach == Some(stage) {
+                break;
+            }
+        }
+        if reach.is_none() {
+            last_leg = journey.line.len() - 1;
+            journey.line.extend(leg(at, Stage::ALL.len(), plan.post().port));
+        } else {
+            journey.passed.pop();
+        }
+        journey.shorten(last_leg, progress);
+        journey
+    }
+
+    /// Returns the place of the ticket.
+    pub(super) fn end(&self) -> Point {
+        self.line[self.line.len() - 1]
+    }
+
+    /// Cuts the line after the fraction `progress` of its part from the corner `first` on.
+    fn shorten(&mut self, first: usize, progress: f64) {
+        let length: f64 = self.line[first..].windows(2).map(|it| it[0].distance(it[1])).sum();
+        let mut excess = length * (1.0 - progress);
+        while let [.., before, end] = self.line[first..]
+            && excess > 0.0
+        {
+            let length = before.distance(end);
+            self.line.pop();
+            if length > excess {
+                self.line.push(end.towards(before, excess / length));
+            }
+            excess -= length;
+        }
+    }
+}
+
+/// Returns the SVG path through `corners`, with each corner rounded.
+pub(super) fn path(corners: &[Point]) -> String {
+    let pair = |point: Point| format!("{} {}", tenths(point.x), tenths(point.y));
+    let mut points = corners.to_vec();
+    points.dedup();
+    let [first, .., last] = points[..] else { return String::new() };
+    let mut path = format!("M{}", pair(first));
+    for three in points.windows(3) {
+        let corner = three[1];
+        let near = |other: Point| corner.towards(other, (CORNER / corner.distance(other)).min(0.5));
+        path += &format!("L{}Q{} {}", pair(near(three[0])), pair(corner), pair(near(three[2])));
+    }
+    path + "L" + &pair(last)
+}

@@ -1,0 +1,134 @@
+//! Tests of the whole picture: the route of an order, and the texts that show it.
+
+use lockstep_core::lab::view::MessageKind;
+use lockstep_core::labs::system::route::{FailedTry, Setback};
+use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::labs::system::view::OrderView;
+use lockstep_core::sim::process::NodeId;
+
+use crate::app::model::Model;
+use crate::app::update::tests::{open_file, page, seek};
+use crate::app::view::rendered::Rendered;
+use crate::labs::system::journey::Journey;
+use crate::labs::system::{geometry, orders, own};
+
+/// Opens a run with an order, a deadlock, a crashed worker and a crashed leader.
+fn eventful() -> Model {
+    let order = |item| format!("lock {item} x; ask price {item}; write below 100; ask send");
+    let (book, pen) = (order("book"), order("pen"));
+    let file = format!(
+        r#"{{ "lockstep": 1, "engine": 4, "lab": "system", "seed": 3, "until": "9s",
+        "config": {{ "shops": 2, "pieces": {{ "book": 100, "cup": 100, "pen": 100 }} }},
+        "choices": [
+        {{ "at": "300ms", "client": "n2", "read": "x" }},
+        {{ "at": "300ms+1", "client": "n1", "read": "z" }},
+        {{ "at": "500ms", "client": "c1", "run": "{book}" }},
+        {{ "at": "515ms", "client": "c2", "run": "lock book x; work 10ms" }},
+        {{ "at": "1s", "client": "c1", "run": "lock book x; work 100ms; lock pen x; work 20ms" }},
+        {{ "at": "1.03s", "client": "c2",
+           "run": "lock pen x; work 150ms; lock book x; work 20ms" }},
+        {{ "at": "1.6s", "client": "n1", "read": "y" }},
+        {{ "at": "1.7s", "client": "n1", "write": ["y", 4] }},
+        {{ "at": "1.8s", "client": "n2", "read": "y" }},
+        {{ "at": "1.9s", "client": "n2", "write": ["y", 5] }},
+        {{ "at": "2s", "client": "c2", "run": "{pen}" }},
+        {{ "at": "2.103s", "crash": "w1" }}, {{ "at": "3s", "restart": "w1" }},
+        {{ "at": "3.5s", "client": "c1", "run": "{pen}" }},
+        {{ "at": "3.51s", "crash": "n3" }}, {{ "at": "7s", "restart": "n3" }},
+        {{ "at": "8s", "client": "c1", "run": "{pen}" }} ] }}"#
+    );
+    let mut model = page();
+    open_file(&mut model, &file);
+    model
+}
+
+fn followed(model: &mut Model, time_ms: u64) -> OrderView {
+    seek(model, time_ms * 1_000);
+    orders::featured(&model.shown()).expect("there is an order").clone()
+}
+
+fn text_at(model: &mut Model, time_ms: u64, selector: &str) -> String {
+    seek(model, time_ms * 1_000);
+    Rendered::of(model).texts(selector).concat().split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn one_order_is_followed_until_it_ends_whichever_way_the_run_is_sought() {
+    let mut model = eventful();
+    let expected =
+        [(520, "c1-1"), (900, "c1-1"), (1_200, "c1-2"), (1_400, "c2-2"), (2_900, "c2-3")];
+    for (time_ms, name) in expected.into_iter().chain(expected.into_iter().rev()) {
+        assert_eq!(followed(&mut model, time_ms).name, name, "at {time_ms} ms");
+    }
+}
+
+#[test]
+fn a_route_names_the_nodes_that_served_and_the_tries_that_failed() {
+    let mut model = eventful();
+    let failed = |stage, node, why| vec![FailedTry { stage, node: NodeId(node), why }];
+    for (time_ms, [lock, price, queue, worker], tries) in [
+        (700, [2, 1, 2, 3], Vec::new()),
+        (2_700, [2, 1, 0, 4], failed(Stage::Worker, 3, Setback::NoAck)),
+        (4_000, [1, 1, 1, 4], failed(Stage::Lock, 2, Setback::NoAnswer)),
+    ] {
+        let route = followed(&mut model, time_ms).route;
+        let nodes = Stage::ALL.map(|stage| route.node(stage).map(|node| node.0));
+        assert_eq!(nodes, [Some(lock), Some(price), None, Some(queue), Some(worker)]);
+        assert_eq!((route.failed, route.is_hit), (tries, false), "at {time_ms} ms");
+    }
+    assert_eq!(followed(&mut model, 1_400).route.failed, failed(Stage::Lock, 2, Setback::Aborted));
+}
+
+#[test]
+fn the_line_goes_round_a_stopped_machine_and_a_hit_visits_none() {
+    let mut model = eventful();
+    let mut journey = |time_ms| {
+        let order = followed(&mut model, time_ms);
+        let scene = &model.run.scene;
+        let plan = geometry::plan(&scene.layout).unwrap().clone();
+        (Journey::of(&plan, (own(&scene.view), &order), 5, 1.0), plan)
+    };
+    let (shipped, plan) = journey(4_000);
+    let stopped = plan.machines[2].rail;
+    assert!(shipped.line.iter().all(|corner| (corner.y - stopped).abs() > 0.5));
+    assert!((shipped.stubs[0].1[2].y - stopped).abs() < 0.5);
+    assert_eq!((shipped.passed.len(), shipped.end()), (5, plan.post().port));
+    assert!(journey(8_500).0.passed.iter().all(|(stage, _)| *stage != Stage::Price));
+    assert!(text_at(&mut model, 8_500, "[data-layer=cache]").ends_with("from a cache · hit"));
+}
+
+#[test]
+fn the_picture_tells_each_event_in_words() {
+    let mut model = eventful();
+    for (time_ms, selector, expected) in [
+        (580, "[data-node=n3] .log-cells", "3 of 3 agree"),
+        (580, "[data-node=n3] .held-locks", "c1 book c2 waits"),
+        (580, "[data-node=n2] .price-tags", "S 12 book"),
+        (580, "[data-node=n3] .machine-queue", "with w1"),
+        (580, ".order-ticket", "book, 12"),
+        (2_570, "[data-node=w1]", "stopped"),
+        (2_570, "[data-node=w2]", "delivery 2"),
+        (2_600, ".order-status", "the post refused a second parcel"),
+        (2_600, ".shipped-count", "2 parcels"),
+        (3_600, ".order-status", "waits for lock: there is no leader"),
+        (3_930, ".failed-try", "no answer"),
+        (3_930, "[data-node=n2] .log-cells", "2 of 3 agree"),
+        (3_930, "[data-node=n1] .pulses .bad", "n3"),
+        (7_001, "[data-node=n3] .log-cells", "lacks"),
+    ] {
+        let text = text_at(&mut model, time_ms, selector);
+        assert!(text.contains(expected), "{selector} at {time_ms} ms: {text}");
+    }
+    assert!(!text_at(&mut model, 7_900, "[data-node=n3]").contains("lacks"));
+}
+
+#[test]
+fn votes_fly_but_heartbeats_do_not() {
+    let mut model = eventful();
+    let mut kinds = Vec::new();
+    for time_us in (200_000..480_000).step_by(2_000) {
+        seek(&mut model, time_us);
+        kinds.extend(model.run.scene.view.messages.iter().map(|message| message.kind));
+    }
+    assert!(kinds.contains(&MessageKind::VoteRequest) && !kinds.contains(&MessageKind::Heartbeat));
+}

@@ -1,0 +1,183 @@
+//! The line of the followed order with its ticket, and the dots of the other orders.
+
+use lockstep_core::labs::system::route::FailedTry;
+use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::labs::system::view::OrderView;
+use yew::prelude::*;
+
+use crate::labs::figure::{Outage, rounded};
+use crate::labs::system::geometry::LINE;
+use crate::labs::system::journey::{Journey, path};
+use crate::labs::system::plan::Shape;
+use crate::labs::system::view::machine::LOCK_ICON;
+use crate::labs::system::view::parties::PARCEL;
+use crate::labs::system::view::picture::{Picture, baseline, disc, shape, width};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::tr;
+
+/// The most dots at one station.
+const MAX_DOTS: usize = 4;
+/// The greatest width of the ticket's text.
+const MAX_TICKET: f64 = 66.0;
+const TAG_ICON: &str = "M-5 6v-8l3-4h4l3 4v8z";
+const COIN_ICON: &str = "M-6-3v6a6 2.5 0 0 0 12 0v-6a6 2.5 0 0 0-12 0a6 2.5 0 0 0 12 0";
+const ENVELOPE_ICON: &str = "M-7-5h14v10h-14zM-7-5l7 6 7-6";
+
+impl Picture<'_> {
+    /// Draws everything that belongs to orders. It lets taps through to the nodes below it.
+    pub(super) fn line(&self) -> Html {
+        let followed = self.order.zip(self.journey.as_ref()).map(|(order, journey)| {
+            let has_ended = order.route.is_lock_only && order.timing.stage.is_none();
+            let stub = |(_, corners): &(FailedTry, [Point; 3])| path(corners);
+            let passed = journey.passed.iter().map(|(stage, at)| self.number(*stage, *at, "is-done"));
+            html! {
+                <g class={classes!(has_ended.then_some("has-ended"))}>
+                    <path class="order-stub" d={journey.stubs.iter().map(stub).collect::<String>()} />
+                    <path class="order-line" d={path(&journey.line)} />
+                    { disc("order-start", journey.line[0], 5.5) }
+                    <g>{ for passed }</g>
+                    <g>{ for journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end)) }</g>
+                    { self.ticket(order, journey) }
+                </g>
+            }
+        });
+        html! {
+            <g class="order">
+                <path class="order-dots" d={self.dots()} />
+                <g>{ for followed }</g>
+                <g class="order-status">{ self.order.map_or_else(|| self.hint(), |order| self.status(order)) }</g>
+            </g>
+        }
+    }
+
+    /// Draws the number of a stage on a disc.
+    pub(super) fn number(&self, stage: Stage, at: Point, class: &'static str) -> Html {
+        let radius = if self.plan.shape == Shape::Miniature { 6.0 } else { 9.5 };
+        html! {
+            <g class={classes!("stage-number", class)}>
+                { disc("", at, radius) }
+                { self.text("is-bold", baseline(at), &(stage as usize + 1).to_string(), 12.0) }
+            </g>
+        }
+    }
+
+    /// Returns the path of the other orders' dots, which queue up before their stations.
+    fn dots(&self) -> String {
+        let (plan, mut stations, mut path) = (self.plan, Vec::new(), String::new());
+        let followed = self.order.map(|order| &order.name);
+        for order in &self.system.shop.under_way {
+            let station = match (order.stage, order.node) {
+                (Stage::Sale, _) => plan.store().port,
+                (stage, Some(node)) => plan.station(stage, node.index()),
+                (_, None) => continue,
+            };
+            let ahead = stations.iter().filter(|other| **other == station).count();
+            if ahead < MAX_DOTS && followed != Some(&order.id.to_string()) {
+                stations.push(station);
+                let ((along, across), back) = (plan.split(station), 11.0 * real(ahead as u64));
+                let at = match order.stage {
+                    Stage::Sale => {
+                        plan.point(along, across - if self.is_upright() { 0.0 } else { back })
+                    }
+                    _ => plan.point(along - back, across),
+                };
+                path += &format!("M{} {}h0", tenths(at.x), tenths(at.y));
+            }
+        }
+        path
+    }
+
+    /// Marks the end of a failed try with a cross, and in rows with the reason.
+    fn failed(&self, failed: FailedTry, end: Point) -> Html {
+        let said = self.language.setback(failed.why);
+        let room = if failed.stage == Stage::Lock { 130.0 } else { 74.0 };
+        let is_on_station =
+            self.order.is_some_and(|it| it.route.node(failed.stage) == Some(failed.node));
+        if self.plan.shape != Shape::Rows || is_on_station && failed.stage != Stage::Lock {
+            return html! { <g class="failed-try">{ Outage::Down.badge(end, 8.0) }</g> };
+        }
+        let width = width("is-bold", said).min(room);
+        let pill = Area::around(end, (width + 28.0, 19.0));
+        let at = baseline(Point::new(pill.left + 21.0, end.y));
+        html! {
+            <g class="failed-try">
+                { rounded("failed-pill", pill, 9.5) }
+                { Outage::Down.badge(Point::new(pill.left + 9.5, end.y), 8.5) }
+                { self.text("at-start is-bold bad", at, said, room) }
+            </g>
+        }
+    }
+
+    /// Draws the ticket at the end of the line. Its icon tells the stage. Only rows have room for
+    /// its item and price.
+    fn ticket(&self, order: &OrderView, journey: &Journey) -> Html {
+        let (zoom, icon) = match journey.reach {
+            Some(Stage::Lock) => (1.0, LOCK_ICON),
+            Some(Stage::Price) => (1.0, TAG_ICON),
+            Some(Stage::Sale) => (1.0, COIN_ICON),
+            Some(Stage::Queue | Stage::Worker) => (1.0, ENVELOPE_ICON),
+            None => (0.7, PARCEL),
+        };
+        let item = order.item.as_deref().unwrap_or(&order.name);
+        let said = match order.price {
+            _ if self.is_refused() => {
+                tr!(self.language, "refused", context = "a parcel, by the post").to_owned()
+            }
+            Some(price) => format!("{item}, {price}"),
+            None => item.to_owned(),
+        };
+        let is_wide = self.plan.shape == Shape::Rows;
+        let width = if is_wide { width("is-bold", &said).min(MAX_TICKET) + 36.0 } else { 23.0 };
+        let end = journey.end();
+        let x = end.x.max(width / 2.0).min(self.plan.size.0 - width / 2.0);
+        let pill = Area::around(
+            Point::new(x, end.y),
+            (width, if self.plan.has_labels { 23.0 } else { 20.0 }),
+        );
+        let is_bad = self.is_refused() || self.language.order_state(order).0 == "bad";
+        let icon_at = Point::new(if is_wide { pill.left + 15.0 } else { x }, end.y);
+        let room = if is_wide { MAX_TICKET } else { 0.0 };
+        html! {
+            <g class={classes!("order-ticket", is_bad.then_some("is-bad"))}>
+                { rounded("", pill, pill.height / 2.0) }
+                { shape("ticket-icon", icon_at, zoom, icon) }
+                { self.text("at-start is-bold on-dark", baseline(Point::new(pill.left + 27.0, end.y)), &said, room) }
+            </g>
+        }
+    }
+
+    /// Invites the laboratory's user to place the first order.
+    fn hint(&self) -> Html {
+        let Area { left, top, width, .. } = self.plan.status;
+        let room = if self.shown.run.scene.layout.told { 0.0 } else { width };
+        let hint = tr!(self.language, "Place an order to see where its time goes.");
+        self.text("at-start minor", Point::new(left, top), hint, room)
+    }
+
+    /// Says what the order waits for, and why. On a phone the reason has a line of its own, which
+    /// otherwise names the last failed try.
+    fn status(&self, order: &OrderView) -> Html {
+        let (language, area) = (self.language, self.plan.status);
+        let title = format!("{} · ", language.order_title(order));
+        let ((tone, state), cause) = language.order_status(self.view, order);
+        let at = Point::new(area.left, area.top);
+        if !self.is_upright() {
+            let said = cause.map(|cause| language.with_label(&state, &cause)).unwrap_or(state);
+            return self.two_tones("at-start is-bold", at, (&title, tone, &said), area.width);
+        }
+        let failed = order.route.failed.last().map(|failed| {
+            let name = self.system.shop.nodes[failed.node.index()].0;
+            ("bad", language.with_label(&name, language.setback(failed.why)))
+        });
+        let (below_tone, below) = cause.map(|cause| (tone, cause)).or(failed).unwrap_or_default();
+        let room = area.width - self.plan.headings[8].width - 4.0;
+        let second = Point::new(at.x, at.y + LINE - 1.0);
+        html! {
+            <>
+                { self.two_tones("at-start is-bold", at, (&title, tone, &state), room) }
+                { self.text(&format!("at-start {below_tone}"), second, &below, room) }
+            </>
+        }
+    }
+}
