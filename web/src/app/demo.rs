@@ -20,6 +20,7 @@ use crate::screens::tour;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Play, Run, Selection};
 use crate::shared::words::{Language, sentences};
+use crate::tools::metrics::InStory;
 
 /// The interface through which earlier chunks call the demo. Each method does nothing unless the
 /// demo is shown.
@@ -101,6 +102,9 @@ impl Demo for WholeDemo {
             let may_play = is_new || !model.trail.has_come_back;
             demo::update::keep_up(&mut model.per_run.demo, telling, &mut model.run, may_play);
         }
+        let show = &model.per_run.demo;
+        let figure = shown(model).and_then(|it| demo::view::shown_figure(show, it, &model.run));
+        model.per_run.metrics.in_story = figure.map(|nth| InStory { highlighted: Some(nth) });
     }
 
     fn page(&self, model: &Model, page: &Context) -> Option<Html> {
@@ -108,13 +112,14 @@ impl Demo for WholeDemo {
         let (own, language) = (page.of(Action::Story), page.language);
         let outcome = telling.is_left(run).then(|| outcome(run, telling, language));
         let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
+        let figures = viewer().and_then(|viewer| viewer.cards(model, page));
         let tool = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page));
         Some(html! {
             <div class={classes!("page", "told", "demo", run.window.projector.then_some("large"))}>
                 { header::bar(model, page) }
                 <main class="telling">
                     { demo::view::strip(show, telling, run, &own, outcome) }
-                    <div class="picture">{ stage_card::drawing(model, page) }</div>
+                    <div class="picture">{ figures.unwrap_or_else(|| stage_card::drawing(model, page)) }</div>
                     if let Some(tool) = tool {
                         <div class="foot"><div class="foot-row">{ tool }</div></div>
                     }

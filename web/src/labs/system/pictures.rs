@@ -46,6 +46,20 @@ pub(super) const PICTURES: [&[(u16, Lab)]; 12] = [
     &[(750, Cache), (950, Cache), (1_650, Cache)],
 ];
 
+/// The times of the demo's first steps, by which it is recognised.
+const DEMO_START_US: [u64; 3] = [200_000, 241_500, 256_000];
+
+/// Returns the picture of a step of the demo, or `None` in another run. Its third and fourth scenes
+/// enlarge their layer.
+fn of_demo(steps: &[Caption], step: usize) -> Option<Lab> {
+    let is_demo = steps.iter().take(3).map(|step| step.at.time_us).eq(DEMO_START_US);
+    Some(match steps.get(step).filter(|_| is_demo)?.at.time_us {
+        1_000_000..1_600_000 => Locks,
+        1_600_000..2_000_000 => Cache,
+        _ => System,
+    })
+}
+
 /// Returns the pictures of the story that has these steps.
 pub(super) fn of_story(steps: &[Caption]) -> Option<&'static [(u16, Lab)]> {
     let times_us = || steps.iter().map(|step| step.at.time_us);
@@ -65,7 +79,7 @@ pub(super) fn show(run: &mut Run, step: usize) {
     let lab = match of_story(&run.captions).and_then(|all| all.get(step)) {
         Some((_, Cache)) if replaces_cache(run) => System,
         Some((_, lab)) => *lab,
-        None => System,
+        None => of_demo(&run.captions, step).unwrap_or(System),
     };
     if run.scene.layout.lab != lab {
         look(run, if lab == System { Sight::Whole } else { Sight::Alone(lab) });

@@ -15,7 +15,7 @@ const WORD_MS: f64 = 290.0;
 /// The share of a sentence's time in which the run moves. The result is shown for the remainder.
 const MOVING_SHARE: f64 = 0.68;
 /// The stretch before a step that its sentence is about.
-const SUBJECT_US: u64 = 70 * MILLISECOND_US;
+const SUBJECT_US: u64 = 90 * MILLISECOND_US;
 /// The time in which the run hurries to that stretch.
 const HURRY_MS: f64 = 500.0;
 
@@ -25,7 +25,10 @@ pub(super) fn towards(session: &Session, step: &Caption) -> Pace {
     let (from_us, to_us) = (session.moment().time_us, step.at.time_us);
     // No event stands out at the start or in the rush.
     if from_us == 0 || Scene::of(step) == Scene::Figures {
-        return Pace::even(from_us, to_us, lasts_ms);
+        let start_us = Scene::of(step).start_us().max(from_us);
+        let hurry_ms = if start_us > from_us { HURRY_MS } else { 0.0 };
+        let even = Pace::even(from_us, to_us, lasts_ms);
+        return even.in_phases(start_us, [hurry_ms, lasts_ms, lasts_ms]);
     }
     let subject = from_us.max(to_us.saturating_sub(SUBJECT_US))..to_us;
     // If the script acts in that stretch, the sentence is about its first choice there.

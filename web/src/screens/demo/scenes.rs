@@ -17,6 +17,16 @@ pub(crate) enum Scene {
     Survived,
 }
 
+/// The steps that are about one of the four figures: the step's time in milliseconds, and the
+/// figure's index in the metrics.
+const FIGURES: [(u64, usize); 4] = [(7_500, 2), (8_000, 1), (8_500, 3), (9_000, 0)];
+
+/// Returns the index of the figure that a step is about, if any.
+pub(crate) fn figure(step: &Caption) -> Option<usize> {
+    let mut figures = FIGURES.into_iter();
+    figures.find(|(time_ms, _)| time_ms * MILLISECOND_US == step.at.time_us).map(|(_, nth)| nth)
+}
+
 impl Scene {
     /// Every scene, in order.
     pub(crate) const ALL: [Self; 8] = [
@@ -31,7 +41,7 @@ impl Scene {
     ];
 
     /// Returns the time at which the scene begins, in microseconds.
-    const fn start_us(self) -> u64 {
+    pub(super) const fn start_us(self) -> u64 {
         MILLISECOND_US
             * match self {
                 Self::Election => 0,
@@ -40,8 +50,8 @@ impl Scene {
                 Self::Coherence => 1_600,
                 Self::Redelivery => 2_050,
                 Self::Crash => 3_500,
-                Self::Figures => 8_000,
-                Self::Survived => 12_100,
+                Self::Figures => 6_000,
+                Self::Survived => 9_100,
             }
     }
 

@@ -147,6 +147,19 @@ fn the_bar_names_the_scene_and_leads_to_its_part_of_the_tour() {
 }
 
 #[test]
+fn the_third_and_fourth_scenes_enlarge_their_layer() {
+    let mut model = opened("demo");
+    let whole = model.run.scene.lab;
+    for scene in &Scene::ALL[..6] {
+        let first = scene.steps(&model.run.told_on(0)).start;
+        act(&mut model, [Action::Story(To(first))]);
+        watch(&mut model, 1);
+        let is_enlarged = matches!(scene, Scene::Deadlock | Scene::Coherence);
+        assert_eq!(model.run.scene.layout.lab != whole, is_enlarged, "{scene:?}");
+    }
+}
+
+#[test]
 fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     let mut model = opened("demo&step=5");
     watch(&mut model, 1);

@@ -3,24 +3,30 @@
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
-use crate::screens::demo::scenes::Scene;
+use crate::screens::demo::scenes::{self, Scene};
 use crate::screens::demo::{Mode, Show};
 use crate::screens::story::strip::{finger, next_once};
 use crate::screens::story::{Action, Telling};
-use crate::shared::run::Run;
 use crate::shared::run::embed::{Control, shows};
+use crate::shared::run::{self, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::{real, whole};
-use crate::shared::words::{Language, columns, say, text, tr};
+use crate::shared::words::{columns, say, text, tr};
 
 /// The width in columns above which a sentence gets a smaller font, and may take two lines.
 const LONG: usize = 78;
 
 /// Returns the step that is shown, or at which the reader has left the story.
-pub(crate) fn shown_step(show: &Show, telling: &Telling, run: &Run) -> usize {
+fn shown_step(show: &Show, telling: &Telling, run: &Run) -> usize {
     let left_at = telling.left_at.filter(|_| telling.is_left(run));
     show.next_step.or(left_at).or_else(|| telling.step(run)).unwrap_or(0)
+}
+
+/// Returns the index of the figure that the shown step is about, if any.
+pub(crate) fn shown_figure(show: &Show, telling: &Telling, run: &Run) -> Option<usize> {
+    let step = telling.steps(run)[shown_step(show, telling, run)];
+    scenes::figure(step).filter(|_| !telling.is_left(run))
 }
 
 /// Draws the strip. After an intervention, `outcome` says what the reader did and what has followed.
@@ -48,7 +54,7 @@ pub(crate) fn strip(
                 <div class="above">
                     <p class="asked">{ above }</p>
                     if shows(run.window.embed, Control::Act) {
-                        <p class="hint">{ hint(run, language) }</p>
+                        { hint(run, page, shown_figure(show, telling, run).is_some()) }
                     }
                 </div>
                 <h2 id="sentence" {class} aria-live="polite">{ sentence }</h2>
@@ -60,12 +66,19 @@ pub(crate) fn strip(
     }
 }
 
-/// Says what a tap on a machine does.
-fn hint(run: &Run, language: Language) -> String {
-    match run.scene.view.servers.iter().find(|server| !server.up).map(|server| server.name) {
+/// Says what a tap on a machine does. A button stands in while the figures replace the picture.
+fn hint(run: &Run, page: &Page<Action>, has_figures: bool) -> Html {
+    let (language, view) = (page.language, &run.scene.view);
+    let leader = view.servers.iter().find(|server| Some(server.name) == view.situation.leader);
+    if let Some(leader) = leader.filter(|_| has_figures) {
+        let onclick = page.act::<MouseEvent>(run::Action::Touch(leader.node));
+        return html! { <button class="hint" {onclick}>{ tr!(language, "Stop the leader") }</button> };
+    }
+    let text = match view.servers.iter().find(|server| !server.up).map(|server| server.name) {
         Some(machine) => say!(language, "Tap {machine} to start it again."),
         None => tr!(language, "Tap a machine to stop it.").to_owned(),
-    }
+    };
+    html! { <p class="hint">{ text }</p> }
 }
 
 /// Draws Back and Next, each labelled with its current effect.
