@@ -11,9 +11,8 @@ const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
 // So that letters stay sharp on screens with many pixels, while a still picture has 100 KB at most.
 const SCALE = 1.5;
 const QUALITY = 50;
-// How long a moving picture shows each frame, and each sentence, in milliseconds.
-const FRAME_MS = 80;
-const READING_MS = 3_500;
+// How long a moving picture shows each frame, in milliseconds.
+const FRAME_MS = 125;
 
 async function openFile(page, name) {
   const text = await readFile(new URL(`${name}.json`, GALLERY), "utf8");
@@ -23,19 +22,14 @@ async function openFile(page, name) {
 
 // Each brings the page to what is to be seen.
 const PICTURES = {
-  // A leader is cut off, and the others have elected another one.
-  story: {
-    window: { width: 960, height: 600, fresh: true },
-    async show(page) {
-      await open(page, { told: true });
-      await openFile(page, "minority-leader");
-      for (const step of [1, 2]) {
-        await page.locator(".next").click();
-        await waitFor(page, (nth) => document.querySelectorAll(".dot.past").length === nth, step);
-      }
-    },
-    // The story's first three steps, and the time between two frames, in milliseconds of the run.
-    moving: { steps_ms: [810, 876, 1_010], every_ms: 3 },
+  demo: {
+    window: { width: 1180, height: 660, fresh: true },
+    show: (page) => open(page, { fragment: "#demo", told: true }),
+    // The steps of an order and of the crash.
+    moving: [
+      [4, 11],
+      [26, 31],
+    ],
   },
   // A server that comes back disturbs the others, but not with PreVote: one seed, one switch.
   compared: {
@@ -61,15 +55,30 @@ async function capture(page, part, options, scale) {
 
 const still = async (page, part) => Buffer.from(await capture(page, part, { format: "webp", quality: QUALITY }, SCALE), "base64");
 
-// Goes through the run frame by frame, and rests at each step of its story.
-async function film(page, part, { steps_ms, every_ms }) {
-  const between = Array.from({ length: (steps_ms.at(-1) - steps_ms[0]) / every_ms }, (_, nth) => steps_ms[0] + nth * every_ms);
+// Films stretches of the demo, each from its first step to its last. The page's frames come on request, a fixed time apart.
+async function film(page, part, stretches) {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.evaluate(() => {
+    let now_ms = performance.now();
+    const waiting = [];
+    globalThis.requestAnimationFrame = (draw) => waiting.push(draw);
+    globalThis.nextFrame = async (after_ms) => {
+      now_ms += after_ms;
+      waiting.splice(0).forEach((draw) => draw(now_ms));
+      await new Promise((resolve) => setTimeout(resolve));
+    };
+  });
   const frames = [];
-  for (const time_ms of [...new Set([...steps_ms, ...between])].sort((one, other) => one - other)) {
-    const step = steps_ms.indexOf(time_ms);
-    if (step >= 0) await page.locator(".dots .dot").nth(step).dispatchEvent("click");
-    await seek(page, time_ms / 1_000);
-    frames.push({ png: await capture(page, part, { format: "png" }, 1), duration_ms: step >= 0 ? READING_MS : FRAME_MS });
+  for (const [first, last] of stretches) {
+    await page.evaluate((step) => globalThis.lockstep.open(`demo&step=${step}`), first);
+    const sentences = new Set();
+    for (;;) {
+      // A frame of the page covers at most 100 ms.
+      for (const half of [FRAME_MS / 2, FRAME_MS / 2]) await page.evaluate((ms) => globalThis.nextFrame(ms), half);
+      if (await page.evaluate(() => globalThis.lockstep.state().travelling)) continue;
+      if (sentences.add(await page.locator("#sentence").innerText()).size > last - first + 1) break;
+      frames.push({ png: await capture(page, part, { format: "png" }, 1), duration_ms: FRAME_MS });
+    }
   }
   return animate(page, frames, QUALITY);
 }
@@ -89,8 +98,8 @@ for (const [name, { window, show, part = "body", moving }] of Object.entries(PIC
 
 // What chats and slides show for a link to the page (index.html), of the size that they ask for. Not all of them read WebP.
 test("preview", () =>
-  withPage({ ...PICTURES.story.window, width: 1200, height: 630 }, async (page) => {
-    await PICTURES.story.show(page);
+  withPage({ ...PICTURES.demo.window, width: 1200, height: 630 }, async (page) => {
+    await open(page, { fragment: "#demo&step=31", told: true });
     const path = "web/preview.jpeg";
     const picture = await page.screenshot({ path, type: "jpeg", quality: 60 });
     console.log(`${path}: ${picture.length} bytes`);

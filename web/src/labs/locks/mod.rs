@@ -58,8 +58,8 @@ fn own(view: &LabView) -> &LocksView {
     view.locks().expect("it is a lock lab")
 }
 
-/// Lays out the padlocks and the graph. `is_open` opens Raft's strips.
-fn lay_out(session: &Session, room: Room, told: bool, is_open: bool) -> Layout {
+/// Lays out the padlocks and the graph. It keeps what `before` has folded or opened.
+fn lay_out(session: &Session, room: Room, told: bool, before: Option<Cast>) -> Layout {
     let (names, config) = (session.names(), session.config().locks());
     let resources = config.map_or(0, |locks| locks.resources.len());
     let cast = Cast {
@@ -67,9 +67,9 @@ fn lay_out(session: &Session, room: Room, told: bool, is_open: bool) -> Layout {
         groups: session.config().groups(),
         clients: names.clients,
         workers: names.id(NodeName::Client(1)).map_or(0, |first| first.0 - names.servers),
-        resources: u8::try_from(resources).unwrap_or(u8::MAX),
+        resources: before.map_or(u8::try_from(resources).unwrap_or(u8::MAX), |it| it.resources),
         has_keys: !told && session.config().lab() == Lab::Locks,
-        is_open,
+        is_open: before.is_some_and(|it| it.is_open),
     };
     Layout { told, ..Layout::of_locks(cast, room) }
 }
@@ -80,17 +80,17 @@ impl LabStage for LocksPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        lay_out(session, room, false, false)
+        lay_out(session, room, false, None)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        lay_out(session, room, true, false)
+        lay_out(session, room, true, None)
     }
 
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
-        let is_open = shown.locks().is_some_and(|it| it.cast.is_open);
+        let before = shown.locks().map(|it| it.cast);
         lease::resized(session, shown, room)
-            .unwrap_or_else(|| lay_out(session, room, shown.told, is_open))
+            .unwrap_or_else(|| lay_out(session, room, shown.told, before))
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {

@@ -1,26 +1,41 @@
-//! Adapts the layout to the moment: it opens Raft's strips, and seats the clients of a deadlock.
+//! Adapts the layout to the moment: it opens Raft's strips, leaves out unused resources, and seats
+//! the clients of a deadlock.
 
 use std::rc::Rc;
 
-use lockstep_core::lab::NodeName;
+use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
 
-use crate::labs::locks::geometry::LockPlaces;
+use crate::labs::locks::geometry::{Cast, LockPlaces};
 use crate::labs::locks::own;
 use crate::shared::geometry::Layout;
 use crate::shared::run::Run;
 
-/// Opens or closes Raft's strips, if the layout has them.
+/// Opens or closes Raft's strips, and chooses the resources that are drawn.
 pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
     let is_open = run.focus.shows_raft.unwrap_or_else(|| concerns_raft(run));
-    if places.cast.is_open != is_open {
+    let cast = Cast { is_open, resources: drawn_resources(run), ..places.cast };
+    if places.cast != cast {
         let mut like = Layout::clone(&run.scene.layout);
         if let Some(own) = &mut like.own {
-            own.change(|places: &mut LockPlaces| places.cast.is_open = is_open);
+            own.change(|places: &mut LockPlaces| places.cast = cast);
         }
         run.lay_out_like(&like);
     }
+}
+
+/// Counts the resources that get a padlock. A story of the whole system leaves out the last ones
+/// until they are used, so that a large catalogue does not crowd its picture.
+fn drawn_resources(run: &Run) -> u8 {
+    const ALWAYS_DRAWN: usize = 3;
+    let locks = own(&run.scene.view);
+    let all = locks.resources.len();
+    let mut pairs = locks.resources.iter().zip(&locks.vault.shelves);
+    let last = pairs.rposition(|(lock, shelf)| !lock.holders.is_empty() || shelf.seen > 0);
+    let used = last.map_or(0, |last| last + 1).max(ALWAYS_DRAWN).min(all);
+    let folds = run.is_told() && run.scene.lab != Lab::Locks;
+    u8::try_from(if folds { used } else { all }).unwrap_or(u8::MAX)
 }
 
 /// Seats the clients of a deadlock on its circle, and the others at their own places.

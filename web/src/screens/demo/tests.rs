@@ -156,6 +156,10 @@ fn the_third_and_fourth_scenes_enlarge_their_layer() {
         watch(&mut model, 1);
         let is_enlarged = matches!(scene, Scene::Deadlock | Scene::Coherence);
         assert_eq!(model.run.scene.layout.lab != whole, is_enlarged, "{scene:?}");
+        if *scene == Scene::Deadlock {
+            let drawn = Rendered::of(&model).text(".stage");
+            assert!(drawn.contains("pen") && !drawn.contains("tea:"), "unused items are left out");
+        }
     }
 }
 

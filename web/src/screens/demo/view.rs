@@ -133,6 +133,7 @@ pub(crate) fn bar(
         html! {
             <li key={scene as u8}>
                 <button
+                    aria-label={language.scene(scene)}
                     aria-current={(scene == current).then_some("step")}
                     onclick={page.on::<MouseEvent>(Action::To(own.start))}
                 >
