@@ -153,6 +153,14 @@ impl<T: Clone> SharedList<T> {
         (first..self.len()).filter_map(|place| self.get(place))
     }
 
+    /// Returns all items, newest first. Unlike [`Self::get`], it takes constant time for each.
+    pub fn newest_first(&self) -> impl Iterator<Item = &T> {
+        let chunks = std::iter::successors(self.top.as_deref(), |chunk| chunk.below.as_deref());
+        let slots = chunks.flat_map(|chunk| chunk.items.iter().rev());
+        // The top chunk's last slots are empty, or belong to other lists.
+        slots.skip(self.below_top() + CHUNK - self.length).filter_map(OnceCell::get)
+    }
+
     /// Returns the index of the first item for which `is_before` is false, by binary search.
     /// `is_before` must be true for all items before that index, and for none after.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
@@ -247,6 +255,7 @@ mod tests {
         assert_eq!(list.is_empty(), twin.is_empty());
         assert_eq!(list.last(), twin.last());
         assert!(list.iter().eq(twin));
+        assert!(list.newest_first().eq(twin.iter().rev()));
         assert!((0..twin.len() + 20).all(|place| list.get(place) == twin.get(place)));
     }
 

@@ -23,19 +23,22 @@ impl Times {
     /// Summarises the samples.
     #[must_use]
     pub fn of(mut times_us: Vec<u64>) -> Self {
+        // Most accesses to a cache take no time, and those need no sorting.
+        let count = times_us.len();
+        times_us.retain(|time_us| *time_us > 0);
         arrange(&mut times_us, |time_us| (*time_us, 0));
-        let Some(longest_us) = times_us.last().copied() else { return Self::default() };
+        let zeros = count - times_us.len();
         // Nearest rank: the smallest sample that `percent` percent of the samples do not exceed.
         let percentile = |percent: usize| {
-            let rank = (times_us.len() * percent).div_ceil(100).max(1);
-            times_us[rank - 1]
+            let rank = (count * percent).div_ceil(100);
+            rank.checked_sub(zeros + 1).map_or(0, |place| times_us[place])
         };
         Self {
-            count: times_us.len() as u64,
+            count: count as u64,
             p50_us: percentile(50),
             p95_us: percentile(95),
             p99_us: percentile(99),
-            longest_us,
+            longest_us: percentile(100),
         }
     }
 }

@@ -91,6 +91,8 @@ pub struct Vault {
     /// `Unheard` is not stored, because a retry may get a different one.
     last: LiteMap<Owner, (u64, Verdict)>,
     record: SharedList<Accessed>,
+    /// The number of rejected accesses in `record`.
+    refused: u64,
     /// Whether the vault detects duplicate orders. In the shop (the module `system`), a write sells
     /// an item for a customer's order, and a retried transaction may repeat that write.
     knows_orders: bool,
@@ -111,6 +113,7 @@ impl Vault {
             knows_orders: false,
             sold: LiteMap::new(),
             record: SharedList::default(),
+            refused: 0,
         }
     }
 
@@ -137,6 +140,12 @@ impl Vault {
     #[must_use]
     pub const fn record(&self) -> &SharedList<Accessed> {
         &self.record
+    }
+
+    /// Returns the number of rejected accesses in [`Self::record`].
+    #[must_use]
+    pub const fn refused(&self) -> u64 {
+        self.refused
     }
 
     /// Switches the detection of duplicate orders on or off.
@@ -271,6 +280,7 @@ impl Vault {
             self.last.insert(owner, (number, verdict));
             let (at_us, fenced) = (context.true_now_us(), self.fencing);
             let access = access.clone();
+            self.refused += u64::from(!verdict.is_accepted());
             self.record.push(Accessed { at_us, owner, access, verdict, fenced });
         }
         Some(verdict)

@@ -50,8 +50,7 @@ pub(super) fn metrics(world: &World<Participant<Machine>>, monitor: &BrokerMonit
     let queues = || nodes().filter_map(Node::broker).map(|broker| broker.queue());
     let mut stored = Vec::new();
     for producer in nodes().filter_map(Node::producer) {
-        let puts = producer.puts();
-        let latest = (puts.len().saturating_sub(LATEST)..puts.len()).filter_map(|at| puts.get(at));
+        let latest = producer.puts().newest_first().take(LATEST);
         stored.extend(latest.filter_map(|put| Some(put.stored_us? - put.began_us)));
     }
     let Totals { deliveries, redeliveries, works, duplicates, dead, done } = monitor.totals();

@@ -55,9 +55,7 @@ pub(super) fn metrics(world: &World<Participant<Machine>>, tally: &Tally) -> Met
     let (mut all, mut missed) = (Vec::new(), Vec::new());
     let caches = world.nodes().iter().filter_map(|node| node.process.cache_node()?.cache());
     for cache in caches {
-        let record = cache.processor().record();
-        for place in record.len().saturating_sub(LATEST)..record.len() {
-            let Some(operated) = record.get(place) else { continue };
+        for operated in cache.processor().record().newest_first().take(LATEST) {
             let (Some(_), Some(completed_us)) =
                 (operated.operation.address(), operated.completed_us)
             else {

@@ -64,11 +64,8 @@ pub(super) fn metrics(
 ) -> Metrics {
     let mut times: [Vec<u64>; 2] = Default::default();
     for (_, _, _, client) in lockers(world, names) {
-        let record = client.record();
-        for place in record.len().saturating_sub(LATEST)..record.len() {
-            if let Some((took_us, waited)) = record.get(place).and_then(got) {
-                times[usize::from(waited)].push(took_us);
-            }
+        for (took_us, waited) in client.record().newest_first().take(LATEST).filter_map(got) {
+            times[usize::from(waited)].push(took_us);
         }
     }
     let [free, contended] = times.map(Times::of);
@@ -80,9 +77,7 @@ pub(super) fn metrics(
             metrics.waiting += length;
             metrics.longest_queue = metrics.longest_queue.max(length);
         }
-        let journal = table.journal();
-        for line in journal.len().saturating_sub(LATEST)..journal.len() {
-            let Some(line) = journal.get(line) else { continue };
+        for line in table.journal().newest_first().take(LATEST) {
             match line.what {
                 What::Granted { .. } => metrics.grants += 1,
                 What::Aborted { cause, .. } => metrics.aborts[cause as usize] += 1,

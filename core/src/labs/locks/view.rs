@@ -491,17 +491,14 @@ fn vault_view((node, seat): (NodeId, &LabNode), vault: &Vault, names: Names) -> 
         seen_exclusive: shelf.seen_exclusive,
         told: shelf.told,
     });
-    let record = vault.record();
-    let accesses = (0..record.len()).filter_map(|place| record.get(place));
-    let accepted = accesses.filter(|one| one.verdict.is_accepted()).count();
     VaultView {
         node,
         up: seat.up,
         paused: seat.paused,
         fencing: vault.fencing(),
         shelves: shelves.collect(),
-        accepted: accepted as u64,
-        refused: (record.len() - accepted) as u64,
+        accepted: vault.record().len() as u64 - vault.refused(),
+        refused: vault.refused(),
         refusal: refusal(vault, names),
     }
 }

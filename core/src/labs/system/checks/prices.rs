@@ -27,8 +27,8 @@ impl Prices {
     pub(super) fn had(&self, quote: Quote, processor: &Processor) -> bool {
         let Quote { line, price, since_us } = quote;
         let mut earlier =
-            newest_first(&self.before).take_while(|(_, until_us)| *until_us >= since_us);
-        let done = newest_first(processor.record()).filter(|one| one.completed_us.is_some());
+            self.before.newest_first().take_while(|(_, until_us)| *until_us >= since_us);
+        let done = processor.record().newest_first().filter(|one| one.completed_us.is_some());
         let mut own = done.take_while(|one| one.completed_us >= Some(since_us));
         let writes_it = |operation| match operation {
             Operation::Write(to, word) | Operation::CompareAndSwap(to, _, word) => {
@@ -40,8 +40,4 @@ impl Prices {
             || earlier.any(|(word, _)| *word == price)
             || own.any(|one| writes_it(one.operation))
     }
-}
-
-fn newest_first<T: Clone>(list: &SharedList<T>) -> impl Iterator<Item = &T> {
-    (0..list.len()).rev().filter_map(|place| list.get(place))
 }
