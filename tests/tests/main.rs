@@ -108,6 +108,7 @@ mod slow_disks;
 mod system;
 mod system_failover;
 mod system_faults;
+mod system_rush;
 mod taps;
 mod thesis_elections;
 mod thesis_joint;

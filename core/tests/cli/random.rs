@@ -170,6 +170,14 @@ fn people_are_told_in_words() {
 }
 
 #[test]
+fn the_rush_is_an_option_of_the_whole_system() {
+    let (lines, code) =
+        run("random", &["--lab", "system", "--rush", "--from", "1", "--seeds", "1"]);
+    assert_eq!((code, &lines[0]["rush"]), (Some(0), &true.into()));
+    assert!(complaint(&["--lab", "raft", "--rush"]).contains("--rush requires --lab system"));
+}
+
+#[test]
 fn liars_make_honest_servers_disagree_without_a_violation() {
     let options = ["--lab", "raft", "--liars", "1", "--from", "1", "--seeds", "100"];
     let (lines, code) = run("random", &options);

@@ -6,15 +6,19 @@ use crate::shell::{self, command};
 use anyhow::Result;
 
 /// Tries random runs of all labs in turn. Without a planted bug no check may fail, even with
-/// `--wild` or `--liars`. A run that fails is printed as a link.
+/// `--wild`, `--liars` or `--rush`. A run that fails is printed as a link.
 ///
 /// The Rust tests detect each planted bug from fixed seeds. `--all` does so here from fresh ones.
 pub(super) fn check(extent: Extent) -> Result<()> {
     let runs: &[&str] = match extent {
         Extent::Sample => &["--seeds 7500", "--wild --seeds 4000", "--liars 2 --seeds 750"],
-        Extent::Whole { .. } => {
-            &["--seeds 300000", "--wild --seeds 160000", "--liars 2 --seeds 30000", "--bug all"]
-        }
+        Extent::Whole { .. } => &[
+            "--seeds 300000",
+            "--wild --seeds 160000",
+            "--liars 2 --seeds 30000",
+            "--lab system --rush --seeds 2000",
+            "--bug all",
+        ],
     };
     for options in runs {
         let mut lockstep = command(Build::Tests.program()?)?;
