@@ -26,10 +26,11 @@ const LAST_READS: usize = 8;
 const REST_US: u64 = 20_000;
 /// The time after which an order that is already under way replaces a finished one.
 const LINGER_US: u64 = 100_000;
-/// The time that replaces both while the shops are busy, so that the picture stays calm.
-const BUSY_REST_US: u64 = 400_000;
-/// The number of open orders from which the shops are busy.
-const BUSY: usize = 4;
+/// The time that is added to both while the shops are busy, so that the picture stays calm.
+const BUSY_REST_US: u64 = 200_000;
+/// The shops are busy if this many transactions have begun within [`BUSY_SPAN_US`].
+const BUSY: usize = 6;
+const BUSY_SPAN_US: u64 = 500_000;
 /// The time in one stage from which an order is preferred to a fresh one.
 const DELAYED_US: u64 = 500_000;
 /// The time in one stage from which an order gives way to a fresh one.
@@ -120,6 +121,8 @@ pub(super) struct Routes {
     pub(super) followed: Option<OrderId>,
     /// The number of parcels that workers have handed to the post.
     pub(super) handovers: u64,
+    /// The beginnings of the latest transactions, oldest first.
+    begun_us: [Option<u64>; BUSY],
     next_review_us: u64,
 }
 
@@ -228,7 +231,10 @@ impl Routes {
 
     /// Returns the time for which a finished order stays followed, given that of a quiet shop.
     const fn rest_us(&self, quiet_us: u64) -> u64 {
-        if self.open.len() < BUSY { quiet_us } else { BUSY_REST_US }
+        match self.begun_us {
+            [Some(first), .., Some(last)] if last - first < BUSY_SPAN_US => quiet_us + BUSY_REST_US,
+            _ => quiet_us,
+        }
     }
 
     /// Adds a transaction, and follows it unless another one has a better claim.
@@ -239,6 +245,8 @@ impl Routes {
             self.trips.remove(&old);
         }
         self.trips.insert(id, trip);
+        self.begun_us.rotate_left(1);
+        self.begun_us[BUSY - 1] = Some(now_us);
         let is_free = self.followed.is_none_or(|followed| {
             let Timing { stage, since_us, .. } = self.timing(followed, timings);
             let is_minor = is_order && self.lock_only(followed).is_some();
