@@ -10,9 +10,9 @@ const MARKS = [
   ["system-tour-5", 2, "[data-node=c1]", /cut: store/],
   ["system-tour-6a", 5, "[data-node=store]", /book: 1 sold/],
   ["system-tour-6b", 3, ".envelope.in-memory", /c1-2/],
-  ["system-tour-8", 2, "[data-node=c1]", /89% hits .*book: S 12/],
-  ["system-bug-last-piece-refused", 1, ".order-footer", /in stock: book 1,/],
-  ["system-bug-old-price", 3, "[data-node=c1]", /price 12/],
+  ["system-tour-8", 2, "[data-node=c1]", /S \d+ .*89% hits/],
+  ["system-bug-last-piece-refused", 1, "[data-node=store]", /book: 1 left/],
+  ["system-bug-old-price", 3, ".order-status", /c1-2: book, price 12/],
   ["membership-2015", 4, "[data-node=n2]", /refuses/],
   ["q3-could-this-log-occur", 2, ".asked-log", /^\? 1 1 3 3 2 $/],
   ["stale-lease", 4, "[data-node=n1] .log", /←x=1/],
@@ -57,7 +57,8 @@ test("the marks of a cut stand at the nodes that it concerns", () =>
     const isWithin = (inner, outer) => inner.x + inner.width / 2 > outer.x && inner.x + inner.width / 2 < outer.x + outer.width;
     await visit("system-tour-5", 2);
     const [shop, cut, store] = await Promise.all(["[data-node=c1]", ".cut .hit", "[data-node=store]"].map(box));
-    assert.ok(isAbove(shop, cut) && isAbove(cut, store) && isWithin(cut, store), "the cut lies between c1 and the store");
+    assert.ok(isAbove(shop, cut) && cut.y < store.y + store.height && cut.y + cut.height > store.y, "the cut is level with the store");
+    assert.ok(cut.x < store.x && cut.x + cut.width > store.x - 10, "the cut touches the store");
     await visit("cache-partitioned-sharer", 3);
     assert.ok(isWithin(await box(".partition .beside-mark"), await box("[data-node=n2]")), "“cut off” is not on n2's neighbour");
     await visit("applied-twice", 2);

@@ -1,4 +1,4 @@
-// The whole system as people use it: crash a machine, open a row, look at each layer alone, and order something.
+// The whole system as people use it: crash a machine, open a layer, look at each layer alone, and order something.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -19,18 +19,22 @@ async function layers(page) {
   return page.locator(".layers button");
 }
 
-test("a crash is seen in every row, and in each layer alone", () =>
+test("a crash is seen across the picture, and in each layer alone", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page);
     await node(page, "n3").click();
     await page.getByRole("button", { name: /^Crash/ }).click();
     await seek(page, 4);
-    assert.match(await node(page, "n3").textContent(), /down.*leads.*off the ring.*silent/);
-    await page.locator("[data-layer=detectors]").press("Enter");
-    assert.match(await node(page, "n1").textContent(), /SWIM n2 n3×/);
+    assert.match(await node(page, "n3").textContent(), /stopped.*off the ring/);
+    assert.match(await page.locator(".stage .unit:has(.leader)").textContent(), /leader.*term [2-9]/);
+    assert.match(await node(page, "n1").locator(".pulses .bad").textContent(), /^n3 [56]\/6/);
     await assertAccessible(page);
+    await page.locator("[data-layer=detectors]").press("Enter");
+    await page.waitForSelector(".stage .detector-node");
+    await page.getByRole("button", { name: "Whole system" }).press("Enter");
+    await page.waitForSelector(".stage .unit");
     const { digest } = await state(page);
-    for (const [place, drawn] of [".system", ".server", ".locker", ".coherence", ".queue-node", ".detector-node"].entries()) {
+    for (const [place, drawn] of [".unit", ".server", ".locker", ".coherence", ".queue-node", ".detector-node"].entries()) {
       await (await layers(page)).nth(place).click();
       await page.waitForSelector(`.stage ${drawn}`);
       assert.equal((await state(page)).digest, digest);
@@ -45,7 +49,7 @@ test("on a phone, an order is edited, sold and shipped @quick", () =>
     await script.fill((await script.inputValue()).replaceAll("book", "cup"));
     await script.press("Enter");
     await seek(page, 2);
-    assert.match(await node(page, "c1").textContent(), /cup · shipped.*price 7 ✓/);
+    assert.match(await page.locator(".order-status").textContent(), /cup, price 7 · shipped/);
     await show(page, "details");
     await page.getByRole("tab", { name: "Shop" }).click();
     await page.locator(".books .plain").first().click();
@@ -67,7 +71,7 @@ test("the shop goes on while each machine is stopped in turn", () =>
       await choose(page, "run", /^Script/);
       await page.locator("textarea.script").press("Enter");
       await seek(page, start + 5);
-      assert.match(await node(page, "c1").textContent(), new RegExp(`c1-${turn + 1} book.*shipped`), machine);
+      assert.match(await page.locator(".order-status").textContent(), new RegExp(`c1-${turn + 1}: book.*shipped`), machine);
       await (await layers(page)).getByText("Cache").click();
       await page.waitForSelector(".stage .coherence");
       assert.doesNotMatch(await node(page, "c1").textContent(), /lease expired/, "its lines have moved");
@@ -85,7 +89,9 @@ test("an order shows where its time went, and what it waits for", () =>
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "system", seed: 3, until: "6s", choices }));
     await seek(page, 2.2);
     assert.match(await page.locator(".order-status").textContent(), /c1-1.*waits for queue: n3 is down/);
-    assert.match(await node(page, "c1").textContent(), /waits for queue/);
-    const [lock, price, , queue, worker] = await page.locator(".order-bar").evaluateAll((bars) => bars.map((bar) => bar.width.baseVal.value));
-    assert.ok(lock > price && queue > price && worker === 0);
+    const times = await page.locator(".stage-heading").allTextContents();
+    const [lock, price, , queue, worker] = times.map((text) => Number(/([\d.]+) ms/.exec(text)?.[1] ?? 0));
+    assert.ok(lock > price && queue > price && price > 0 && worker === 0, times.join("|"));
+    const [ticket, stopped] = [await page.locator(".order-ticket").boundingBox(), await node(page, "n3").boundingBox()];
+    assert.ok(ticket.y > stopped.y && ticket.y < stopped.y + stopped.height, "the ticket waits at n3");
   }));
