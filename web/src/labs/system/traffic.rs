@@ -10,7 +10,7 @@ use crate::labs::system::{geometry, journey, layers, own};
 use crate::shared::geometry::Layout;
 use crate::shared::ui::kinds::{Group, look};
 
-/// The most messages that fly, apart from held ones.
+/// The most current messages that fly, and the most others, which are dots.
 const MAX_FLYING: usize = 10;
 
 /// Tells whether a message is a heartbeat, a lease's renewal or an acknowledgement of them or of
@@ -44,21 +44,22 @@ pub(super) fn is_current(view: &LabView, message: &MessageView) -> bool {
     }
 }
 
-/// Removes the background from a view, and in a crowd also all that is not current. Held messages
-/// stay, because the user can act on them.
+/// Removes the background from a view, and bounds the rest. A story shows messages that are not
+/// current only while several orders are under way. Held messages stay for the user to act on.
 pub(super) fn thin_out(layout: &Layout, view: &mut LabView) {
     if view.manual {
         return;
     }
-    let mut messages = std::mem::take(&mut view.messages);
-    messages.retain(|message| message.held || !is_background(message));
     let is_miniature = geometry::plan(layout).is_some_and(|plan| plan.shape == Shape::Miniature);
-    let (is_crowd, mut room) =
-        (messages.len() > MAX_FLYING, if is_miniature { 0 } else { MAX_FLYING });
+    let has_dots = !layout.told || own(view).shop.under_way.len() > 1;
+    let mut room = [has_dots, true].map(|has| if has && !is_miniature { MAX_FLYING } else { 0 });
+    let mut messages = std::mem::take(&mut view.messages);
     messages.retain(|message| {
-        let flies = room > 0 && (!is_crowd && !layout.told || is_current(view, message));
-        room -= usize::from(flies);
-        flies || message.held
+        if message.held || is_background(message) {
+            return message.held;
+        }
+        let left = &mut room[usize::from(is_current(view, message))];
+        std::mem::replace(left, left.saturating_sub(1)) > 0
     });
     view.messages = messages;
 }

@@ -114,7 +114,9 @@ fn of_sale(view: &LabView, order: &OrderView) -> Option<Cause> {
 fn of_message(system: &SystemView, order: &OrderView) -> Option<Cause> {
     let queue = &system.queue;
     let broker = |name| Some(Cause::Broker(name, fault(system, name)?));
-    let any_broker = || queue.ring.shares.iter().find_map(|(member, _)| broker(*member));
+    let asked = order.route.node(Stage::Queue).map(|node| system.shop.nodes[node.index()].0);
+    let members = || queue.ring.shares.iter().map(|(member, _)| *member);
+    let any_broker = || members().filter(|it| Some(*it) == asked).chain(members()).find_map(broker);
     let mut messages = queue.messages.iter();
     let Some(message) = messages.rfind(|one| one.body.split(' ').next() == Some(&order.name))
     else {

@@ -24,7 +24,7 @@ const NOTED: f64 = 104.0;
 pub(super) fn plan(names: Names, room: Room, told: bool) -> Plan {
     let Names { servers, clients, producers: shops, .. } = names;
     let [px, high_px] =
-        room.size_px.filter(|_| told).map_or([390.0, 515.0], |it| it.map(f64::from));
+        room.size_px.filter(|_| told).map_or([390.0, 456.0], |it| it.map(f64::from));
     let scale = (px / WIDTHS.0).min(high_px / HEIGHT).max(0.1);
     let width = (px / scale).clamp(WIDTHS.0, WIDTHS.1);
     let height = HIGHER.into_iter().find(|it| *it <= high_px / scale + 2.0).unwrap_or(HEIGHT);
@@ -50,7 +50,7 @@ pub(super) fn plan(names: Names, room: Room, told: bool) -> Plan {
         let slot = columns.column(nth, shops);
         let base = Point::new(slot.left + 28.0, y(41.0));
         let port = Point::new(base.x, base.y + 6.0);
-        let note = note(slot, base.x + 28.0, base.y - 24.0);
+        let note = note(slot, base.x + 32.0, base.y - 24.0);
         Spot { base, zoom: ZOOM, port, note, card: card(base, 52.0) }
     };
     let mut spots: Vec<Spot> = (0..workers).map(worker).chain((0..shops).map(shop)).collect();

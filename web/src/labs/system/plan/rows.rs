@@ -108,7 +108,7 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
             base,
             zoom,
             port: Point::new(base.x, base.y + 17.0 * zoom),
-            note: Area::new(base.x - room / 2.0, base.y - height - 8.0, room, 0.0),
+            note: Area::new(base.x - room / 2.0, base.y - height - 10.0, room, 0.0),
             card: Area::new(base.x - width / 2.0, base.y - height - 2.0, width, height + 4.0),
         }
     };
@@ -124,7 +124,7 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
     // The parcels on the van's roof stand between it and its note.
     let zoom = grid.zoom * stretch.min(1.0);
     let mut post = figure(grid.post, spots[0].base.y.max(top + 92.0 * zoom), zoom, true);
-    post.note = Area::new(post.base.x - 46.0 * stretch, post.note.top - 16.0, 92.0 * stretch, 0.0);
+    post.note = Area::new(post.base.x - 46.0 * stretch, post.note.top - 14.0, 92.0 * stretch, 0.0);
     let base = Point::new(f64::midpoint(grid.front[1], grid.back[0]) * stretch, size.1 - 2.0);
     let store = Spot {
         base,

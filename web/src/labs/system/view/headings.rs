@@ -37,6 +37,7 @@ impl Picture<'_> {
             hears,
             beats.width,
         );
+        let below_van = Point::new(post.middle(), post.top + 2.0);
         let machine = self.title(machines, 0.0, tr!(language, "Machine", context = "heading"));
         html! {
             <>
@@ -47,7 +48,7 @@ impl Picture<'_> {
                 { for Stage::ALL.map(|stage| self.stage_heading(stage, stages[stage as usize])) }
                 <g class="shipped-count">
                     if is_upright {
-                        { self.text("is-bold", Point::new(post.middle(), post.top + 2.0), &parcels, post.width) }
+                        { self.text("is-bold", below_van, &parcels, post.width) }
                     } else {
                         { self.title(post, 0.0, tr!(language, "Shipped", context = "heading")) }
                         { self.subtitle(post, 0.0, ("", "", &parcels)) }
@@ -118,6 +119,7 @@ impl Picture<'_> {
 
     /// Makes a heading the button that opens a layer.
     fn opening(&self, layer: Lab, area: Area, content: Html) -> Html {
+        let target = Area { left: area.left - 2.0, width: area.width + 4.0, ..area };
         let (open, name) = (Action::System(Sight::Alone(layer)), self.language.lab(layer));
         html! {
             <g
@@ -129,7 +131,7 @@ impl Picture<'_> {
                 onkeydown={self.page.on_key(open)}
             >
                 <title>{ say!(self.language, "Open the layer: {name}") }</title>
-                { rounded("outline", Area { left: area.left - 2.0, width: area.width + 4.0, ..area }, 6.0) }
+                { rounded("outline", target, 6.0) }
                 { content }
             </g>
         }

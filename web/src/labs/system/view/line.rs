@@ -9,7 +9,7 @@ use crate::labs::figure::{Outage, rounded};
 use crate::labs::system::geometry::LINE;
 use crate::labs::system::journey::{Journey, path};
 use crate::labs::system::plan::Shape;
-use crate::labs::system::view::machine::LOCK_ICON;
+use crate::labs::system::view::log::LOCK_ICON;
 use crate::labs::system::view::parties::PARCEL;
 use crate::labs::system::view::picture::{Picture, baseline, disc, shape, width};
 use crate::shared::geometry::{Area, Point};
@@ -27,26 +27,31 @@ const ENVELOPE_ICON: &str = "M-7-5h14v10h-14zM-7-5l7 6 7-6";
 impl Picture<'_> {
     /// Draws everything that belongs to orders. It lets taps through to the nodes below it.
     pub(super) fn line(&self) -> Html {
-        let followed = self.order.zip(self.journey.as_ref()).map(|(order, journey)| {
-            let has_ended = order.route.is_lock_only && order.timing.stage.is_none();
-            let stub = |(_, corners): &(FailedTry, [Point; 3])| path(corners);
-            let passed = journey.passed.iter().map(|(stage, at)| self.number(*stage, *at, "is-done"));
+        let has_ended = |it: &OrderView| it.route.is_lock_only && it.timing.stage.is_none();
+        let followed = self.order.filter(|order| !has_ended(order)).zip(self.journey.as_ref());
+        let line = |(_, journey): (_, &Journey)| {
+            let stubs: String = journey.stubs.iter().map(|(_, corners)| path(corners)).collect();
             html! {
-                <g class={classes!(has_ended.then_some("has-ended"))}>
-                    <path class="order-stub" d={journey.stubs.iter().map(stub).collect::<String>()} />
+                <>
+                    <path class="order-stub" d={stubs} />
                     <path class="order-line" d={path(&journey.line)} />
                     { disc("order-start", journey.line[0], 5.5) }
-                    <g>{ for passed }</g>
-                    <g>{ for journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end)) }</g>
-                    { self.ticket(order, journey) }
-                </g>
+                </>
             }
-        });
+        };
+        let status = self.order.map_or_else(|| self.hint(), |order| self.status(order));
+        let marks = |(order, journey): (&OrderView, &Journey)| {
+            let passed =
+                journey.passed.iter().map(|(stage, at)| self.number(*stage, *at, "is-done"));
+            let failed = journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end));
+            html! { <><g>{ for passed }</g><g>{ for failed }</g>{ self.ticket(order, journey) }</> }
+        };
         html! {
             <g class="order">
+                <g>{ for followed.map(line) }</g>
                 <path class="order-dots" d={self.dots()} />
-                <g>{ for followed }</g>
-                <g class="order-status">{ self.order.map_or_else(|| self.hint(), |order| self.status(order)) }</g>
+                <g>{ for followed.map(marks) }</g>
+                <g class="order-status">{ status }</g>
             </g>
         }
     }
@@ -75,11 +80,12 @@ impl Picture<'_> {
             let ahead = stations.iter().filter(|other| **other == station).count();
             if ahead < MAX_DOTS && followed != Some(&order.id.to_string()) {
                 stations.push(station);
-                let ((along, across), back) = (plan.split(station), 11.0 * real(ahead as u64));
+                let ((along, across), back) =
+                    (plan.split(station), 17.0 + 11.0 * real(ahead as u64));
+                // Before the store, the line runs across the flow.
                 let at = match order.stage {
-                    Stage::Sale => {
-                        plan.point(along, across - if self.is_upright() { 0.0 } else { back })
-                    }
+                    Stage::Sale if self.is_upright() => plan.point(plan.turns[2], across + back),
+                    Stage::Sale => plan.point(plan.turns[2], across - back),
                     _ => plan.point(along - back, across),
                 };
                 path += &format!("M{} {}h0", tenths(at.x), tenths(at.y));
@@ -137,12 +143,13 @@ impl Picture<'_> {
         );
         let is_bad = self.is_refused() || self.language.order_state(order).0 == "bad";
         let icon_at = Point::new(if is_wide { pill.left + 15.0 } else { x }, end.y);
+        let said_at = baseline(Point::new(pill.left + 27.0, end.y));
         let room = if is_wide { MAX_TICKET } else { 0.0 };
         html! {
             <g class={classes!("order-ticket", is_bad.then_some("is-bad"))}>
                 { rounded("", pill, pill.height / 2.0) }
                 { shape("ticket-icon", icon_at, zoom, icon) }
-                { self.text("at-start is-bold on-dark", baseline(Point::new(pill.left + 27.0, end.y)), &said, room) }
+                { self.text("at-start is-bold on-dark", said_at, &said, room) }
             </g>
         }
     }

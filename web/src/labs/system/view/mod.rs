@@ -3,11 +3,13 @@
 pub(super) mod footer;
 mod headings;
 mod line;
+mod log;
 mod machine;
 pub(super) mod order;
 pub(super) mod panel;
 mod parties;
 pub(super) mod picture;
+mod queue;
 mod shelves;
 
 use lockstep_core::lab::Lab;

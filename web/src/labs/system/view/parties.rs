@@ -49,8 +49,10 @@ impl Picture<'_> {
         let (tone, note) = self.note(node, name, how);
         let (anchor, x) =
             if self.is_upright() { ("at-start", spot.note.left) } else { ("", spot.note.middle()) };
+        let note_at = Point::new(x, spot.note.top);
         let outage = Outage::of(how != "down", how == "paused");
-        let outage = outage.filter(|_| !self.is_upright() || spot.note.width <= 0.0);
+        let outage =
+            outage.filter(|_| !self.is_upright() || spot.note.width <= 0.0 || how != "down");
         let corner = Point::new(base.x - 24.0 * zoom, card.top + 10.0);
         html! {
             <g class={classes!("party", is_active.then_some("is-active"))}>
@@ -58,16 +60,25 @@ impl Picture<'_> {
                 { figure }
                 { self.text(class, at, &name.to_string(), zoom * name_at.2) }
                 if name != NodeName::Store {
-                    { self.text(&format!("{anchor} {tone}"), Point::new(x, spot.note.top), &note, spot.note.width) }
+                    { self.text(&format!("{anchor} {tone}"), note_at, &note, spot.note.width) }
                 }
                 { for outage.map(|outage| outage.badge(corner, 8.5)) }
             </g>
         }
     }
 
-    /// Returns the most urgent fact about a node: a fault, a lock, or else a shop's hit rate.
+    /// Returns the most urgent fact about a node: a lock, a fault, or else a shop's hit rate.
     fn note(&self, node: NodeId, name: NodeName, how: &str) -> Toned {
         let Self { language, view, system, .. } = *self;
+        let client = system.locks.clients.iter().find(|client| client.node == node && client.up);
+        let is_worker = matches!(name, NodeName::Worker(_));
+        if let Some(held) = client.and_then(|it| it.holds.iter().find(|it| is_worker || !it.valid))
+        {
+            let (resource, (tone, sign)) =
+                (&held.resource, if held.valid { ("", '✓') } else { ("bad", '×') });
+            // Translators: {sign} is ✓ or ×.
+            return (tone, say!(language, "lock {resource} {sign}"));
+        }
         if how != "up" {
             return ("is-bold bad", language.outage(how).to_owned());
         }
@@ -82,15 +93,6 @@ impl Picture<'_> {
         }
         if name == NodeName::Post && self.is_refused() {
             return ("is-bold bad", tr!(language, "duplicate", context = "a parcel").to_owned());
-        }
-        let client = system.locks.clients.iter().find(|client| client.node == node);
-        let is_worker = matches!(name, NodeName::Worker(_));
-        if let Some(held) = client.and_then(|it| it.holds.iter().find(|it| is_worker || !it.valid))
-        {
-            let (resource, (tone, sign)) =
-                (&held.resource, if held.valid { ("", '✓') } else { ("bad", '×') });
-            // Translators: {sign} is ✓ or ×.
-            return (tone, say!(language, "lock {resource} {sign}"));
         }
         let route = self.order.map(|order| &order.route);
         if let Some(route) =
@@ -172,15 +174,16 @@ impl Picture<'_> {
             refused => ("bad", say!(language, "{stock} · {refused} refused")),
         };
         let Area { left, top, width, .. } = spot.note;
-        let at = Point::new(left, top);
+        let (at, below) = (Point::new(left, top), Point::new(left, top + 16.0));
+        let beside = format!(" · {said}");
         html! {
             <>
                 { shape("figure", spot.base, spot.zoom, STORE) }
                 if self.is_upright() {
-                    { self.two_tones("at-start is-bold", at, (&sold, tone, &format!(" · {said}")), width) }
+                    { self.two_tones("at-start is-bold", at, (&sold, tone, &beside), width) }
                 } else {
                     { self.text("at-start is-large", at, &sold, width) }
-                    { self.text(&format!("at-start {tone}"), Point::new(left, top + 16.0), &said, width) }
+                    { self.text(&format!("at-start {tone}"), below, &said, width) }
                 }
             </>
         }

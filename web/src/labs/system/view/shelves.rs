@@ -1,33 +1,28 @@
-//! The layers that an order uses on a machine: padlocks, price tags and the queue.
+//! A machine's padlocks and price tags.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::labs::brokers::contents::{StoredMessage, Wait};
-use lockstep_core::labs::brokers::protocol::record::State;
 use lockstep_core::labs::cache::view::CopyView;
+use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::HeldLock;
 use yew::prelude::*;
 
-use crate::labs::brokers::view::shapes::{Look, drain, envelope};
-use crate::labs::figure::rounded;
 use crate::labs::locks::view::shapes::padlock;
 use crate::labs::system::pictures;
-use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::{Picture, baseline, disc, shape};
-use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::words::number::{fraction, real, tenths};
-use crate::shared::words::{plural, say, tr};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{say, tr};
 
 /// The most locks, tags or envelopes that a machine shows.
-const MAX_SHOWN: usize = 3;
+pub(super) const MAX_SHOWN: usize = 3;
 /// The width of a count such as "+4".
-const COUNT: f64 = 19.0;
+pub(super) const COUNT: f64 = 19.0;
 /// The width of a waiter with its arrow.
 const WAITER: f64 = 30.0;
 
 /// Returns how many of `count` things of width `pitch` are shown in `room`, beside a count of the
 /// others.
-fn fitting(count: usize, pitch: f64, room: f64) -> usize {
+pub(super) fn fitting(count: usize, pitch: f64, room: f64) -> usize {
     let fits = |shown: &usize| {
         real(*shown as u64) * pitch + if *shown < count { COUNT } else { 0.0 } <= room + 0.5
     };
@@ -36,7 +31,7 @@ fn fitting(count: usize, pitch: f64, room: f64) -> usize {
 
 impl Picture<'_> {
     /// Draws the count of the things that are not shown, at the right end of their part.
-    fn more(&self, area: Area, left: f64, count: usize) -> Html {
+    pub(super) fn more(&self, area: Area, left: f64, count: usize) -> Html {
         let (right, said) = (area.left + area.width, format!("+{count}"));
         let room = if count > 0 && right - left > COUNT - 4.0 { COUNT } else { 0.0 };
         self.text("at-start minor", Point::new(left, area.bottom() - 7.0), &said, room)
@@ -68,10 +63,11 @@ impl Picture<'_> {
         for lock in held.iter().take(count) {
             let name = if leads { self.system.shop.stock[lock.item].name.as_str() } else { "" };
             let case = body(left);
+            let (at, holder) = (baseline(case.centre()), lock.holder.to_string());
             parts.push(html! {
                 <>
                     { draw(classes!(lock.is_shared.then_some("shared")), left) }
-                    { self.text("is-bold on-dark", baseline(case.centre()), &lock.holder.to_string(), case.width - 2.0) }
+                    { self.text("is-bold on-dark", at, &holder, case.width - 2.0) }
                     { self.label("", Area { left: left - 1.0, width: pitch, ..area }, name) }
                 </>
             });
@@ -156,13 +152,15 @@ impl Picture<'_> {
         let tag = |nth: usize| {
             let place = Area { left: area.left + pitch * real(nth as u64), width: pitch, ..area };
             let (item, copy) = (item(nth), self.copy(index, item(nth)));
+            let has_served = item == self.item
+                && self.order.is_some_and(|order| {
+                    order.route.node(Stage::Price) == Some(self.view.servers[index].node)
+                });
+            let is_named = || has_served || item == 0 && pictures::replaces_cache(self.shown.run);
             let (tone, name) = match copy {
                 _ if pitch < 24.0 => ("", ""),
-                None if item == 0
-                    && self.is_home(index, item)
-                    && pictures::replaces_cache(self.shown.run) =>
-                {
-                    ("is-bold", tr!(self.language, "home", context = "of a cache line"))
+                None if self.is_home(index, item) && is_named() => {
+                    ("minor", tr!(self.language, "home", context = "of a cache line"))
                 }
                 None => ("", ""),
                 Some(_) => ("", stock[item].name.as_str()),
@@ -196,70 +194,5 @@ impl Picture<'_> {
             self.text(tone, at, &said, if area.width > 60.0 { area.width } else { 0.0 })
         };
         html! { <g>{ for (0..).zip(lost.into_iter().chain(homed)).map(line) }</g> }
-    }
-
-    /// Draws the broker's line of messages, whose front is on the right. Its copies of other
-    /// brokers' messages lie on the floor.
-    pub(super) fn queue(&self, index: usize, area: Area) -> Html {
-        let (language, broker) = (self.language, &self.system.queue.brokers[index]);
-        let unfinished = broker.contents.messages.iter().filter(|it| it.state == State::Waiting);
-        let line = || unfinished.clone().filter(|message| message.is_in_line);
-        let length = usize::try_from(broker.contents.line).unwrap_or(0);
-        let size = (area.height.min(30.0) + 3.0, (area.height - 7.0).min(26.0));
-        let count = fitting(length, size.0 + 2.0, area.width);
-        let right = area.left + area.width;
-        let draw = |(nth, message): (u8, &StoredMessage)| {
-            let x = right - (size.0 + 2.0) * (f64::from(nth) + 0.5);
-            let at = Point::new(x, area.bottom() - 6.5 - size.1 / 2.0);
-            let (look, timer) = match &message.wait {
-                _ if !broker.up => (Look::Copy, None),
-                Some(Wait::Ack { timer, .. }) => (Look::Ghost, *timer),
-                _ => (Look::Waiting, None),
-            };
-            let timer = timer.map(|it| fraction(0, it.length_us, it.left_us));
-            html! {
-                <g class={classes!("envelope", look.class())} transform={translate(at)}>
-                    { envelope("", size, false) }
-                    { for timer.map(|left| drain(size.1 / 2.0 - 4.5, size.0 - 10.0, left)) }
-                </g>
-            }
-        };
-        let worker = line().find_map(|message| match &message.wait {
-            Some(Wait::Ack { consumer, .. }) => *consumer,
-            _ => None,
-        });
-        let copies = broker.stored.saturating_sub(broker.contents.line);
-        let (tone, said) = match worker {
-            _ if !broker.member => ("bad", say!(language, "off the ring")),
-            _ if !broker.up => ("busy", say!(language, "still on ring")),
-            Some(workers) => {
-                ("", say!(language, "with {workers}", context = "messages held by workers"))
-            }
-            None if copies > 0 => {
-                ("minor", plural!(language, copies, "{copies} copy", "{copies} copies"))
-            }
-            None => ("", String::new()),
-        };
-        let floor = Area {
-            top: area.bottom() - 3.0,
-            height: if self.plan.has_labels { 20.0 } else { 4.0 },
-            ..area
-        };
-        let has_name = self.plan.shape == Shape::Rows && length < MAX_SHOWN;
-        let corner = Point::new(area.left, area.top + 11.0);
-        html! {
-            <g class="machine-queue">
-                { rounded("queue-floor", floor, 0.0) }
-                { rounded("queue-edge", Area { height: 1.6, ..floor }, 0.0) }
-                <g>{ for (0..).zip(line().take(count)).map(draw) }</g>
-                if has_name {
-                    { self.text("at-start is-bold minor", corner, &broker.name.to_string(), 22.0) }
-                }
-                if area.width >= real(count as u64) * (size.0 + 2.0) + COUNT {
-                    { self.more(area, area.left, length - count) }
-                }
-                { self.label(tone, area, &said) }
-            </g>
-        }
     }
 }
