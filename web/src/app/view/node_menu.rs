@@ -93,6 +93,10 @@ fn entries(model: &Model, page: &Context, node: NodeId, mut verbs: Vec<Verb>) ->
         Entry::of_verb(language, &label, own.on(interventions::Action::Call(call)), change)
     };
     let mut entries: Vec<Entry> = verbs.into_iter().map(verb).collect();
+    let switch = crate::app::view::lab_page(model).switch(&model.run, language, node);
+    entries.extend(switch.map(|(label, setting, value)| {
+        Entry::new(label, own.on(interventions::Action::Set(setting, value)))
+    }));
 
     let (is_up, is_paused) = condition(view, node);
     let is_leader = view.servers.get(node.index()).is_some_and(leads);

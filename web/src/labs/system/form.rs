@@ -6,7 +6,7 @@ use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::cache::config::CACHES;
 use lockstep_core::labs::system::SystemConfig;
 use lockstep_core::labs::system::config::{MACHINES, Size};
-use lockstep_core::labs::system::protocol::rules::Bug;
+use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
@@ -51,6 +51,15 @@ fn too_many(new_run: &NewRun, count: i64, others: i64) -> Option<Fault> {
     let machines = new_run.value(Field::Servers).ok().flatten().unwrap_or(0);
     let most = (CACHES.high.cast_signed() - machines - others).max(1);
     (count > most).then_some(Fault::OutOfBounds(1, most))
+}
+
+/// Returns the form of a rush that meets all four targets. Keeps the seed and the form's purpose.
+pub(super) fn with_rush(new_run: &NewRun) -> NewRun {
+    let mut config = LabConfig::usual(Lab::System);
+    config.resize_system(Size { machines: 3, workers: 2, shops: 2 });
+    config.equip_for_rush();
+    config.set(Setting::Rush.into(), 1);
+    NewRun { seed: new_run.seed, compares: new_run.compares, ..NewRun::of(&config) }
 }
 
 impl LabQuiz for SystemForm {
@@ -141,6 +150,16 @@ impl LabForm for SystemForm {
             )),
             _ => None,
         }
+    }
+
+    fn presets(&self, parts: &Parts<'_>) -> Html {
+        let language = parts.page.language;
+        let effect = tr!(
+            language,
+            "Two shops, eight items in large stock and a fast network: each machine sends over \
+             1,000 messages a second.",
+        );
+        parts.preset("about-rush", [tr!(language, "Rush"), effect], with_rush(parts.new_run))
     }
 
     fn sections(&self, parts: &Parts<'_>, _: &Session) -> Html {

@@ -12,6 +12,8 @@ pub(crate) mod orders;
 mod picture_tests;
 mod pictures;
 mod plan;
+#[cfg(test)]
+mod rush_tests;
 pub(crate) mod said;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -25,6 +27,7 @@ mod waiting;
 pub(crate) mod words;
 
 use lockstep_core::lab::LabView;
+use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::system::SystemView;
@@ -197,6 +200,15 @@ impl LabPage for SystemPage {
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
         Some(verbs::of(run, language, node))
+    }
+
+    fn switch(
+        &self,
+        run: &Run,
+        language: Language,
+        node: NodeId,
+    ) -> Option<(&'static str, AnySetting, u64)> {
+        verbs::rush(run, language, node)
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

@@ -1,8 +1,10 @@
-//! The verb of the whole system: Order.
+//! The verbs of the whole system: Order, and the switch of the rush.
 
 use lockstep_core::lab::NodeName;
+use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::labs::locks::protocol::script::Script;
+use lockstep_core::labs::system::protocol::rules::Setting;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::locks::form::{ScriptForm, orders};
@@ -35,4 +37,18 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
         Some(verb.changed_by(item, Tool::of_lab(shop, form)))
     };
     orders(&run.session, shop).into_iter().take(1).filter_map(order).collect()
+}
+
+/// Returns the entry of a shop's menu that starts or ends the rush, with the setting's new value.
+pub(super) fn rush(
+    run: &Run,
+    language: Language,
+    node: NodeId,
+) -> Option<(&'static str, AnySetting, u64)> {
+    let NodeName::Client(_) = run.session.names().name(node) else { return None };
+    let rush = AnySetting::Shop(Setting::Rush);
+    Some(match run.session.setting(rush)? {
+        0 => (tr!(language, "Start a rush"), rush, 1),
+        _ => (tr!(language, "End the rush"), rush, 0),
+    })
 }

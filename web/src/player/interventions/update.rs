@@ -62,6 +62,7 @@ pub(crate) fn update(
         Action::Confirm => return confirm(&mut interventions.tool, run),
         Action::Cancel => interventions.tool = Tool::None,
         Action::Set(setting, value) => {
+            interventions.node_menu = None;
             let choice = Choice::Set { setting: setting.number(), value };
             return vec![Request::HideSettings, Request::Make(choice)];
         }
