@@ -275,17 +275,25 @@ test("on a laptop two branches and their figures stand beside each other, and th
     assert.deepEqual(await written(), [there, here], "each column has its branch's own figures");
     await choose(page, "view", "Metrics");
     await page.locator(".pairs").waitFor();
-    const figures = await page.locator(".chart").evaluateAll((charts) =>
-      charts.map((chart) => ({
-        scales: [...chart.querySelectorAll(".top")].map((top) => top.textContent),
-        tops: [...chart.querySelectorAll(".plot")].map((plot) => plot.getBoundingClientRect().top),
-        courses: [...chart.querySelectorAll(".plot g")].map((lines) => lines.innerHTML),
-      })),
-    );
-    for (const { scales, tops } of figures) assert.deepEqual([scales[1], tops[1]], [scales[0], tops[0]]);
-    assert.ok(figures.some(({ courses }) => courses[0] !== courses[1]), "each has its own figures");
+    const assertPaired = async (cards) => {
+      const figures = await page.locator(cards).evaluateAll((charts) =>
+        charts.map((chart) => {
+          const plots = [...chart.querySelectorAll(".plot")];
+          return {
+            scales: plots.map((plot) => [...plot.querySelectorAll(".plot-value")].map((value) => value.textContent)),
+            tops: plots.map((plot) => plot.getBoundingClientRect().top),
+            courses: plots.map((plot) => plot.querySelector("g").innerHTML),
+          };
+        }),
+      );
+      for (const { scales, tops } of figures) assert.deepEqual([scales[1], tops[1]], [scales[0], tops[0]]);
+      assert.ok(figures.some(({ courses }) => courses[0] !== courses[1]), "each has its own figures");
+    };
+    await assertPaired(".key-figure");
     await assertAccessible(page);
     await shoot(page, "compared-figures");
+    await page.locator(".metric-groups button", { hasText: "Cache" }).click();
+    await assertPaired(".chart");
   }));
 
 test("on a laptop the picture of a story keeps its room above a curve of futures", () =>

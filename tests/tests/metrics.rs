@@ -34,6 +34,21 @@ fn sum(series: &Series) -> u64 {
 }
 
 #[test]
+fn times_without_a_leader_keep_their_precision_in_a_long_run() {
+    let mut session = played(Story::LeaderCrash);
+    let short = measured(&session, 100);
+    let times = short.exact().leaderless_us();
+    assert_eq!(times.len(), 2, "before the first election, and after the crash");
+    let exact_us: u64 = times.iter().map(|time| time.end - time.start).sum();
+    let sampled_us = sum(series(&short, "leaderless_time"));
+    assert!(exact_us.abs_diff(sampled_us) <= 2 * short.record().width_us(), "{times:?}");
+    session.go(Goal::Moment(Moment::after(40_000_000)));
+    let long = measured(&session, u64::MAX);
+    assert!(long.record().width_us() > short.record().width_us());
+    assert_eq!((long.exact().leaderless_us(), long.exact().fewest_sent().len()), (times, 40));
+}
+
+#[test]
 fn counters_count_what_happened() {
     let session = played(Story::LeaderCrash);
     let survey = measured(&session, u64::MAX);

@@ -159,7 +159,7 @@ fn tell_changes(embedder: Embedder, told_px: i32) -> Interval {
 /// Returns the frame's height, in CSS pixels, at which the stage's drawing fills its width.
 fn wished_px() -> Option<i32> {
     let window = web_sys::window()?;
-    let stage = window.document()?.query_selector(".stage").ok()??;
+    let stage = window.document()?.query_selector(".stage:not([inert] *)").ok()??;
     let view_box = stage.get_attribute("viewBox")?;
     let size: Vec<f64> = view_box.split(' ').filter_map(|number| number.parse().ok()).collect();
     let &[_, _, width, height] = size.as_slice() else { return None };

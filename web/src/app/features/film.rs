@@ -23,6 +23,8 @@ pub(crate) fn go_on(model: &mut Model) -> Vec<Effect> {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let shot = match request {
         Request::Show => {
+            // The video shows the stage, which is only a thumbnail beside the metrics.
+            model.per_run.metrics.is_open = false;
             model.notice = None;
             model.dialog = Some(Dialog::Film);
             return Vec::new();

@@ -2,7 +2,7 @@
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::scenario::gallery::{ShortLink, Story};
 
 use super::*;
 use crate::app::update::tests::{page, settle};

@@ -19,7 +19,7 @@ pub(crate) type Explain = fn(&Run, usize, u64) -> Option<Text>;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Figure {
     /// The name of the metric.
-    pub(super) metric: &'static str,
+    pub(crate) metric: &'static str,
     pub(super) measure: Measure,
     /// The title, unless it follows from the metric and the measure.
     pub(super) title: Option<Text>,

@@ -44,10 +44,12 @@ fn a_run_is_measured_only_while_somebody_looks_and_then_all_that_was_seen() {
 }
 
 #[test]
-fn a_press_goes_to_the_time_at_that_place_of_the_timelines_window() {
+fn a_press_goes_to_the_time_at_that_place_of_the_run_so_far_or_of_a_zoomed_timeline() {
     let mut model = page();
     seek(&mut model, 1_500_000);
     toggle(&mut model);
+    act(&mut model, [Action::Metrics(MetricsAction::Point(Some(0.5)))]);
+    assert_eq!(model.per_run.metrics.pointed_us, Some(750_000));
     act(&mut model, [Action::Timeline(timeline::Action::Zoom(0.5, None))]);
     let window = model.per_run.timeline.window_us(&model.run);
     assert!(window.from_us > 0, "a part is shown");

@@ -1,4 +1,4 @@
-//! Draws the metrics in place of the stage's drawing: four figures, a small picture, and the groups.
+//! Draws the metrics in place of the stage: four figures, a small picture, and the groups.
 //!
 //! All charts share one time axis, and one vertical line marks the cursor or the pointer. The
 //! values at that moment are also shown as text, so screen readers can skip the drawings.
@@ -13,12 +13,15 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::metrics::cards::Card;
 use crate::tools::metrics::faults::Faults;
-use crate::tools::metrics::figure::{self, Figure, Reading};
+use crate::tools::metrics::figure::{self, Figure, Measure, Reading};
 use crate::tools::metrics::groups::{self, Grouping};
 use crate::tools::metrics::{Action, Metrics};
+
+const LED_BY_HAND: Text =
+    text!("This run was led by hand: latencies and rates include the waits for a tap.");
 
 /// Draws the button that toggles the charts.
 pub(crate) fn button(is_open: bool, page: &Page<Action>) -> Html {
@@ -111,7 +114,8 @@ pub(crate) fn charts(
     let figures = figure::chosen(figures, sides[0].record);
     let readings: Vec<Reading> = figures.iter().map(|figure| figure.read(&sides[0])).collect();
     let is_measuring = sides[0].end_us < now_us && !run.player.playing;
-    let headline = language.targets_met(&readings, is_measuring);
+    let crashes = Figure::new(Measure::Total, "crashes").read(&sides[0]).value.unwrap_or(0);
+    let headline = language.targets_met(&readings, crashes, is_measuring);
 
     let is_list = run.window.form == Form::Narrow;
     let highlighted = metrics.in_story.filter(|_| is_told).and_then(|it| it.highlighted);
@@ -137,10 +141,7 @@ pub(crate) fn charts(
         <div {class} role="group" tabindex="0" aria-label={tr!(language, "Metrics")}>
             <div class="key-area">
                 if run.session.was_manual() {
-                    <p class="led-by-hand">{ tr!(
-                        language,
-                        "This run was led by hand: latencies and rates include the waits for a tap.",
-                    ) }</p>
+                    <p class="led-by-hand">{ language.translate(LED_BY_HAND) }</p>
                 }
                 <ul class="key-figures">
                     { for figures.iter().zip(&readings).enumerate().map(card) }

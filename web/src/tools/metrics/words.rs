@@ -5,7 +5,7 @@ use lockstep_core::lab::metrics::{Kind, Metric, Split};
 use lockstep_core::sim::time::SECOND_US;
 
 use crate::shared::words::number::{grouped, microseconds, tenths};
-use crate::shared::words::{Language, plural, say, tr, words};
+use crate::shared::words::{Language, plural, say, sentences, tr, words};
 use crate::tools::metrics::figure::{Figure, Measure, Reading, Target, Unit, Verdict};
 
 impl Language {
@@ -134,11 +134,12 @@ impl Language {
         }
     }
 
-    /// Returns a headline that counts the targets that are met, and a remark on those without data.
-    /// Returns `None` if no figure has a target.
+    /// Returns a headline that counts the targets that are met, and a remark on those without data
+    /// and on the run's `crashes`. Returns `None` if no figure has a target.
     pub(super) fn targets_met(
         self,
         readings: &[Reading],
+        crashes: u64,
         is_measuring: bool,
     ) -> Option<(String, String)> {
         let verdicts = || readings.iter().filter_map(|reading| reading.verdict);
@@ -160,7 +161,11 @@ impl Language {
         let remark = (unknown > 0 && unknown < all && !is_measuring).then(|| {
             plural!(self, unknown, "{unknown} has no data yet.", "{unknown} have no data yet.")
         });
-        Some((headline, remark.unwrap_or_default()))
+        let crashes = (crashes > 0 && !is_measuring).then(|| {
+            plural!(self, crashes, "{crashes} crash so far.", "{crashes} crashes so far.")
+        });
+        let [remark, crashes] = [remark, crashes].map(Option::unwrap_or_default);
+        Some((headline, sentences([remark.as_str(), &crashes])))
     }
 }
 

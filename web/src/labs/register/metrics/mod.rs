@@ -2,6 +2,9 @@
 //!
 //! Only the lazy UI reads these tables, so they add nothing to a lab's own chunk.
 
+#[cfg(test)]
+mod tests;
+
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::system::protocol::rules::Setting;

@@ -1,0 +1,135 @@
+//! Tests of the labs' figures, on the rendered page.
+
+use lockstep_core::lab::{Lab, What};
+
+use super::figures;
+use crate::app::action::{Action, Open};
+use crate::app::model::Model;
+use crate::app::update::tests::{act, open_file, open_requests, page, seek};
+use crate::app::view::rendered::Rendered;
+use crate::shared::geometry::Form;
+use crate::shared::words::number::grouped;
+use crate::tools::metrics::{self, InStory};
+
+/// Goes to `time_us`, and sends frames until the run is measured.
+fn measure(model: &mut Model, time_us: u64) {
+    seek(model, time_us);
+    while model.is_reading {
+        act(model, [Action::Frame(0.0)]);
+    }
+}
+
+/// Opens the metrics of a system with two busy shops, and these choices, at `time_us`.
+fn system(choices: &str, time_us: u64) -> Model {
+    let mut model = page();
+    let config = r#"{ "shops": 2, "pieces": { "book": 100, "pen": 100, "cup": 100 },
+        "load": { "every": "50ms" } }"#;
+    let file = format!(
+        r#"{{ "lockstep": 1, "lab": "system", "seed": 3, "config": {config},
+            "choices": [{choices}] }}"#
+    );
+    open_file(&mut model, &file);
+    act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
+    measure(&mut model, time_us);
+    model
+}
+
+#[test]
+fn every_lab_opens_with_four_figures_that_it_measures() {
+    for lab in Lab::with_protocol() {
+        let mut model = page();
+        open_requests(&mut model, lab);
+        act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
+        measure(&mut model, 100_000);
+        let (record, _) = model.per_run.metrics.measured(&model.run.session, 0).expect("measured");
+        for figure in figures(lab) {
+            let mut names = record.series().iter().map(|series| series.metric().name);
+            assert!(names.any(|name| name == figure.metric), "{lab:?}: {figure:?}");
+        }
+        let shown = Rendered::of(&model);
+        assert_eq!(shown.texts(".key-figure .plot").len(), 4, "{lab:?}");
+        assert_eq!(shown.texts(".plot").len(), 4, "{lab:?}: folded charts are not drawn");
+        assert_eq!(shown.texts(".key-verdict").is_empty(), lab != Lab::System, "{lab:?}");
+        let mut groups = shown.texts(".metric-groups b");
+        let count = groups.len();
+        groups.sort_unstable();
+        groups.dedup();
+        assert_eq!(groups.len(), count, "{lab:?}: no group is listed twice");
+    }
+}
+
+#[test]
+fn a_target_has_no_verdict_without_data_and_a_miss_has_its_reason() {
+    let mut model = system("", 4_000_000);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.text("#headline"), "3 of 4 targets are met.");
+    let verdicts = [
+        "Met target: below 1 s",
+        "Met target: 10–50 ms",
+        "Below target: 1\u{2009}000",
+        "Met target: 85–95 %",
+    ];
+    assert_eq!(shown.texts(".key-verdict"), verdicts);
+    assert_eq!(shown.texts(".key-number")[0], "0.25 s");
+    assert_eq!(shown.text(".plot-reason"), "The rush is off.");
+
+    measure(&mut model, 100_000);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.text("#headline"), "No target has data yet.");
+    assert_eq!(shown.texts(".key-number"), ["0.1 s", "– ", "– ", "– "]);
+    assert!(shown.texts(".plot-reason").is_empty());
+    measure(&mut model, 999_000);
+    assert_eq!(Rendered::of(&model).texts(".key-verdict b")[2], "No data yet");
+}
+
+#[test]
+fn messages_are_those_of_the_quietest_machine_in_a_whole_second() {
+    let model = system(r#"{ "at": "1s", "set": "rush", "to": true }"#, 2_500_000);
+    let session = &model.run.session;
+    let mut sent = [0; 3];
+    for event in session.events(0, session.steps()) {
+        let is_sent = matches!(event.what, What::Sent { .. }) && event.time_us / 1_000_000 == 1;
+        if let Some(count) = sent.get_mut(event.node.index()).filter(|_| is_sent) {
+            *count += 1;
+        }
+    }
+    let (shown, fewest) = (Rendered::of(&model), sent.into_iter().min().unwrap_or(0));
+    assert!(sent.iter().any(|count| *count > fewest), "{sent:?}");
+    assert_eq!(shown.texts(".key-number b")[2], grouped(fewest));
+    assert!(shown.texts(".plot-reason").is_empty(), "the rush is on");
+}
+
+#[test]
+fn an_election_that_never_ends_misses_its_target_and_all_charts_mark_the_faults() {
+    let crashes = r#"{ "at": "1s", "crash": "n3" }, { "at": "2s", "crash": "n1" },
+        { "at": "2s", "crash": "n2" }"#;
+    let shown = Rendered::of(&system(crashes, 3_500_000));
+    assert_eq!(shown.texts(".key-number")[0], "1.5 s");
+    assert_eq!(shown.texts(".key-verdict b")[0], "Above");
+    assert_eq!(shown.text(".situation .subline"), "3 crashes so far.");
+    assert_eq!(shown.texts(".plot-fault"), ["n3 down ×", "× n1 down"].repeat(4));
+}
+
+#[test]
+fn a_phone_draws_only_the_open_chart() {
+    let mut model = system("", 500_000);
+    model.run.window.form = Form::Narrow;
+    act(&mut model, [Action::Metrics(metrics::Action::OpenFigure(1))]);
+    let shown = Rendered::of(&model);
+    assert_eq!((shown.texts(".key-number").len(), shown.texts(".plot").len()), (4, 1));
+    assert_eq!(shown.text(".has-chart h3"), "Lock wait, median");
+}
+
+#[test]
+fn a_story_shows_the_figures_up_to_its_cursor_without_controls() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Visit(None, "tour=8".to_owned()))]);
+    measure(&mut model, 5_000_000);
+    model.per_run.metrics.in_story = Some(InStory { highlighted: Some(1) });
+    measure(&mut model, 4_000_000);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.texts(".picture .key-figure .plot").len(), 4);
+    assert_eq!(shown.text(".highlighted h3"), "Lock wait, median");
+    assert_eq!(shown.texts(".picture .thumbnail .stage").len(), 1);
+    assert!(shown.texts(".charts button, [role=slider].plot, .plot-fault").is_empty());
+}
