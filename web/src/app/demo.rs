@@ -18,7 +18,7 @@ use crate::screens::screen::Screen;
 use crate::screens::story::{self, Telling};
 use crate::screens::tour;
 use crate::shared::run::embed::{Control, shows};
-use crate::shared::run::{Play, Run, Selection};
+use crate::shared::run::{Origin, Play, Run, Selection, stories};
 use crate::shared::words::{Language, sentences};
 use crate::tools::metrics::InStory;
 
@@ -42,8 +42,18 @@ pub struct WholeDemo;
 
 /// Returns the demo's story, if it is on the screen.
 fn shown(model: &Model) -> Option<&Telling> {
-    let is_visible = matches!(model.screen, Screen::Story);
+    // The laboratory can remove the captions.
+    let has_steps = model.run.captions.iter().any(|caption| caption.branch == 0);
+    let is_visible = matches!(model.screen, Screen::Story) && has_steps;
     model.story.as_ref().filter(|telling| is_visible && telling.story == Some(Story::DEMO))
+}
+
+/// Tells whether the run's first branch is the one that the demo's captions describe.
+fn has_its_run(model: &Model) -> bool {
+    model.run.origin == Origin::Gallery(Story::DEMO) || {
+        let (open, told) = (model.scenario(), stories::scenario(Story::DEMO));
+        (open.seed, open.config, open.choices) == (told.seed, told.config, told.choices)
+    }
 }
 
 impl Demo for WholeDemo {
@@ -59,10 +69,10 @@ impl Demo for WholeDemo {
                 return self.route(model, &Action::Story(swipe));
             }
             Action::Story(story::Action::Halt) | Action::Play(Play::Toggle) => {
-                match model.per_run.demo.mode {
+                match model.per_run.demo.is_playing(telling) {
                     _ if run.window.reduced_motion => Command::Next,
-                    Mode::Plays => Command::Pause,
-                    _ => Command::Play,
+                    true => Command::Pause,
+                    false => Command::Play,
                 }
             }
             Action::Play(Play::Start) => Command::Play,
@@ -90,16 +100,23 @@ impl Demo for WholeDemo {
     }
 
     fn keep_up(&self, model: &mut Model) {
+        let is_new = model.per_run.demo.mode == Mode::Unstarted;
+        if is_new && shown(model).is_some() && !has_its_run(model) {
+            // Another run with the same captions is an ordinary story, which hides untrue ones.
+            model.story.iter_mut().for_each(|telling| telling.story = None);
+        }
         let is_shown = shown(model).is_some();
-        if (!is_shown || model.dialog.is_some()) && model.per_run.demo.mode == Mode::Plays {
+        let is_covered = !is_shown || model.dialog.is_some() || model.run.window.prints;
+        let is_playing = |telling| model.per_run.demo.is_playing(telling);
+        if is_covered && !is_new && model.story.as_ref().is_some_and(is_playing) {
             carry_out(model, Command::Pause);
         }
         if let Some(telling) = model.story.as_mut().filter(|_| is_shown) {
             // The export of a video moves the run itself.
             telling.way.take_if(|_| model.per_run.film.taking.is_some());
             // A reader who comes back with the browser's Back button has tapped before.
-            let is_new = model.trail.opened.as_ref().is_some_and(|opened| !opened.by_browser);
-            let may_play = is_new || !model.trail.has_come_back;
+            let is_chosen = model.trail.opened.as_ref().is_some_and(|opened| !opened.by_browser);
+            let may_play = is_chosen || !model.trail.has_come_back;
             demo::update::keep_up(&mut model.per_run.demo, telling, &mut model.run, may_play);
         }
         let show = &model.per_run.demo;

@@ -18,6 +18,8 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
+use crate::screens::story::Telling;
+
 /// The demo's playback state, besides that of its story.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Show {
@@ -28,6 +30,13 @@ pub struct Show {
     revision: u64,
     /// The time of that intervention, in microseconds.
     broken_us: u64,
+}
+
+impl Show {
+    /// Tells whether the run moves, or is about to.
+    pub(crate) fn is_playing(&self, telling: &Telling) -> bool {
+        self.mode == Mode::Plays || telling.is_moving()
+    }
 }
 
 /// The way in which the demo advances.

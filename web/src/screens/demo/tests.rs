@@ -10,7 +10,7 @@ use crate::app::update::tests::{act, fragment, page, settle};
 use crate::app::view::rendered::Rendered;
 use crate::screens::demo::Mode;
 use crate::screens::demo::scenes::Scene;
-use crate::screens::story::Action::{Back, Halt, Next, To};
+use crate::screens::story::Action::{Back, Halt, Next, Tell, To};
 use crate::shared::run::embed::Embed;
 use crate::shared::run::{Origin, Play};
 
@@ -164,6 +164,33 @@ fn the_third_and_fourth_scenes_enlarge_their_layer() {
 }
 
 #[test]
+fn each_sentence_about_a_figure_agrees_with_its_card() {
+    let mut model = page();
+    model.run.window.reduced_motion = true;
+    let mut model = visit(model, "demo");
+    let steps = Scene::Figures.steps(&model.run.told_on(0));
+    let claims = [
+        ("more than 1,000 messages", 1_001.0..1_500.0),
+        ("about a hundredth of a second", 10.0..13.0),
+        ("almost nine of ten", 86.0..90.0),
+        ("a quarter of a second", 0.23..0.27),
+    ];
+    assert_eq!(steps.len(), 1 + claims.len());
+    for (step, (claim, range)) in steps.skip(1).zip(claims) {
+        act(&mut model, [Action::Story(To(step))]);
+        while model.is_moving() || model.is_reading {
+            act(&mut model, [Action::Frame(0.0)]);
+        }
+        let shown = Rendered::of(&model);
+        let mut number = shown.text(".key-figure.highlighted .key-number");
+        number.retain(|letter| letter.is_ascii_digit() || letter == '.');
+        assert!(shown.text("#sentence").contains(claim), "{claim}");
+        assert!(number.parse().is_ok_and(|it: f64| range.contains(&it)), "{claim}: {number}");
+        assert!(shown.texts(".key-verdict").iter().all(|verdict| verdict.starts_with("Met")));
+    }
+}
+
+#[test]
 fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     let mut model = opened("demo&step=5");
     watch(&mut model, 1);
@@ -188,6 +215,31 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     watch(&mut model, 1);
     assert_eq!((step(&model), model.run.scene.branch), (4, 0));
     assert_eq!(model.per_run.demo.mode, Mode::Plays);
+}
+
+#[test]
+fn a_run_that_was_broken_before_the_first_step_comes_back_from_the_laboratory() {
+    let mut model = opened("demo");
+    watch(&mut model, 1);
+    act(&mut model, [Action::Touch(N3), Action::Story(Tell(false)), Action::Story(Tell(true))]);
+    assert_eq!(Rendered::of(&model).text(".back"), "Back to the demo");
+}
+
+#[test]
+fn another_run_with_the_same_captions_is_an_ordinary_story() {
+    for (seed_change, is_demo) in [(0, true), (1, false)] {
+        let mut scenario = Story::DEMO.in_english();
+        scenario.seed += seed_change;
+        let shown = Rendered::of(&opened(&scenario.encode()));
+        assert_eq!(shown.texts(".scenes").len(), usize::from(is_demo));
+    }
+}
+
+#[test]
+fn a_step_that_the_reader_has_asked_for_pauses_at_the_first_press() {
+    let mut model = opened("demo");
+    act(&mut model, [Action::Story(Next), Action::Story(Halt)]);
+    assert!(!model.is_moving());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Plays, pauses and steps the demo.
 
 use lockstep_core::sim::run::Goal;
-use lockstep_core::sim::time::{Moment, SECOND_US};
+use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
 use crate::player::playback::update as playback;
 use crate::screens::demo::{Command, Mode, Show, pace};
@@ -73,6 +73,8 @@ fn go(show: &mut Show, telling: &mut Telling, run: &mut Run, step: usize) {
 /// Starts what comes next whenever the run is at rest. Called after every action. `may_play` tells
 /// whether a demo that has just been opened plays by itself.
 pub(crate) fn keep_up(show: &mut Show, telling: &mut Telling, run: &mut Run, may_play: bool) {
+    // The story is on the first branch, also if a link or the laboratory has shown another.
+    telling.branch = 0;
     if show.mode == Mode::Unstarted && !run.session.is_travelling() {
         start(show, telling, run, may_play);
     }
@@ -96,8 +98,6 @@ pub(crate) fn keep_up(show: &mut Show, telling: &mut Telling, run: &mut Run, may
 
 /// Begins at the step that the run was opened at. A link that holds an intervention waits.
 fn start(show: &mut Show, telling: &mut Telling, run: &mut Run, may_play: bool) {
-    // A link does not say which of its branches is the story's.
-    telling.branch = 0;
     (show.mode, show.revision) = (Mode::Waits, run.session.revision());
     if telling.is_left(run) {
         return;
@@ -116,7 +116,7 @@ fn start(show: &mut Show, telling: &mut Telling, run: &mut Run, may_play: bool) 
 fn go_on(show: &Show, telling: &mut Telling, run: &mut Run) -> bool {
     let now = run.session.moment();
     if telling.is_left(run) {
-        if now.time_us < run.until_us.max(show.broken_us + CONSEQUENCES_US) {
+        if now.time_us < run.until_us.max(show.broken_us + CONSEQUENCES_US).min(LONGEST_RUN_US) {
             story::play_on(telling, run);
         }
         return telling.way.is_some();

@@ -20,7 +20,8 @@ const LONG: usize = 78;
 /// Returns the step that is shown, or at which the reader has left the story.
 fn shown_step(show: &Show, telling: &Telling, run: &Run) -> usize {
     let left_at = telling.left_at.filter(|_| telling.is_left(run));
-    show.next_step.or(left_at).or_else(|| telling.step(run)).unwrap_or(0)
+    let step = show.next_step.or(left_at).or_else(|| telling.step(run)).unwrap_or(0);
+    step.min(telling.steps(run).len() - 1)
 }
 
 /// Returns the index of the figure that the shown step is about, if any.
@@ -126,6 +127,10 @@ pub(crate) fn bar(
         (page.language, telling.steps(run), shown_step(show, telling, run));
     let current = Scene::of(steps[step]);
     let played = real(step as u64) + share_of_step(show, telling);
+    let can_step = shows(run.window.embed, Control::Step);
+    // With reduced motion this button only steps, so Next replaces it.
+    let can_play =
+        shows(run.window.embed, Control::Play) && !(run.window.reduced_motion && can_step);
     let item = |scene: Scene| {
         let own = scene.steps(&steps);
         let share = (played - real(own.start as u64)) / real(own.len() as u64);
@@ -133,6 +138,7 @@ pub(crate) fn bar(
         html! {
             <li key={scene as u8}>
                 <button
+                    disabled={!can_step}
                     aria-label={language.scene(scene)}
                     aria-current={(scene == current).then_some("step")}
                     onclick={page.on::<MouseEvent>(Action::To(own.start))}
@@ -143,14 +149,14 @@ pub(crate) fn bar(
             </li>
         }
     };
-    let (label, picture) = match show.mode {
-        Mode::Plays => (tr!(language, "Pause the demo"), paths::PAUSE),
-        _ => (tr!(language, "Play the demo"), paths::PLAY),
+    let (label, picture) = match show.is_playing(telling) {
+        true => (tr!(language, "Pause the demo"), paths::PAUSE),
+        false => (tr!(language, "Play the demo"), paths::PLAY),
     };
     let part = Story::of_tour(current.part());
     html! {
         <nav class="scenes" aria-label={tr!(language, "Scenes")}>
-            if !run.window.reduced_motion && shows(run.window.embed, Control::Play) {
+            if can_play {
                 <button
                     class="play"
                     aria-label={label}
