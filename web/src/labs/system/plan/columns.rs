@@ -40,7 +40,7 @@ pub(super) fn plan(names: Names, room: Room, told: bool) -> Plan {
         Area::new(left, top, room.min(104.0), 0.0)
     };
     let worker = |nth: u8| {
-        let slot = Area { width: columns.width - 70.0, ..columns }.column(nth, workers);
+        let slot = Area { width: columns.width - 76.0, ..columns }.column(nth, workers);
         let base = Point::new(slot.left + 34.0, y(432.0));
         let port = Point::new(base.x - 25.0, base.y - 14.0);
         let note = note(slot, base.x + 12.0, base.y - 24.0);

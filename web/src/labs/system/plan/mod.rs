@@ -17,7 +17,9 @@ use crate::shared::geometry::{Area, Form, Point, Room};
 const MAX_MINIATURE_PX: u32 = 420;
 /// The highest room that gets the miniature on a phone, in pixels.
 const MAX_STRIP_PX: u32 = 170;
-/// The narrowest room in which a phone in landscape gets rows, in pixels.
+/// The narrowest upright room on a desk that gets columns, in pixels.
+const MIN_COLUMNS_PX: u32 = 350;
+/// The narrowest room that gets rows whatever its form, in pixels.
 const MIN_LANDSCAPE_PX: u32 = 600;
 /// The height of a shop, a worker or the van at zoom 1.
 pub(super) const FIGURE: f64 = 56.0;
@@ -85,6 +87,11 @@ pub(super) struct Plan {
 impl Plan {
     pub(super) fn new(names: Names, room: Room, told: bool) -> Self {
         match (room.form, room.size_px) {
+            (Form::Wide, Some([width, _]))
+                if (MIN_COLUMNS_PX..MIN_LANDSCAPE_PX).contains(&width) && !room.is_flat() =>
+            {
+                columns::plan(names, room, told)
+            }
             (Form::Wide, Some(size @ [..=MAX_MINIATURE_PX, _]))
             | (Form::Narrow, Some(size @ [300..=MAX_MINIATURE_PX, ..=MAX_STRIP_PX])) => {
                 rows::miniature(names, size)

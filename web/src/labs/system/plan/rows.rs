@@ -19,6 +19,8 @@ const GAP: f64 = 7.0;
 const PITCHES: (f64, f64) = (53.0, 128.0);
 /// The least height of a row with labels.
 const LABELLED: f64 = 80.0;
+/// The least height of the place of a shop or a worker.
+const MIN_SLOT: f64 = 46.0;
 /// The least height in which a figure has a note above it.
 const NOTED: f64 = 74.0;
 
@@ -79,6 +81,8 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
     let [width, height] = room.size_px.map_or([USUAL.0, USUAL.1], |size| size.map(f64::from));
     let [least, most] =
         [PITCHES.0, PITCHES.1].map(|it| HEAD + FOOT + it * f64::from(names.servers));
+    let stack = names.producers.max(names.clients - names.producers);
+    let least = least.max(HEAD + FOOT + MIN_SLOT * f64::from(stack));
     let legible = (width / MIN_WIDTH).min(height / least).clamp(LEAST_SCALE, 1.0);
     let scale = (width / USUAL.0).min(height / USUAL.1).max(legible);
     let size = ((width / scale).clamp(MIN_WIDTH, MAX_WIDTH), (height / scale).max(least).min(most));

@@ -67,6 +67,7 @@ fn the_room_chooses_the_shape() {
     for (form, size_px, shape) in [
         (Form::Wide, [1_248, 436], Shape::Rows),
         (Form::Wide, [260, 190], Shape::Miniature),
+        (Form::Wide, [400, 470], Shape::Columns),
         (Form::Narrow, [350, 150], Shape::Miniature),
         (Form::Narrow, [390, 250], Shape::Columns),
         (Form::Narrow, [820, 260], Shape::Rows),
