@@ -122,12 +122,18 @@ impl Faults {
             if let Some((node, word, lasts)) = begun(choice) {
                 lasting.extend(lasts.filter(|fault| !lasting.contains(fault)));
                 let has_room = faults.labels.last().is_none_or(|last| x - last.0 >= MIN_DISTANCE);
-                if has_room && at.time_us >= axis.from_us {
-                    strokes::line(&mut faults.lines, (x, 0.0), (x, HEIGHT));
+                // Among faults that share a line, the one that begins a shade names it.
+                let begins_shade = lasts.is_some() && !was_faulty;
+                if (has_room || begins_shade) && at.time_us >= axis.from_us {
+                    let shared = faults.labels.pop_if(|_| !has_room).map(|last| last.0);
+                    if has_room {
+                        strokes::line(&mut faults.lines, (x, 0.0), (x, HEIGHT));
+                    }
                     let word = language.translate(word);
                     let name = node.map(|node| session.names().name(node).to_string());
                     let long = name.as_ref().map_or(word.into(), |name| format!("{name} {word}"));
-                    faults.labels.push((x, [long, name.unwrap_or_else(|| word.into())]));
+                    let texts = [long, name.unwrap_or_else(|| word.into())];
+                    faults.labels.push((shared.unwrap_or(x), texts));
                 }
             }
             // A shade reaches to the end, until a choice heals the last fault.

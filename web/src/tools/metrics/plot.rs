@@ -63,8 +63,8 @@ fn labels(measured: &Measured<'_>, drawing: &Drawing) -> Vec<Html> {
     for (y, text) in &drawing.ticks {
         labels.push(label("plot-value", (0.0, *y), ["-6", ".35em"], true, text.clone()));
     }
-    // This divides the axis into at most four parts, or two.
-    let step_us = tick_us(axis.length_us() * halves * 5 / 2).max(1_000);
+    // This divides the axis into fewer than five parts, or half as many.
+    let step_us = tick_us(axis.length_us() * halves * 11 / 5).max(1_000);
     for tick in axis.from_us.div_ceil(step_us)..=axis.to_us / step_us {
         let time_us = tick * step_us;
         let text = match time_us {
