@@ -121,14 +121,21 @@ pub(crate) const fn figures(lab: Lab) -> &'static [Figure] {
     }
 }
 
-/// Explains too few messages, if the rush has not been on up to `time_us`.
+/// Explains too few messages, if the rush has not been on up to `time_us`, or the run lacks the
+/// network that a rush needs.
 fn without_rush(run: &Run, branch: usize, time_us: u64) -> Option<Text> {
     let rush = AnySetting::Shop(Setting::Rush);
     let start = Choice::Set { setting: rush.number(), value: 1 };
     let mut choices = run.session.choices_of(branch).iter();
     let has_rushed = run.session.config().setting(rush) == Some(1)
         || choices.any(|(at, choice)| at.time_us <= time_us && *choice == start);
-    (!has_rushed).then_some(text!("The rush is off."))
+    let mut equipped = run.session.config().clone();
+    equipped.equip_for_rush();
+    let is_slower = run.session.config().network.delay_max_us > equipped.network.delay_max_us;
+    match has_rushed {
+        false => Some(text!("The rush is off.")),
+        true => is_slower.then_some(text!("This needs the preset “Rush”.")),
+    }
 }
 
 /// The groups of all labs' metrics: one for each layer.

@@ -96,7 +96,7 @@ fn messages_are_those_of_the_quietest_machine_in_a_whole_second() {
     let (shown, fewest) = (Rendered::of(&model), sent.into_iter().min().unwrap_or(0));
     assert!(sent.iter().any(|count| *count > fewest), "{sent:?}");
     assert_eq!(shown.texts(".key-number b")[2], grouped(fewest));
-    assert!(shown.texts(".plot-reason").is_empty(), "the rush is on");
+    assert_eq!(shown.text(".plot-reason"), "This needs the preset “Rush”.");
 }
 
 #[test]
