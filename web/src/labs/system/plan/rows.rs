@@ -60,17 +60,17 @@ const DESK: Grid = Grid {
 };
 
 const MINIATURE: Grid = Grid {
-    shop: 27.0,
+    shop: 29.0,
     front: [64.0, 244.0],
     ring: 94.0,
     role: [0.0; 2],
     log: [0.0; 2],
     locks: [126.0, 162.0],
     tags: [170.0, 238.0],
-    back: [272.0, 322.0],
+    back: [272.0, 319.0],
     worker: 349.0,
     post: 408.0,
-    turns: [57.0, 165.0, 252.0, 264.0, 329.0, 377.0],
+    turns: [58.0, 165.0, 252.0, 264.0, 325.0, 377.0],
     zoom: 0.64,
     width: 438.0,
 };

@@ -64,6 +64,13 @@ impl Picture<'_> {
         };
         let has_name = self.plan.shape == Shape::Rows && length < MAX_SHOWN;
         let corner = Point::new(area.left, area.top + 11.0);
+        // In a low row, an empty line has room for the label.
+        let label = if self.plan.has_labels || length > 0 {
+            self.label(tone, area, &said)
+        } else {
+            let at = Point::new(area.middle() + 11.0, area.bottom() - 9.0);
+            self.text(tone, at, &said, area.width - 22.0)
+        };
         html! {
             <g class="machine-queue">
                 { rounded("queue-floor", floor, 0.0) }
@@ -75,7 +82,7 @@ impl Picture<'_> {
                 if area.width >= real(count as u64) * (size.0 + 2.0) + COUNT {
                     { self.more(area, area.left, length - count) }
                 }
-                { self.label(tone, area, &said) }
+                { label }
             </g>
         }
     }
