@@ -23,7 +23,7 @@ pub(super) struct Journey {
     /// The stations that the order has passed.
     pub(super) passed: Vec<(Stage, Point)>,
     /// Each failed try, with the corners of its stub.
-    pub(super) stubs: Vec<(FailedTry, [Point; 3])>,
+    pub(super) stubs: Vec<(FailedTry, [Point; 4])>,
 }
 
 /// Returns the furthest stage of an order, or `None` if it has reached the post. An order that
@@ -78,9 +78,12 @@ impl Journey {
                 if let (Stage::Lock, Some(machine)) =
                     (stage, plan.machines.get(failed.node.index()))
                 {
-                    end = plan.point(plan.split(machine.pulses.centre()).0, machine.rail);
+                    let [ring, pulses] =
+                        [machine.ring, machine.pulses].map(|it| plan.split(it.centre()).0);
+                    end = plan.point(ring.max(pulses), machine.rail);
                 }
-                journey.stubs.push((*failed, leg(at, stage as usize, end)));
+                let [first, second, _] = leg(at, stage as usize, end);
+                journey.stubs.push((*failed, [at, first, second, end]));
             }
             // A hit visits no machine, and neither does a price from another shop's cache.
             let node = route.node(stage).map(NodeId::index);

@@ -91,7 +91,7 @@ fn the_line_goes_round_a_stopped_machine_and_a_hit_visits_none() {
     let (shipped, plan) = journey(4_000);
     let stopped = plan.machines[2].rail;
     assert!(shipped.line.iter().all(|corner| (corner.y - stopped).abs() > 0.5));
-    assert!((shipped.stubs[0].1[2].y - stopped).abs() < 0.5);
+    assert!((shipped.stubs[0].1[3].y - stopped).abs() < 0.5);
     assert_eq!((shipped.passed.len(), shipped.end()), (5, plan.post().port));
     assert!(journey(8_500).0.passed.iter().all(|(stage, _)| *stage != Stage::Price));
     assert!(text_at(&mut model, 8_500, "[data-layer=cache]").ends_with("from a cache · hit"));

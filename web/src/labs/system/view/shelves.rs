@@ -122,7 +122,7 @@ impl Picture<'_> {
             Some("S") => ("st-s", "S"),
             _ => ("is-invalid", "I"),
         };
-        let price = copy.and_then(|copy| copy.words.first()).filter(|_| area.width > 24.0);
+        let price = copy.and_then(|copy| copy.words.first()).filter(|_| area.width > 23.0);
         let said = price.map_or_else(|| letter.to_owned(), |price| format!("{letter} {price}"));
         let cut = 0.24 * area.height.min(area.width);
         let [x, y, side, top, cut] =
@@ -132,7 +132,7 @@ impl Picture<'_> {
             <g class={classes!("price-tag", class)}>
                 <path d={format!("M{x} {y}v-{side}l{cut}-{cut}h{top}l{cut} {cut}v{side}z")} />
                 { disc("tag-hole", Point::new(at.x, area.top + 0.17 * area.height), 1.8) }
-                { self.text("is-bold", at, &said, area.width - 3.0) }
+                { self.text("is-bold", at, &said, area.width - 2.0) }
             </g>
         }
     }
@@ -165,7 +165,7 @@ impl Picture<'_> {
                 None => ("", ""),
                 Some(_) => ("", stock[item].name.as_str()),
             };
-            let shape = Area::around(place.centre(), (pitch.min(44.0) - 3.0, place.height));
+            let shape = Area::around(place.centre(), (pitch.min(44.0) - 2.0, place.height));
             html! { <g>{ self.tag(copy, shape) }{ self.label(tone, place, name) }</g> }
         };
         let more = self.more(area, area.left + pitch * real(count as u64), hidden.count());
