@@ -130,13 +130,14 @@ impl Demo for WholeDemo {
         let outcome = telling.is_left(run).then(|| outcome(run, telling, language));
         let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
         let figures = viewer().and_then(|viewer| viewer.cards(model, page));
+        let picture = figures.unwrap_or_else(|| stage_card::drawing(model, page));
         let tool = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page));
         Some(html! {
             <div class={classes!("page", "told", "demo", run.window.projector.then_some("large"))}>
                 { header::bar(model, page) }
                 <main class="telling">
                     { demo::view::strip(show, telling, run, &own, outcome) }
-                    <div class="picture">{ figures.unwrap_or_else(|| stage_card::drawing(model, page)) }</div>
+                    <div class="picture">{ picture }</div>
                     if let Some(tool) = tool {
                         <div class="foot"><div class="foot-row">{ tool }</div></div>
                     }

@@ -30,7 +30,8 @@ pub(crate) fn shown_figure(show: &Show, telling: &Telling, run: &Run) -> Option<
     scenes::figure(step).filter(|_| !telling.is_left(run))
 }
 
-/// Draws the strip. After an intervention, `outcome` says what the reader did and what has followed.
+/// Draws the strip. After an intervention, `outcome` says what the reader did and what has
+/// followed.
 pub(crate) fn strip(
     show: &Show,
     telling: &Telling,
@@ -73,7 +74,8 @@ fn hint(run: &Run, page: &Page<Action>, has_figures: bool) -> Html {
     let leader = view.servers.iter().find(|server| Some(server.name) == view.situation.leader);
     if let Some(leader) = leader.filter(|_| has_figures) {
         let onclick = page.act::<MouseEvent>(run::Action::Touch(leader.node));
-        return html! { <button class="hint" {onclick}>{ tr!(language, "Stop the leader") }</button> };
+        let label = tr!(language, "Stop the leader");
+        return html! { <button class="hint" {onclick}>{ label }</button> };
     }
     let text = match view.servers.iter().find(|server| !server.up).map(|server| server.name) {
         Some(machine) => say!(language, "Tap {machine} to start it again."),
