@@ -151,6 +151,6 @@ fn a_phone_shows_the_home_of_a_price_in_the_whole_picture_instead_of_the_cache()
     act(&mut model, [Action::Story(story::Action::To(2))]);
     settle(&mut model);
     assert_eq!(model.run.scene.layout.lab, Lab::System);
-    let machine = crate::app::view::rendered::Rendered::of(&model).text("[data-node=n2]");
+    let machine = Rendered::of(&model).text("[data-node=n2]");
     assert!(machine.contains("home of book"), "{machine}");
 }
