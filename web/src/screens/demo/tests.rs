@@ -160,7 +160,16 @@ fn the_third_and_fourth_scenes_enlarge_their_layer() {
             let drawn = Rendered::of(&model).text(".stage");
             assert!(drawn.contains("pen") && !drawn.contains("tea:"), "unused items are left out");
         }
+        assert!(!Rendered::of(&model).texts(".order-footer").concat().contains("ended"));
     }
+}
+
+#[test]
+fn a_stopped_machine_does_not_count_among_those_that_agree() {
+    let mut model = opened("demo&step=29");
+    watch(&mut model, 5);
+    assert!(sentence(&model).contains("in n2's log"));
+    assert!(Rendered::of(&model).text(".stage").contains("2 of 3 agree"));
 }
 
 #[test]
@@ -173,7 +182,7 @@ fn each_sentence_about_a_figure_agrees_with_its_card() {
         ("more than 1,000 messages", 1_001.0..1_500.0),
         ("about a hundredth of a second", 10.0..13.0),
         ("almost nine of ten", 86.0..90.0),
-        ("a quarter of a second", 0.23..0.27),
+        ("a quarter of a second", 0.2..0.25),
     ];
     assert_eq!(steps.len(), 1 + claims.len());
     for (step, (claim, range)) in steps.skip(1).zip(claims) {

@@ -27,7 +27,9 @@ pub(crate) fn footer(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     let mut lines = Vec::new();
     if scene.layout.told {
         let key = language.layer_key(scene.layout.lab, own(&scene.view));
-        let status = orders::featured(shown).map(|order| {
+        // A script that sold nothing says nothing about this moment, once it has ended.
+        let featured = orders::featured(shown).filter(|it| it.item.is_some() || it.end.is_none());
+        let status = featured.map(|order| {
             let ((tone, state), cause) = language.order_status(&scene.view, order);
             (tone, language.order_title(order), state, cause)
         });

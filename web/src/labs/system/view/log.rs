@@ -74,7 +74,9 @@ impl Picture<'_> {
         };
         let behind = self.view.servers.iter().map(|it| it.commit_index).max().unwrap_or(0);
         let behind = behind.saturating_sub(server.last_index);
-        let (stored, all) = (self.agreeing().count(), self.view.servers.len());
+        // A stopped machine may have the entry on its disk, but it takes no part.
+        let stored = self.agreeing().filter(|it| it.up).count();
+        let all = self.view.servers.len();
         let (tone, said) = match server.role {
             _ if behind > 0
                 && (!server.up || behind >= ENTRIES.into() || server.leader.is_none()) =>
