@@ -121,7 +121,9 @@ impl Demo for WholeDemo {
         }
         let show = &model.per_run.demo;
         let figure = shown(model).and_then(|it| demo::view::shown_figure(show, it, &model.run));
-        model.per_run.metrics.in_story = figure.map(|nth| InStory { highlighted: Some(nth) });
+        if show.mode != Mode::Unstarted {
+            model.per_run.metrics.in_story = figure.map(|nth| InStory { highlighted: Some(nth) });
+        }
     }
 
     fn page(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -12,6 +12,8 @@ use crate::shared::run::Origin;
 
 fn visited(link: &str) -> Model {
     let mut model = page();
+    // The demo would go on by itself.
+    model.run.window.reduced_motion = link.starts_with("demo");
     act(&mut model, [Action::Open(Open::Visit(None, link.to_owned()))]);
     settle(&mut model);
     model

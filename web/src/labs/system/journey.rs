@@ -1,7 +1,7 @@
 //! The line of an order through the picture: its stations, its failed tries and its ticket.
 
 use lockstep_core::labs::system::SystemView;
-use lockstep_core::labs::system::route::FailedTry;
+use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::process::NodeId;
@@ -73,7 +73,10 @@ impl Journey {
         };
         let mut last_leg = 0;
         for stage in Stage::ALL {
-            for failed in route.failed.iter().filter(|it| it.stage == stage) {
+            // The ticket stands for a node that is being asked again.
+            let asked = route.node(stage).filter(|_| reach == Some(stage));
+            let is_over = |it: &&FailedTry| it.why != Setback::NoAnswer || Some(it.node) != asked;
+            for failed in route.failed.iter().filter(|it| it.stage == stage).filter(is_over) {
                 let mut end = plan.station(stage, failed.node.index());
                 if let (Stage::Lock, Some(machine)) =
                     (stage, plan.machines.get(failed.node.index()))

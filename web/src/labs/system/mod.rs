@@ -181,7 +181,10 @@ impl LabPage for SystemPage {
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
         if let Action::System(sight) = action {
-            return update::look(changed.run, sight).into_iter().collect();
+            let step = changed.run.focus.step;
+            let request = update::look(changed.run, sight);
+            (changed.run.focus.step, changed.run.focus.keeps_layer) = (step, changed.run.is_told());
+            return request.into_iter().collect();
         }
         pages().flat_map(|layer| layer.act(changed, action.clone())).collect()
     }

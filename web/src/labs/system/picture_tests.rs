@@ -1,16 +1,20 @@
 //! Tests of the whole picture: the route of an order, and the texts that show it.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::process::NodeId;
 
+use crate::app::action::{Action, Open};
 use crate::app::model::Model;
-use crate::app::update::tests::{open_file, page, seek};
+use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::labs::system::journey::Journey;
+use crate::labs::system::update::Sight;
 use crate::labs::system::{geometry, orders, own};
+use crate::screens::story;
 
 /// Opens a run with an order, a deadlock, a crashed worker and a crashed leader.
 fn eventful() -> Model {
@@ -131,4 +135,32 @@ fn votes_fly_but_heartbeats_do_not() {
         kinds.extend(model.run.scene.view.messages.iter().map(|message| message.kind));
     }
     assert!(kinds.contains(&MessageKind::VoteRequest) && !kinds.contains(&MessageKind::Heartbeat));
+}
+
+#[test]
+fn a_layer_that_the_reader_opens_in_a_story_stays_until_the_next_step() {
+    for address in ["tour=1", "demo&step=5"] {
+        let mut model = page();
+        act(&mut model, [Action::Open(Open::Visit(None, address.to_owned()))]);
+        act(&mut model, [of_lab(crate::labs::Action::System(Sight::Alone(Lab::Brokers)))]);
+        settle(&mut model);
+        assert_eq!(model.run.scene.layout.lab, Lab::Brokers, "{address}");
+        act(&mut model, [Action::Story(story::Action::Next)]);
+        settle(&mut model);
+        assert_eq!(model.run.scene.layout.lab, Lab::System, "{address}");
+    }
+}
+
+#[test]
+fn a_machine_that_is_asked_again_has_the_ticket_and_no_stub() {
+    let mut model = page();
+    let file = r#"{ "lockstep": 1, "lab": "system", "seed": 3, "choices": [
+        { "at": "490ms", "crash": "n1" }, { "at": "490ms", "crash": "n2" },
+        { "at": "490ms", "crash": "n3" },
+        { "at": "500ms", "client": "c1", "run": "lock book x; ask price book" } ] }"#;
+    open_file(&mut model, file);
+    seek(&mut model, 4_000_000);
+    let order = orders::featured(&model.shown()).expect("c1 has ordered");
+    assert_eq!(order.route.failed.len(), 3);
+    assert_eq!(Rendered::of(&model).texts(".failed-try").len(), 2);
 }

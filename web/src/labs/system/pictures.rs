@@ -76,6 +76,9 @@ pub(super) fn replaces_cache(run: &Run) -> bool {
 
 /// Puts the picture of a step on the stage. `step` is its index among the captions of the run.
 pub(super) fn show(run: &mut Run, step: usize) {
+    if run.focus.keeps_layer && run.focus.step == Some(step) {
+        return;
+    }
     let lab = match of_story(&run.captions).and_then(|all| all.get(step)) {
         Some((_, Cache)) if replaces_cache(run) => System,
         Some((_, lab)) => *lab,
@@ -84,4 +87,5 @@ pub(super) fn show(run: &mut Run, step: usize) {
     if run.scene.layout.lab != lab {
         look(run, if lab == System { Sight::Whole } else { Sight::Alone(lab) });
     }
+    (run.focus.step, run.focus.keeps_layer) = (Some(step), false);
 }

@@ -142,6 +142,8 @@ mod tests {
                 assert!(overlap(area, room) > area.width * area.height - 0.1, "{lab:?} {index}");
                 let covers = |body| overlap(area, layout.card(body)) > 0.1;
                 assert!(!covers(index), "{lab:?} {index}");
+                let across = (area.centre().x - layout.place(index).x).abs();
+                assert!(across < 0.7 * layout.width, "{lab:?} {index}: it is near its node");
                 assert!(lab != Lab::Raft || !(0..layout.bodies()).any(covers), "{index}");
             }
         }

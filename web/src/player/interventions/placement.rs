@@ -9,6 +9,9 @@ const GAP: f64 = 8.0;
 const STEPS: (u64, u64) = (40, 8);
 /// The weight of covering the menu's own node. A second tap there would press a button.
 const OWN_WEIGHT: f64 = 20.0;
+/// The distance beyond which the menu would rather hide a part of the picture, and the cost of each
+/// further unit.
+const FAR: (f64, f64) = (560.0, 150.0);
 /// The extra cost of each size after the first.
 const LATER_SIZE_COST: f64 = 200.0;
 
@@ -41,7 +44,7 @@ pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64
         let outside = area.width * area.height - overlap(area, room);
         let across = (area.left + area.width / 2.0 - centre.x).abs();
         let down = (area.top + area.height / 2.0 - centre.y).abs();
-        hidden + OWN_WEIGHT * outside + across + down
+        hidden + OWN_WEIGHT * outside + across + down + FAR.1 * (across - FAR.0).max(0.0)
     };
     let mut best = (f64::INFINITY, room);
     for (rank, (width, height)) in (0..).zip(sizes) {

@@ -208,7 +208,7 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     watch(&mut model, 30);
     let shown = Rendered::of(&model);
     assert!(shown.text(".asked").starts_with("You crashed n3."));
-    assert!(shown.text("#sentence").contains("1 shipped"), "{}", shown.text("#sentence"));
+    assert!(shown.text("#sentence").contains("3 shipped"), "{}", shown.text("#sentence"));
     assert_eq!(shown.text(".demo-strip .hint"), "Tap n3 to start it again.");
     act(&mut model, [Action::Touch(N3)]);
     assert!(model.run.scene.view.servers[2].up);
@@ -224,6 +224,19 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     watch(&mut model, 1);
     assert_eq!((step(&model), model.run.scene.branch), (4, 0));
     assert_eq!(model.per_run.demo.mode, Mode::Plays);
+}
+
+#[test]
+fn the_hint_names_any_stopped_node_in_every_picture() {
+    for step in [5, 13, 18] {
+        for (node, name) in [(N3, "n3"), (NodeId(5), "c1"), (NodeId(7), "store")] {
+            let mut model = opened(&format!("demo&step={step}"));
+            assert_eq!(Rendered::of(&model).text(".demo-strip .hint"), "Tap a machine to stop it.");
+            act(&mut model, [Action::Touch(node)]);
+            let hint = Rendered::of(&model).text(".demo-strip .hint");
+            assert_eq!(hint, format!("Tap {name} to start it again."), "step {step}");
+        }
+    }
 }
 
 #[test]

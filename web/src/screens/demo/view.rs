@@ -3,6 +3,7 @@
 use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
+use crate::player::interventions::condition;
 use crate::screens::demo::scenes::{self, Scene};
 use crate::screens::demo::{Mode, Show};
 use crate::screens::story::strip::{finger, next_once};
@@ -77,8 +78,8 @@ fn hint(run: &Run, page: &Page<Action>, has_figures: bool) -> Html {
         let label = tr!(language, "Stop the leader");
         return html! { <button class="hint" {onclick}>{ label }</button> };
     }
-    let text = match view.servers.iter().find(|server| !server.up).map(|server| server.name) {
-        Some(machine) => say!(language, "Tap {machine} to start it again."),
+    let text = match run.session.names().nodes().find(|(node, _)| !condition(view, *node).0) {
+        Some((_, machine)) => say!(language, "Tap {machine} to start it again."),
         None => tr!(language, "Tap a machine to stop it.").to_owned(),
     };
     html! { <p class="hint">{ text }</p> }

@@ -15,6 +15,8 @@ use crate::tools::futures;
 
 fn told(link: &str) -> Model {
     let mut model = page();
+    // The demo would go on by itself.
+    model.run.window.reduced_motion = link.ends_with(Story::DEMO.name());
     act(&mut model, [Action::Open(Open::Link(link.to_owned()))]);
     settle(&mut model);
     model

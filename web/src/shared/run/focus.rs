@@ -36,6 +36,10 @@ pub struct Focus {
     pub request: Option<Moment>,
     /// Whether the reader wants Raft's strips open. `None` until the reader has chosen.
     pub shows_raft: Option<bool>,
+    /// The step of a story that has last chosen the layer on the stage.
+    pub step: Option<usize>,
+    /// Whether the reader has chosen another layer since. It stays until the next step.
+    pub keeps_layer: bool,
     /// The item that is highlighted in a lab's table.
     pub mark: Option<OwnLandmark>,
 }

@@ -28,7 +28,8 @@ pub(crate) fn footer(shown: &Shown<'_>, page: &Page<Action>) -> Html {
     if scene.layout.told {
         let key = language.layer_key(scene.layout.lab, own(&scene.view));
         // A script that sold nothing says nothing about this moment, once it has ended.
-        let featured = orders::featured(shown).filter(|it| it.item.is_some() || it.end.is_none());
+        let featured = orders::featured(shown)
+            .filter(|it| !it.route.is_lock_only || it.timing.stage.is_some());
         let status = featured.map(|order| {
             let ((tone, state), cause) = language.order_status(&scene.view, order);
             (tone, language.order_title(order), state, cause)

@@ -74,7 +74,7 @@ pub(in crate::screens::catalogue) static WEEKS: [Week; 14] = [
     },
     Week {
         name: text!("The whole system", context = "topic"),
-        topics: &[&START, &MESSAGES, &LAYERS, &FAILURES],
+        topics: &[&DEMO, &START, &MESSAGES, &LAYERS, &FAILURES],
         chapters: ["", ""],
     },
     Week {

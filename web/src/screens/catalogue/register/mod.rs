@@ -40,7 +40,7 @@ pub(super) static SHELVES: &[Shelf] = &[
     Shelf { lab: Lab::Cache, topics: &[&MESI, &MISSES, &RACES, &NODE_FAILS] },
     Shelf { lab: Lab::Brokers, topics: &[&DUPLICATES, &LOST_MESSAGES, &POISON, &HASHING] },
     Shelf { lab: Lab::Detectors, topics: &[&HEARTBEATS, &ACCRUAL, &GOSSIP, &CLOCKS] },
-    Shelf { lab: Lab::System, topics: &[&START, &MESSAGES, &LAYERS, &FAILURES] },
+    Shelf { lab: Lab::System, topics: &[&DEMO, &START, &MESSAGES, &LAYERS, &FAILURES] },
 ];
 
 /// Tells whether a lab's name is a general term. A search for it also lists other labs' stories.

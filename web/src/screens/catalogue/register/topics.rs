@@ -194,7 +194,14 @@ pub(super) static CLOCKS: Topic = Topic {
     ),
 };
 
-// The whole system: the parts of the tour, in their order.
+// The whole system: the demo, and the parts of the tour in their order.
+
+pub(super) static DEMO: Topic = Topic {
+    key: "demo",
+    name: text!("The demo", context = "topic"),
+    // Translators: Search terms, separated by commas. Add or drop any.
+    terms: text!("whole system, overview", context = "search terms"),
+};
 
 pub(super) static START: Topic = Topic {
     key: "start",
