@@ -12,7 +12,7 @@ const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
 const SCALE = 1.5;
 const QUALITY = 50;
 // How long a moving picture shows each frame, in milliseconds.
-const FRAME_MS = 125;
+const FRAME_MS = 160;
 
 async function openFile(page, name) {
   const text = await readFile(new URL(`${name}.json`, GALLERY), "utf8");
@@ -23,11 +23,11 @@ async function openFile(page, name) {
 // Each brings the page to what is to be seen.
 const PICTURES = {
   demo: {
-    window: { width: 1180, height: 660, fresh: true },
+    window: { width: 1180, height: 660, font: "noto", fresh: true },
     show: (page) => open(page, { fragment: "#demo", told: true }),
     // The steps of an order and of the crash.
     moving: [
-      [4, 11],
+      [5, 11],
       [26, 31],
     ],
   },
@@ -47,39 +47,55 @@ const PICTURES = {
 };
 
 // Returns a screenshot of a part, in Base64. Playwright itself writes PNG and JPEG only.
-async function capture(page, part, options, scale) {
+async function capture(page, part) {
   const browser = await page.context().newCDPSession(page);
-  const clip = { ...(await page.locator(part).boundingBox()), scale };
-  return (await browser.send("Page.captureScreenshot", { ...options, clip })).data;
+  const clip = { ...(await page.locator(part).boundingBox()), scale: SCALE };
+  return (await browser.send("Page.captureScreenshot", { format: "webp", quality: QUALITY, clip })).data;
 }
 
-const still = async (page, part) => Buffer.from(await capture(page, part, { format: "webp", quality: QUALITY }, SCALE), "base64");
+const still = async (page, part) => Buffer.from(await capture(page, part), "base64");
 
-// Films stretches of the demo, each from its first step to its last. The page's frames come on request, a fixed time apart.
+// Runs in the page. Replaces the browser's frames by those of `nextFrame`, which answers with the sentence on the screen.
+function takeOverFrames() {
+  const { requestAnimationFrame } = globalThis;
+  const waiting = [];
+  let now_ms = performance.now();
+  globalThis.requestAnimationFrame = (draw) => waiting.push(draw);
+  globalThis.nextFrame = async (after_ms) => {
+    now_ms += after_ms;
+    waiting.splice(0).forEach((draw) => draw(now_ms));
+    await new Promise((resolve) => setTimeout(resolve));
+    return globalThis.lockstep.state().travelling ? "" : document.querySelector("#sentence").textContent;
+  };
+  globalThis.releaseFrames = () => {
+    globalThis.lockstep.pause();
+    globalThis.requestAnimationFrame = requestAnimationFrame;
+    waiting.forEach((draw) => draw(now_ms));
+  };
+}
+
+// Films stretches of the demo, each from its first step to its last.
 async function film(page, part, stretches) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  await page.evaluate(() => {
-    let now_ms = performance.now();
-    const waiting = [];
-    globalThis.requestAnimationFrame = (draw) => waiting.push(draw);
-    globalThis.nextFrame = async (after_ms) => {
-      now_ms += after_ms;
-      waiting.splice(0).forEach((draw) => draw(now_ms));
-      await new Promise((resolve) => setTimeout(resolve));
-    };
-  });
+  const clip = { ...(await page.locator(part).boundingBox()), scale: 1 };
+  // The harness would wait for frames after each call.
+  const browser = await page.context().newCDPSession(page);
+  const run = async (expression) => (await browser.send("Runtime.evaluate", { expression, awaitPromise: true })).result.value;
+  await run(`(${takeOverFrames})()`);
   const frames = [];
   for (const [first, last] of stretches) {
-    await page.evaluate((step) => globalThis.lockstep.open(`demo&step=${step}`), first);
+    await run(`lockstep.open("demo&step=${first}")`);
     const sentences = new Set();
     for (;;) {
       // A frame of the page covers at most 100 ms.
-      for (const half of [FRAME_MS / 2, FRAME_MS / 2]) await page.evaluate((ms) => globalThis.nextFrame(ms), half);
-      if (await page.evaluate(() => globalThis.lockstep.state().travelling)) continue;
-      if (sentences.add(await page.locator("#sentence").innerText()).size > last - first + 1) break;
-      frames.push({ png: await capture(page, part, { format: "png" }, 1), duration_ms: FRAME_MS });
+      const sentence = await run(`nextFrame(${FRAME_MS / 2}).then(() => nextFrame(${FRAME_MS / 2}))`);
+      if (!sentence) continue;
+      if (sentences.add(sentence).size > last - first + 1) break;
+      const { data } = await browser.send("Page.captureScreenshot", { format: "png", clip });
+      frames.push({ png: data, duration_ms: FRAME_MS });
     }
   }
+  await run("releaseFrames()");
   return animate(page, frames, QUALITY);
 }
 
