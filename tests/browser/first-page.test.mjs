@@ -1,4 +1,4 @@
-// The first page leads to every lab, the tour and the outages, without scrolling.
+// The first page leads to every lab, the demo and the outages, without scrolling.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

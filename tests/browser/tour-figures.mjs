@@ -12,7 +12,7 @@ const CONNECTION = { offline: false, latency: 50, downloadThroughput: 4e6 / 8, u
 const flags = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"];
 const browser = await chromium.launch({ executablePath, args: flags });
 
-// In the page: the time at which the table of machines is there, in milliseconds since the visit began.
+// In the page: the time at which the system's picture is there, in milliseconds since the visit began.
 async function drawn() {
   while (!document.querySelector(".told .system")) await new Promise(requestAnimationFrame);
   return performance.now();

@@ -98,7 +98,7 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the screen that covers the run, if there is one.
     fn finder(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// Draws the first page's ways into the labs, the tour and the outages.
+    /// Draws the first page's ways into the labs, the demo and the outages.
     fn doors(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws a story's unfolded lanes, with their messages.

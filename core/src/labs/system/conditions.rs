@@ -57,9 +57,9 @@ const fn reset_harmless(config: &mut LabConfig, default: &LabConfig) {
     config.features.snapshot_every = default.features.snapshot_every;
     config.features.pipeline = default.features.pipeline;
     // A faster network delays nothing.
-    let (network, usual) = (&mut config.network, default.network);
-    if network.delay_min_us <= usual.delay_min_us && network.delay_max_us <= usual.delay_max_us {
-        (network.delay_min_us, network.delay_max_us) = (usual.delay_min_us, usual.delay_max_us);
+    let (network, limit) = (&mut config.network, default.network);
+    if network.delay_min_us <= limit.delay_min_us && network.delay_max_us <= limit.delay_max_us {
+        (network.delay_min_us, network.delay_max_us) = (limit.delay_min_us, limit.delay_max_us);
     }
     let (SystemConfig { locks, cache, queue, features, .. }, default) =
         (own_mut(config), own(default));

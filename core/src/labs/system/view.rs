@@ -60,7 +60,7 @@ pub struct ShopView {
     #[serde(skip)]
     pub numbered_sales: Vec<String>,
     /// The order that a picture follows: one at a time, until it has finished. It may be a script
-    /// that only takes locks. This field and the next two are empty unless the run is a session's.
+    /// that only takes locks. Only a `Session` fills this field and the next two.
     #[serde(skip)]
     pub followed: Option<OrderView>,
     /// The latest orders that are under way.
@@ -141,7 +141,7 @@ pub struct OrderView {
     /// The time that it has spent in each stage.
     #[serde(skip)]
     pub timing: Timing,
-    /// The nodes that it has passed. Empty unless the run is a session's.
+    /// The nodes that it has passed. Only a `Session` records them.
     #[serde(skip)]
     pub route: Route,
 }

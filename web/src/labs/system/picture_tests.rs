@@ -164,3 +164,13 @@ fn a_machine_that_is_asked_again_has_the_ticket_and_no_stub() {
     assert_eq!(order.route.failed.len(), 3);
     assert_eq!(Rendered::of(&model).texts(".failed-try").len(), 2);
 }
+
+#[test]
+fn messages_leave_and_return_when_a_paused_picture_becomes_the_miniature() {
+    let mut model = eventful();
+    seek(&mut model, 502_000);
+    for (size_px, has_messages) in [([260, 190], false), ([1_248, 490], true)] {
+        model.run.resize(size_px);
+        assert_eq!(!model.run.scene.view.messages.is_empty(), has_messages, "{size_px:?}");
+    }
+}

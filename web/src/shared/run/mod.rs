@@ -130,8 +130,11 @@ impl Run {
         let layout = STAGES.of(self.scene.lab).resized(&self.session, like, self.window.room());
         // The view has only the messages of nodes that are on the stage.
         let has_other_nodes = layout.bodies() != self.scene.layout.bodies();
+        // A picture of several layers also thins its messages out by its size.
+        let is_rescaled = (layout.width - self.scene.layout.width).abs() > 1.0;
+        let thins_out = !layout.lab.layers().is_empty() && !self.session.is_travelling();
         self.scene.layout = layout.into();
-        if has_other_nodes {
+        if has_other_nodes || is_rescaled && thins_out {
             self.refresh();
         }
     }

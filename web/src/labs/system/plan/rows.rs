@@ -7,7 +7,7 @@ use crate::shared::geometry::room::LEAST_SCALE;
 use crate::shared::geometry::{Area, Point, Room};
 
 /// The size at which the smallest text has 14 pixels in a story at 1280 × 720.
-const USUAL: (f64, f64) = (1_069.0, 372.0);
+const FULL: (f64, f64) = (1_069.0, 372.0);
 const MIN_WIDTH: f64 = 900.0;
 const MAX_WIDTH: f64 = 1_280.0;
 /// The heights of the headings, and of the store and the status below the rows.
@@ -56,7 +56,7 @@ const DESK: Grid = Grid {
     post: 1_022.0,
     turns: [108.0, 550.0, 697.0, 719.0, 868.0, 972.0],
     zoom: 1.0,
-    width: USUAL.0,
+    width: FULL.0,
 };
 
 const MINIATURE: Grid = Grid {
@@ -78,13 +78,13 @@ const MINIATURE: Grid = Grid {
 /// Lays out the picture so that it fills `room`. In a small room, parts move together and rows
 /// lose their labels before text shrinks.
 pub(super) fn plan(names: Names, room: Room) -> Plan {
-    let [width, height] = room.size_px.map_or([USUAL.0, USUAL.1], |size| size.map(f64::from));
+    let [width, height] = room.size_px.map_or([FULL.0, FULL.1], |size| size.map(f64::from));
     let [least, most] =
         [PITCHES.0, PITCHES.1].map(|it| HEAD + FOOT + it * f64::from(names.servers));
     let stack = names.producers.max(names.clients - names.producers);
     let least = least.max(HEAD + FOOT + MIN_SLOT * f64::from(stack));
     let legible = (width / MIN_WIDTH).min(height / least).clamp(LEAST_SCALE, 1.0);
-    let scale = (width / USUAL.0).min(height / USUAL.1).max(legible);
+    let scale = (width / FULL.0).min(height / FULL.1).max(legible);
     let size = ((width / scale).clamp(MIN_WIDTH, MAX_WIDTH), (height / scale).max(least).min(most));
     arrange(names, &DESK, Shape::Rows, size, HEAD)
 }
