@@ -395,6 +395,8 @@ impl Model {
     pub fn scenario(&self) -> Scenario {
         if let Some(solving) = &self.per_run.exercise {
             let cursor = Some(Cursor { branch: 0, at: self.run.session.moment() });
+            // Without a cursor, a hand-in opens for reading again.
+            let cursor = cursor.filter(|_| !solving.is_reading());
             return Scenario { cursor, ..solving.scenario() };
         }
         if let Some(editor) = crate::app::features::exercise_editor::shown(self) {

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open};
@@ -9,27 +10,27 @@ use crate::app::effect::{Effect, Slot};
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update;
+use crate::player::playback::update as playback;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
 use crate::screens::screen::Screen;
-use crate::tools::quiz;
+use crate::tools::{moves, quiz};
 
 /// Opens the student's page if the scenario is an exercise. `before` is the last run's exercise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario, before: Option<&Solving>) {
     // A lecturer's draft has opened in the editor, and an embedded page shows only the run.
     let is_elsewhere = model.per_run.exercise_editor.is_some() || model.run.window.embed.is_some();
-    if before.is_some() {
-        model.run.window.wants_whole = false;
-    }
+    let is_marked = model.marking.as_mut().is_some_and(|marking| marking.take_watch());
     if scenario.exercise.is_none() || is_elsewhere {
         return;
     }
-    match Solving::open(scenario, before.map_or("", Solving::student)) {
+    match Solving::open(scenario, before.map_or("", Solving::student), is_marked) {
         Ok(solving) => {
+            let first = solving.index_of_nth(0).filter(|_| solving.is_reading());
+            let first = first.and_then(|index| solving.moment_of_move(index));
+            let cursor = first.or(scenario.cursor.map(|cursor| cursor.at));
             (model.per_run.exercise, model.story) = (Some(Box::new(solving)), None);
-            // A task can be about any part of the picture.
-            model.run.window.wants_whole = true;
-            replay(model, scenario.cursor.map_or(Moment::START, |cursor| cursor.at));
+            replay(model, cursor.unwrap_or(Moment::START));
         }
         Err(problem) => model.notice = Some(Notice::BadLink(problem)),
     }
@@ -47,9 +48,20 @@ pub(crate) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
     update::update(model, Any::Exercise(action))
 }
 
+/// Applies an action on the marks of the moves. A change is made in the attempt, not in a branch.
+pub(crate) fn change_move(model: &mut Model, action: moves::Action) -> Vec<Effect> {
+    let change = moves::update::without_changing(&mut model.per_run.moves, &mut model.run, action);
+    let own = change.and_then(|(nth, to_us)| {
+        let index = model.per_run.exercise.as_ref()?.index_of_nth(nth)?;
+        Some(to_us.map_or(Action::Remove(index), |to_us| Action::Retime(index, to_us)))
+    });
+    own.map(|action| send(model, action)).unwrap_or_default()
+}
+
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let effect = match request {
         Request::Replay(cursor) => return replay(model, cursor),
+        Request::Refuse(ignored) => return update::say(model, Notice::Ignored(ignored)),
         Request::UseNumber => return super::list::take_number(model),
         Request::Next => return super::list::update(model, list::Action::Next),
         Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
@@ -60,20 +72,27 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     Vec::from_iter(effect)
 }
 
-/// Judges a hand-in that was opened, and asks for the stored attempts when they are due, after
-/// every action.
-pub(crate) fn keep_work(model: &mut Model) -> Option<Effect> {
-    let solving = model.per_run.exercise.as_mut()?;
-    if is_here(Part::Judge) {
-        solving.judge_received();
+/// Plays on after a check, follows the goal, and asks for the stored attempts when they are due,
+/// after every action. `frame_ms` is the browser's clock if that action was a frame.
+pub(crate) fn keep_work(model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
+    let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
+    let mut effects = Vec::new();
+    if let Some(cursor) = frame_ms.and_then(|now_ms| solving.play_on(now_ms)) {
+        playback::set_out(&mut model.run, Goal::Moment(cursor));
     }
-    solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name)))
+    update::ask_for_frame(solving.is_playing_on(), &mut effects);
+    if is_here(Part::Judge) {
+        solving.follow(&model.run);
+    }
+    effects.extend(solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name))));
+    effects
 }
 
 /// Shows the attempt's run at a moment.
 fn replay(model: &mut Model, at: Moment) -> Vec<Effect> {
     let Some(solving) = &model.per_run.exercise else { return Vec::new() };
     let script = Scenario { cursor: Some(Cursor { branch: 0, at }), ..solving.scenario() };
+    model.notice.take_if(|notice| matches!(notice, Notice::Ignored(_)));
     super::script::reopen(model, &script)
 }
 
@@ -86,11 +105,23 @@ pub(crate) fn find_bug(model: &mut Model, lab: Lab) -> Vec<Effect> {
     effects
 }
 
+/// Keeps the page from warning of the script's own choices without effect. A script may provide for
+/// a move that this student has not made.
+fn pass_over_script(model: &mut Model) {
+    let Some(solving) = &model.per_run.exercise else { return };
+    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.player.warned);
+    while ignored.get(*warned).is_some_and(|it| !solving.has_move(it.time_us, &it.choice)) {
+        *warned += 1;
+    }
+}
+
 /// Returns to the student's page once no list covers it, and ticks a planted bug that was found.
 pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
+    model.per_run.timeline.stays_folded = model.screen == Screen::Exercise;
     if model.screen == Screen::Exercise {
         model.story = None;
     }
+    pass_over_script(model);
     model.per_run.quiz.as_ref().filter(|quiz| quiz.end == Some(quiz::End::Found))?;
     let name = exercise::list::bug_hunt(model.run.scene.lab);
     model.find.progress.solve(&name).map(Effect::RememberProgress)

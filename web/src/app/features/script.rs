@@ -72,6 +72,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let own = match (&model.screen, action) {
         (Screen::Exercise, Action::Undo) => Any::Exercise(exercise::Action::Undo),
         (Screen::Exercise, Action::Redo) => Any::Exercise(exercise::Action::Redo),
+        (Screen::Exercise, _) => return features::exercise::change_move(model, action),
         (Screen::ExerciseEditor, Action::Undo) => {
             Any::ExerciseEditor(exercise_editor::Action::Undo)
         }

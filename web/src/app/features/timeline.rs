@@ -15,6 +15,10 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         is_compared,
         action,
     ) {
+        // Marking flags equal irregular times, which equal screens would give.
+        Some(Request::Seek(time_us)) if model.per_run.exercise.is_some() => {
+            playing::play(model, Play::Seek(time_us / 1_000 * 1_000))
+        }
         Some(Request::Seek(time_us)) => playing::play(model, Play::Seek(time_us)),
         Some(Request::Select(selection)) => select(model, Some(selection)),
         None => Vec::new(),

@@ -66,7 +66,7 @@ const fn abilities(screen: &Screen) -> &'static [Ability] {
         Screen::ExerciseEditor => {
             &[Watch, Move, Intervene, Analyse, Configure, Save, Share, Project, Help]
         }
-        Screen::Exercise => &[Watch, Move, Save],
+        Screen::Exercise => &[Watch, Move, Save, Project],
         Screen::Comparison(_) => &[Share, Project, Help],
         Screen::Logs => &[Share, Project],
         Screen::Catalogue

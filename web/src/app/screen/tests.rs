@@ -75,7 +75,7 @@ fn is_expected(screen: &Screen, shortcut: Shortcut) -> bool {
         Screen::StoryEditor => shortcut != Quiz,
         Screen::ExerciseEditor => !matches!(shortcut, Quiz | Write),
         Screen::Exercise => match shortcut.group() {
-            Group::Watch => !analyses && shortcut != Projector,
+            Group::Watch => !analyses,
             Group::Act => !matches!(shortcut, Do(_) | Confirm),
             Group::Page => shortcut == Keep,
         },

@@ -2,40 +2,94 @@
 
 use yew::prelude::*;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Page};
+use crate::app::features;
 use crate::app::model::Model;
-use crate::app::view::{Context, by_hand, dialogs, header, notice, spoken, stage_card};
-use crate::screens::catalogue;
-use crate::screens::exercise::Solving;
-use crate::screens::exercise::view::{self, Additions};
+use crate::app::view::{
+    Context, dialogs, header, language_menu, notice, page_menu, spoken, stage_card, timeline_card,
+};
+use crate::player::timeline::view::{self as timeline, Over};
+use crate::screens::exercise::view::{self, Additions, Controls};
+use crate::screens::exercise::{Solving, list};
 use crate::screens::screen::Screen;
+use crate::screens::{catalogue, story};
 use crate::shared::words::tr;
 
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
-    let run = &model.run;
-    let step = match solving.shown_tap(run.scene.moment) {
-        Some(at) => run.step_of_tap(page.language, at),
-        None => run.last_step(page.language),
+    let (own, notice) = (page.of(Action::Exercise), notice::shown(model, page));
+    let added = |notice| {
+        let player = || (timeline_card::speed(model, page), line(model, solving, page));
+        let controls = Controls {
+            player: (!solving.is_by_hand()).then(player),
+            hand: page.of(Action::ByHand),
+            undoing: page.of(Action::Moves),
+            way_back: way_back(model, page),
+        };
+        Additions { picture: stage_card::drawing(model, page), controls, notice }
     };
-    let step = step.map(|step| step.sentence);
-    let tray = by_hand::tray(model, page).filter(|_| solving.takes_taps(run.scene.moment));
-    let deliver_all = crate::tools::by_hand::view::deliver_all(run, &page.of(Action::ByHand));
-    let added = Additions {
-        tray: tray.map(|tray| html! { <>{ deliver_all }{ tray }</> }),
-        way_back: way_back(model, page),
-        picture: stage_card::drawing(model, page),
-        last_step: stage_card::last_step(&step.unwrap_or_default()),
-        notice: notice::shown(model, page),
-    };
+    let large = model.run.window.projector.then_some("large");
     html! {
-        <div class="page told solving">
-            { header::bar(model, page) }
-            { view::page(solving, run, &page.of(Action::Exercise), added) }
+        <div class={classes!("page", "told", "solving", large)}>
+            if solving.asks_number() {
+                { header::bar(model, page) }
+                <main class="exercise-start">{ view::number::form(solving, &own) }{ notice }</main>
+            } else {
+                { top_bar(model, solving, page) }
+                { view::page(solving, &model.run, &own, added(notice)) }
+            }
             { spoken(model) }
             { dialogs::open(model, page) }
         </div>
     }
+}
+
+/// Draws the top bar with the exercise's title. A phone has the page's three parts in its menu.
+fn top_bar(model: &Model, solving: &Solving, page: &Context) -> Html {
+    let language = page.language;
+    let parts = |class: &'static str| {
+        let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
+            let (current, onclick) = (is_current.then_some("page"), page.click(action));
+            html! { <button {class} aria-current={current} {onclick}>{ label }</button> }
+        };
+        let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
+        let to_laboratory = || Action::Story(story::Action::Tell(false));
+        html! {
+            <>
+                { part(tr!(language, "Stories"), false, || Action::Page(Page::Stories)) }
+                { part(list::heading(language), true, to_exercises) }
+                { part(tr!(language, "Laboratory"), false, to_laboratory) }
+            </>
+        }
+    };
+    let items = html! {
+        <>
+            { view::head::items(solving, &page.of(Action::Exercise)) }
+            <div class="narrow-only page-parts">{ parts("button") }</div>
+        </>
+    };
+    html! {
+        <header class="bar exercise-top">
+            <h1 class="brand">{ header::home(page) }</h1>
+            { parts("lab wide-only") }
+            { view::head::title(solving, language) }
+            <div class="page-tools">
+                { language_menu::menu(model, page) }
+                { features::list::bar(model, page) }
+                { page_menu::menu_with(model, page, items) }
+            </div>
+        </header>
+    }
+}
+
+/// Draws the laboratory's folded timeline. The marks of the moves can be changed, unless a hand-in
+/// is read.
+fn line(model: &Model, solving: &Solving, page: &Context) -> Html {
+    let input = features::timeline::input(model);
+    let over = Over { below_cursor: view::too_early(solving, &input.frame), ..Over::default() };
+    let own = page.of(Action::Timeline);
+    let line = timeline::line((&model.per_run.timeline, &input), &model.run, &own, over);
+    if solving.is_reading() { line } else { timeline_card::marked(model, page, line) }
 }
 
 /// Draws the button that returns to marking, if a hand-in has been opened from there.

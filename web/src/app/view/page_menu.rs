@@ -19,10 +19,15 @@ use crate::shared::words::{text, tr};
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
+    menu_with(model, page, Html::default())
+}
+
+/// Draws the menu, beginning with a screen's `own` items.
+pub(crate) fn menu_with(model: &Model, page: &Context, own: Html) -> Html {
     let is_embedded = model.run.window.embed.is_some();
     let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));
     let (screen, is_home) = (model.screen.clone(), is_home(model));
-    html! { <Menu page={page.clone()} {theme} {screen} {is_home} {is_embedded} {offers} /> }
+    html! { <Menu page={page.clone()} {theme} {screen} {is_home} {is_embedded} {offers} {own} /> }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -33,12 +38,13 @@ struct Props {
     is_home: bool,
     is_embedded: bool,
     offers: Rc<Vec<Offer>>,
+    own: Html,
 }
 
 /// Draws the items that apply to this part of the page. As a component, it is skipped in frames.
 #[component]
 fn Menu(props: &Props) -> Html {
-    let Props { page, theme, screen, is_home, is_embedded, offers } = props;
+    let Props { page, theme, screen, is_home, is_embedded, offers, own } = props;
     let item = |class: &'static str, label: &'static str, picture: Html, action: Action| {
         html! {
             <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(action)}>
@@ -55,7 +61,7 @@ fn Menu(props: &Props) -> Html {
     let is_story = matches!(screen, Screen::Story | Screen::StoryEditor) && !is_home;
     let is_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
     let has_run = (is_story || is_laboratory) && !is_embedded;
-    let can_project = has_run || matches!(screen, Screen::Comparison(_));
+    let can_project = has_run || matches!(screen, Screen::Comparison(_) | Screen::Exercise);
     let print = if is_story { text!("Print a handout") } else { text!("Print") };
     let (projector, editor) =
         (tr!(page.language, "Projector mode"), tr!(page.language, "Story editor"));
@@ -67,6 +73,7 @@ fn Menu(props: &Props) -> Html {
     let keys = tr!(page.language, "Keys");
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
+            { own.clone() }
             if !*is_home {
                 <div class="narrow-only">{ language_menu::items(offers, page) }</div>
             }

@@ -83,8 +83,8 @@ fn bar(model: &Model, page: &Context) -> Html {
 }
 
 /// Draws the speed, whose menu also steps to an event and leads to the breakpoints. An embedded
-/// page has only the slider.
-fn speed(model: &Model, page: &Context) -> Html {
+/// page has only the slider, and an exercise's menu has nothing else.
+pub(crate) fn speed(model: &Model, page: &Context) -> Html {
     let (run, language) = (&model.run, page.language);
     let slider = playback::speed_slider(run, page);
     if run.window.embed.is_some() {
@@ -96,16 +96,18 @@ fn speed(model: &Model, page: &Context) -> Html {
     html! {
         <Dropdown class="skip upwards" stays_open=true {name} {label}>
             { slider }
-            { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
-            <button class="button" data-closes="" {onclick}>
-                { tr!(language, "Breakpoints") }
-            </button>
+            if model.per_run.exercise.is_none() {
+                { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
+                <button class="button" data-closes="" {onclick}>
+                    { tr!(language, "Breakpoints") }
+                </button>
+            }
         </Dropdown>
     }
 }
 
 /// Lays the marks of the user's moves over a timeline.
-fn marked(model: &Model, page: &Context, line: Html) -> Html {
+pub(crate) fn marked(model: &Model, page: &Context, line: Html) -> Html {
     let lazy_ui = lazy_ui().filter(|_| model.run.window.embed.is_none());
     html! {
         <div class="marked-line">

@@ -12,17 +12,6 @@ use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::{digest, grouped, rest_of_seconds};
 use crate::shared::words::{text, tr};
 
-/// Draws the buttons, the time and the speed in one row.
-pub(crate) fn row<A>(run: &Run, page: &Page<A>) -> Html {
-    html! {
-        <div class="transport">
-            { buttons(run, page) }
-            { clock(run, page) }
-            { speed_slider(run, page) }
-        </div>
-    }
-}
-
 /// Draws Play, and the buttons for one event back and forward.
 pub(crate) fn buttons<A>(run: &Run, page: &Page<A>) -> Html {
     let at_start = run.scene.moment == Moment::START;

@@ -69,6 +69,8 @@ const PRINTED: u32 = 666;
 pub struct Timeline {
     /// Whether the user has unfolded the lanes: see [`Timeline::is_folded`].
     pub is_unfolded: bool,
+    /// Whether the screen has no lanes to unfold, as an exercise.
+    pub stays_folded: bool,
     /// The number of results that other features had for the unfolded lanes after the last action.
     pub results: u8,
     /// The visible window. `None` shows the whole run.
@@ -192,7 +194,8 @@ impl Timeline {
     /// page always have them in full, and a story folds its own timeline.
     #[must_use]
     pub fn is_folded(&self, run: &Run) -> bool {
-        !self.is_unfolded && !run.window.prints && run.window.embed.is_none() && !run.is_told()
+        let has_lanes = self.is_unfolded || run.window.prints || run.window.embed.is_some();
+        self.stays_folded || !has_lanes && !run.is_told()
     }
 
     /// Returns the visible window.

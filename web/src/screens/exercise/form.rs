@@ -89,10 +89,13 @@ impl MoveForm {
         }
         let fits = |node: &NodeId| {
             let (is_up, is_paused) = condition(view, *node);
+            let server = view.servers.get(node.index());
             match self.permission.kind {
                 MoveKind::Crash => is_up,
                 MoveKind::Restart => !is_up,
                 MoveKind::StopLying => view.liars.iter().any(|liar| liar.node == *node),
+                // A leader has no election timer.
+                MoveKind::Timeout if server.is_some_and(|it| it.election.is_none()) => false,
                 MoveKind::Pause | MoveKind::Timeout | MoveKind::Twin => is_up && !is_paused,
                 MoveKind::Resume => is_paused,
                 MoveKind::Lose

@@ -10,6 +10,7 @@
 //! | yes | yes | This tab's attempt is stored, and the other one is set aside |
 //!
 //! A record is stored as the links of its hand-ins, with spaces between, the last attempt first.
+//! A last word may list the attempts that were checked. Older releases skip it as a damaged link.
 
 use std::iter::once;
 
@@ -22,6 +23,10 @@ use crate::screens::exercise::{Note, Request, Solving};
 
 /// The most attempts that are kept besides the last one.
 pub(super) const MAX_SET_ASIDE: usize = 5;
+/// The most attempts that are remembered as checked.
+const MAX_CHECKED: usize = 40;
+/// The start of the word that lists the digests of those attempts.
+const CHECKED: &str = "checked=";
 
 /// An attempt with its explanation. Its moves are in the order of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,6 +41,7 @@ struct Record {
     last: Work,
     set_aside: Vec<Work>,
     tries: u16,
+    checked: Vec<u64>,
 }
 
 /// One tab's knowledge of the stored record.
@@ -43,6 +49,8 @@ struct Record {
 pub(super) struct Kept {
     /// The other attempts, the newest first.
     pub(super) set_aside: Vec<Work>,
+    /// The digests of the attempts that were checked, the newest last.
+    pub(super) checked: Vec<u64>,
     state: State,
     /// The record's name in the browser's storage, unless the state is [`State::Detached`].
     name: String,
@@ -90,10 +98,13 @@ impl Record {
         let mut links = links.filter(|link| link.config == *assignment.config());
         let last = links.next()?;
         let tries = last.hand_in.as_ref()?.tries;
+        let checked = text.rsplit_once(' ').and_then(|(_, word)| word.strip_prefix(CHECKED));
+        let checked = checked.unwrap_or_default().split(',').filter_map(|it| it.parse().ok());
         Some(Self {
             last: Work::of(&last),
             set_aside: links.map(|it| Work::of(&it)).collect(),
             tries,
+            checked: checked.collect(),
         })
     }
 
@@ -103,7 +114,10 @@ impl Record {
             let own = HandIn { student, reason, setting: attempt.setting, tries: self.tries };
             assignment.hand_in(&attempt.moves, own).encode()
         };
-        once(&self.last).chain(&self.set_aside).map(link).collect::<Vec<_>>().join(" ")
+        let digests: Vec<String> = self.checked.iter().map(u64::to_string).collect();
+        let checked = (!digests.is_empty()).then(|| [CHECKED, &digests.join(",")].concat());
+        let links = once(&self.last).chain(&self.set_aside).map(link);
+        links.chain(checked).collect::<Vec<_>>().join(" ")
     }
 
     /// Combines this tab's record with the stored one. Both began as `known`.
@@ -126,7 +140,11 @@ impl Record {
             let unexplained = set_aside[1..].iter().rposition(|work| work.reason.is_empty());
             set_aside.remove(unexplained.map_or(MAX_SET_ASIDE, |index| index + 1));
         }
-        Self { last, set_aside, tries: self.tries.max(stored.tries) }
+        let is_new = |it: &&u64| !known.checked.contains(it) && !stored.checked.contains(it);
+        let checked = stored.checked.iter().chain(self.checked.iter().filter(is_new));
+        let mut checked: Vec<u64> = checked.copied().collect();
+        checked.drain(..checked.len().saturating_sub(MAX_CHECKED));
+        Self { last, set_aside, tries: self.tries.max(stored.tries), checked }
     }
 }
 
@@ -162,12 +180,22 @@ impl Solving {
     }
 
     fn record(&self) -> Record {
-        Record { last: self.work(), set_aside: self.kept.set_aside.clone(), tries: self.own.tries }
+        let (set_aside, checked) = (self.kept.set_aside.clone(), self.kept.checked.clone());
+        Record { last: self.work(), set_aside, tries: self.own.tries, checked }
+    }
+
+    /// Returns a digest of the moves and the named setting.
+    pub(super) fn attempt_digest(&self) -> u64 {
+        let own = HandIn { setting: self.own.setting, ..HandIn::default() };
+        let hand_in = self.assignment.hand_in(&self.moves, own);
+        let mut digest = Digest::new();
+        digest.text(&Scenario { title: Wording::default(), exercise: None, ..hand_in }.encode());
+        digest.value()
     }
 
     /// Takes the work that is shown as unchanged, and leaves the stored record alone.
     pub(super) fn detach(&mut self) {
-        let known = Record { last: self.work(), set_aside: Vec::new(), tries: self.own.tries };
+        let known = Record { last: self.work(), tries: self.own.tries, ..Record::default() };
         self.kept = Kept { known, ..Kept::default() };
     }
 
@@ -232,6 +260,7 @@ impl Solving {
         }
         self.own.tries = merged.tries;
         self.kept.set_aside.clone_from(&merged.set_aside);
+        self.kept.checked.clone_from(&merged.checked);
         self.kept.known = merged;
         requests
     }

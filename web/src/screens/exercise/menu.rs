@@ -5,10 +5,12 @@ use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 
 use crate::player::interventions::node_menu::Entry;
-use crate::player::interventions::{Verb, verb};
+use crate::player::interventions::update::cut_off;
+use crate::player::interventions::{Verb, condition, verb};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 /// Lists the allowed verbs, and then the other allowed moves.
 pub(crate) fn entries(
@@ -23,6 +25,10 @@ pub(crate) fn entries(
             let open = page.on(Action::Form(Some(form)));
             let change = verb.change.as_ref().map(|(arguments, _)| (arguments.clone(), open));
             Entry::of_verb(page.language, &verb.label, page.on(action), change)
+        }
+        None if *kind == MoveKind::Partition => {
+            let label = tr!(page.language, "Cut off", context = "button in a story");
+            Entry::new(label, page.on(action))
         }
         None => Entry::new(&words::move_kind(page.language, run.scene.lab, kind), page.on(action)),
     };
@@ -47,7 +53,7 @@ pub(super) fn offers<'a>(
 ) -> Vec<Offer<'a>> {
     let (assignment, allow) = (&solving.assignment, &solving.assignment.exercise().allow);
     let is_open = (allow.from_us..run.until_us).contains(&run.scene.moment.time_us);
-    if !is_open || solving.moves_left() == 0 || solving.form.is_some() {
+    if !is_open || !solving.can_move(run.scene.moment) || solving.form.is_some() {
         return Vec::new();
     }
     let form_at = |permission: &Permission, node| {
@@ -74,6 +80,13 @@ pub(super) fn offers<'a>(
     });
     let mut offers: Vec<Offer<'_>> = verbs.collect();
     for permission in &allow.moves {
+        if permission.kind == MoveKind::Partition {
+            let is_up = condition(&run.scene.view, node).0;
+            let is_covered = |it: &Choice| it.nodes().into_iter().all(|it| permission.covers(it));
+            let choice = cut_off(run, node).ok().filter(|it| is_up && is_covered(it));
+            let offer = |it| Offer { kind: &permission.kind, action: Action::Make(it), verb: None };
+            offers.extend(choice.map(offer));
+        }
         let is_offered = offers.iter().any(|offer| *offer.kind == permission.kind);
         let Some(form) = form_at(permission, node).filter(|_| !is_offered) else { continue };
         let choice = form.choice(assignment.config()).filter(|_| form.takes_one_pick());

@@ -6,7 +6,9 @@
 //! - `form`: a move that is being put together;
 //! - `kept`: the attempts in the browser's storage;
 //! - `list`: the built-in exercises;
+//! - `menu`: the allowed moves at a node;
 //! - `update`: action handling;
+//! - `verdict`: the goal's live ticks, and the result of a check;
 //! - `view`: the parts of the student's page;
 //! - `words`: the wording of moves and goals, which the editor and marking share.
 
@@ -19,21 +21,27 @@ pub(crate) mod menu;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
+mod verdict;
+#[cfg(test)]
+mod verdict_tests;
 pub(crate) mod view;
 pub(crate) mod words;
 
 use std::ops::Range;
 
-use lockstep_core::exercise::{Assignment, Attempt, BuiltIn, Verdict};
+use lockstep_core::exercise::{Assignment, Attempt, BuiltIn};
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
 use lockstep_core::scenario::{Problem, Scenario, Wording};
+use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 pub use crate::screens::exercise::form::MoveForm;
 use crate::screens::exercise::kept::Kept;
+use crate::screens::exercise::verdict::{Checked, Forecast, PlayingOn};
 use crate::shared::words::Language;
 use crate::tools::moves::History;
 
@@ -61,13 +69,13 @@ pub struct Solving {
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
     checked: Option<Checked>,
-    /// The moment that shows that result, unless it is the end.
-    decisive: Option<Moment>,
+    /// The moment that shows that result.
+    result_moment: Moment,
+    forecast: Option<Forecast>,
+    playing_on: Option<PlayingOn>,
     kept: Kept,
     /// News about the stored attempts, until the moves change.
     note: Option<Note>,
-    /// Whether this is a finished hand-in that is still to be judged for its reader.
-    is_received: bool,
     /// The hand-in's whole link, and whether it is in the clipboard, until the hand-in changes.
     link: Option<(String, bool)>,
     /// Whether the exercise is an item of a list, with which it is then handed in.
@@ -83,17 +91,12 @@ enum Stage {
     Number,
     /// The moves.
     Moves,
+    /// Nothing new: it lists the findings, the moves and the other attempts.
+    Record,
     /// The reason, and then the link.
     Reason,
-}
-
-/// The result of checking an attempt.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Checked {
-    Judged(Verdict),
-    /// The moves, which came in a link, break a rule.
-    NotAllowed,
-    TooLarge,
+    /// Nothing: a finished hand-in is read. It cannot change, and is never stored.
+    Reading,
 }
 
 /// News about the stored attempts.
@@ -139,6 +142,14 @@ pub enum Action {
     Redo,
     /// Removes the move with this index.
     Remove(usize),
+    /// Gives the move with this index another time, in microseconds.
+    Retime(usize, u64),
+    /// Shows the result of the move or tap with this index.
+    ShowMove(usize),
+    /// Opens or closes the list of findings, moves and other attempts.
+    ShowRecord(bool),
+    /// Makes the hand-in that is being read the student's own attempt.
+    TakeOver,
     /// Sets the attempt aside, and starts an empty one.
     StartAgain,
     /// Sets the attempt aside, and goes on with the other attempt with this index.
@@ -174,6 +185,8 @@ pub enum Action {
 pub enum Request {
     /// Show the attempt's run again, with the cursor at this moment.
     Replay(Moment),
+    /// Say that this move has not been made, because it would have no effect.
+    Refuse(Ignored<Ask>),
     /// Record that the exercise with this name is solved.
     Solved(&'static str),
     /// Store this text as the record of attempts with this name.
@@ -190,10 +203,15 @@ pub enum Request {
 
 impl Solving {
     /// Opens an exercise or a hand-in. `student` is the number that was last used on this page.
+    /// A hand-in is opened for reading if it `is_marked` or is finished.
     ///
     /// # Errors
     /// If a part of the exercise cannot be meant.
-    pub(crate) fn open(scenario: &Scenario, student: &str) -> Result<Self, Problem> {
+    pub(crate) fn open(
+        scenario: &Scenario,
+        student: &str,
+        is_marked: bool,
+    ) -> Result<Self, Problem> {
         let assignment = Assignment::new(scenario)?;
         let handed_in = scenario.hand_in.as_deref().cloned();
         let variant_of = handed_in.as_ref().map_or("", |own| &own.student);
@@ -206,12 +224,18 @@ impl Solving {
         };
         let built_in = BuiltIn::all().find(is_this);
         let handout = variant_of.is_empty().then(|| assignment.clone());
+        let stage = match handed_in {
+            None => Stage::Number,
+            // Only work in progress, which the browser has kept, has a cursor.
+            Some(_) if is_marked || scenario.cursor.is_none() => Stage::Reading,
+            Some(_) => Stage::Moves,
+        };
         let mut solving = Self {
             handout: handout.or_else(|| built_in.map(BuiltIn::assignment_in_english)),
             number: if handed_in.is_some() { variant_of } else { student }.to_owned(),
             built_in,
             assignment,
-            stage: if handed_in.is_some() { Stage::Moves } else { Stage::Number },
+            stage,
             moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
             history: History::default(),
             taps: Vec::new(),
@@ -219,25 +243,34 @@ impl Solving {
             own: handed_in.unwrap_or_default(),
             form: None,
             checked: None,
-            decisive: None,
+            result_moment: Moment::START,
+            forecast: None,
+            playing_on: None,
             kept: Kept::default(),
             note: None,
             link: None,
             is_listed: false,
             is_last_item: false,
-            // Work that the browser has kept has a cursor.
-            is_received: scenario.hand_in.is_some() && scenario.cursor.is_none(),
         };
         solving.detach();
         solving.count_taps();
         Ok(solving)
     }
 
-    /// Prefers the stored attempt to this one, which is from the history and may be older.
+    /// Prefers the stored attempt to this one, which is from the history and may be older. An
+    /// explanation that was begun is open again.
     pub(crate) fn come_back(&mut self) {
-        if self.stage != Stage::Number {
+        if self.stage == Stage::Moves {
             self.continue_last();
+            if !self.own.reason.is_empty() {
+                self.stage = Stage::Reason;
+            }
         }
+    }
+
+    /// Tells whether a finished hand-in is being read.
+    pub(crate) fn is_reading(&self) -> bool {
+        self.stage == Stage::Reading
     }
 
     /// Returns the student number.
@@ -262,6 +295,11 @@ impl Solving {
     fn goal_line(&self, language: Language, index: usize) -> String {
         let written = self.text(language, |it| &it.exercise().goal[index].words);
         words::written_or_condition(language, written, &self.assignment, index)
+    }
+
+    /// Tells whether the page asks for the student number.
+    pub(crate) fn asks_number(&self) -> bool {
+        self.stage == Stage::Number
     }
 
     /// Tells whether the page asks for the student number for the first time.
@@ -296,40 +334,48 @@ impl Solving {
         self.form.is_some()
     }
 
-    /// Closes the form of a move. Returns whether it was open.
+    /// Closes the form of a move, or else the open sheet. Returns whether either was open.
     pub(crate) fn close_form(&mut self) -> bool {
-        self.form.take().is_some()
-    }
-
-    /// Judges a finished hand-in once, without counting a try. The history checkers are loaded.
-    pub(crate) fn judge_received(&mut self) {
-        if std::mem::take(&mut self.is_received) {
-            self.judge();
+        if self.form.is_none() && matches!(self.stage, Stage::Record | Stage::Reason) {
+            self.stage = Stage::Moves;
+            return true;
         }
-    }
-
-    fn judge(&mut self) {
-        let attempt = self.attempt();
-        self.checked = Some(match self.assignment.check(&attempt) {
-            Ok(()) => self.assignment.judge(&attempt).map_or(Checked::TooLarge, Checked::Judged),
-            Err(_) => Checked::NotAllowed,
-        });
-        self.decisive = match &self.checked {
-            Some(Checked::Judged(verdict)) => self.assignment.decisive_moment(&attempt, verdict),
-            _ => None,
-        };
+        self.form.take().is_some()
     }
 
     fn attempt(&self) -> Attempt {
         Attempt { moves: self.moves.clone(), setting: self.own.setting }
     }
 
-    /// Returns the moment that shows the result of the last check.
-    fn result_moment(&self) -> Moment {
-        let start = self.assignment.start();
-        // By hand, nothing happens after the last tap unless the script goes on.
-        let last = self.tap_moment.filter(|last| start.choices.iter().all(|(at, _)| at < last));
-        self.decisive.or(last).unwrap_or_else(|| Moment::after(start.until_us))
+    /// Tells whether the exercise is played by hand.
+    pub(crate) const fn is_by_hand(&self) -> bool {
+        self.tap_moment.is_some()
+    }
+
+    /// Tells whether the student has made this choice at this time. The script makes all others.
+    pub(crate) fn has_move(&self, time_us: u64, choice: &Choice) -> bool {
+        self.moves.iter().any(|(at, own)| at.time_us == time_us && own == choice)
+    }
+
+    /// Returns the index of the move that is the `nth` in the order of the run.
+    pub(crate) fn index_of_nth(&self, nth: usize) -> Option<usize> {
+        let key = |index: usize| (self.moves[index].0, index);
+        let all = || 0..self.moves.len();
+        all().find(|index| all().filter(|other| key(*other) < key(*index)).count() == nth)
+    }
+
+    /// Returns the moment that shows the result of the move or tap with this index.
+    pub(crate) fn moment_of_move(&self, index: usize) -> Option<Moment> {
+        let tap = self.taps.get(index)?;
+        Some(match self.tap_moment {
+            Some(_) => self.assignment.cursor_after(&self.moves[..tap.end]),
+            None => Moment::after(self.moves[tap.start].0.time_us),
+        })
+    }
+
+    /// Counts the moves or taps that lie before `cursor`.
+    fn moves_before(&self, cursor: Moment) -> usize {
+        self.taps.iter().filter(|tap| self.moves[tap.start].0 < cursor).count()
     }
 
     fn moves_left(&self) -> usize {
@@ -344,23 +390,25 @@ impl Solving {
         self.tap_moment = assignment.is_manual().then(|| assignment.cursor_after(moves));
     }
 
-    /// Tells whether the exercise is played by hand, and a tap can be made at `moment`.
-    pub(crate) fn takes_taps(&self, moment: Moment) -> bool {
-        self.tap_moment == Some(moment) && self.moves_left() > 0
+    /// Tells whether a move is left, and by hand whether `moment` is the one for it.
+    fn can_move(&self, moment: Moment) -> bool {
+        self.tap_moment.is_none_or(|it| it == moment) && self.moves_left() > 0 && !self.is_reading()
     }
 
-    /// Returns the moment of the last tap, if `cursor` shows its result.
+    /// Tells whether the exercise is played by hand, and a tap can be made at `moment`.
+    pub(crate) fn takes_taps(&self, moment: Moment) -> bool {
+        self.is_by_hand() && self.can_move(moment)
+    }
+
+    /// Returns the moment of the tap whose result `cursor` shows, if any.
     pub(crate) fn shown_tap(&self, cursor: Moment) -> Option<Moment> {
-        let tap = self.taps.last().filter(|_| self.tap_moment == Some(cursor))?;
+        let index = self.moves_before(cursor).checked_sub(1)?;
+        let tap = self.taps.get(index).filter(|_| Some(cursor) <= self.tap_moment)?;
         Some(self.moves[tap.start].0)
     }
 
     /// Tells whether the exercise allows the loss of a message.
     pub(crate) fn may_drop(&self) -> bool {
         self.assignment.exercise().allow.moves.iter().any(|it| it.kind == MoveKind::Lose)
-    }
-
-    fn is_reached(&self) -> bool {
-        matches!(&self.checked, Some(Checked::Judged(verdict)) if verdict.is_reached())
     }
 }

@@ -1,22 +1,29 @@
 //! Action handling for the student's page.
 
 use lockstep_core::exercise::{plain_number, student_key, variant_key};
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
+use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::time::Moment;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
 use crate::screens::exercise::form::valid;
 use crate::screens::exercise::kept::Work;
-use crate::screens::exercise::view::{COPY, FORM, GOAL, LINK, MOVES, NOTE, NUMBER, REASON, TASK};
+use crate::screens::exercise::view::{CHECK, FORM, LINK, MOVES, NUMBER, REASON, SHEET, TASK};
 use crate::screens::exercise::{Action, Request, Solving, Stage};
 use crate::shared::run::Run;
 
 /// Applies an action, and returns the work that the rest of the page must do.
 pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+    let only_looks = matches!(action, Action::GoTo(_) | Action::ShowMove(_) | Action::TakeOver);
+    if solving.is_reading() && !only_looks {
+        return Vec::new();
+    }
     let is_stale = matches!(action, Action::ChangedElsewhere);
     if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
-        solving.link = None;
+        (solving.link, solving.playing_on) = (None, None);
     }
     let before = (!matches!(action, Action::Undo | Action::Redo)).then(|| solving.moves.clone());
     let requests = apply(solving, run, action);
@@ -54,6 +61,7 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             run.player.playing = false;
             let was_open = std::mem::replace(&mut solving.form, form).is_some();
             if was_open != solving.form.is_some() {
+                solving.stage = Stage::Moves;
                 return vec![Request::Focus(if was_open { MOVES } else { FORM })];
             }
         }
@@ -89,6 +97,11 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             let (at, _) = solving.moves.remove(index);
             return changed(solving, at);
         }
+        Action::Retime(index, time_us) => return retime(solving, index, time_us),
+        Action::ShowMove(index) => {
+            return Vec::from_iter(solving.moment_of_move(index).map(Request::Replay));
+        }
+        Action::TakeOver if solving.is_reading() => return take_over(solving),
         Action::StartAgain => return switch(solving, Work::default()),
         Action::Resume(index) if index < solving.kept.set_aside.len() => {
             let other = solving.kept.set_aside.remove(index);
@@ -97,16 +110,16 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         Action::Discard(index) if index < solving.kept.set_aside.len() => {
             solving.kept.set_aside.remove(index);
             solving.note = None;
-            return vec![Request::Focus(GOAL)];
+            return vec![Request::Focus(SHEET)];
         }
         Action::GoTo(moment) => return vec![Request::Replay(moment)],
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
-        Action::Check => return check(solving),
+        Action::Check => return check(solving, run),
         Action::HandingIn(is_open) => {
-            solving.stage = if is_open { Stage::Reason } else { Stage::Moves };
-            // The form's button gets the focus first, which scrolls the whole form into view.
-            let ids: &[_] = if is_open { &[COPY, REASON] } else { &[GOAL] };
-            return ids.iter().copied().map(Request::Focus).collect();
+            return show_sheet(solving, is_open.then_some(Stage::Reason), REASON);
+        }
+        Action::ShowRecord(is_open) => {
+            return show_sheet(solving, is_open.then_some(Stage::Record), SHEET);
         }
         Action::Reason(text) => solving.own.reason = text.chars().take(MAX_REASON_CHARS).collect(),
         Action::CopyLink | Action::Next if solving.own.reason.trim().is_empty() => {
@@ -121,6 +134,7 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         Action::Recalled(name, text) => return solving.merge(&name, text),
         Action::Refused => solving.kept.refuse(),
         Action::ChangeNumber
+        | Action::TakeOver
         | Action::Remove(_)
         | Action::Resume(_)
         | Action::Discard(_)
@@ -137,10 +151,23 @@ fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
         (solving.moves, solving.own) = (Vec::new(), HandIn::default());
         solving.history.forget_undone();
         solving.detach();
+        solving.forecast = None;
     }
     student.trim().clone_into(&mut solving.own.student);
     (solving.stage, solving.checked, solving.note) = (Stage::Moves, None, None);
     solving.continue_last();
+    vec![Request::Replay(solving.assignment.cursor_after(&solving.moves)), Request::Focus(TASK)]
+}
+
+/// Opens a sheet and focuses `first` in it, or closes it.
+fn show_sheet(solving: &mut Solving, sheet: Option<Stage>, first: &'static str) -> Vec<Request> {
+    (solving.stage, solving.form) = (sheet.unwrap_or(Stage::Moves), None);
+    vec![Request::Focus(sheet.map_or(CHECK, |_| first))]
+}
+
+/// Ends the reading of a hand-in. It is stored once it changes.
+fn take_over(solving: &mut Solving) -> Vec<Request> {
+    solving.stage = Stage::Moves;
     vec![Request::Replay(solving.assignment.cursor_after(&solving.moves)), Request::Focus(TASK)]
 }
 
@@ -181,34 +208,65 @@ fn tap(solving: &mut Solving, run: &Run, choices: &[Choice]) -> Vec<Request> {
     add(solving, solving.assignment.tap(&solving.moves, choices))
 }
 
-/// Adds moves to the attempt, if the exercise allows them.
+/// Adds moves to the attempt, if the exercise allows them and they have an effect.
 fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
     let (mut attempt, assignment) = (solving.attempt(), &solving.assignment);
     let is_in_time = moves.iter().all(|(at, _)| at.time_us <= assignment.start().until_us);
-    attempt.moves.extend(moves);
+    attempt.moves.extend_from_slice(&moves);
     let is_open = solving.stage != Stage::Number && is_in_time;
     if !is_open || assignment.check(&attempt).is_err() {
         return Vec::new();
+    }
+    if let Some(ignored) = without_effect(solving, &attempt.moves, &moves) {
+        return vec![Request::Refuse(ignored)];
     }
     solving.moves = attempt.moves;
     changed(solving, solving.assignment.cursor_after(&solving.moves))
 }
 
-/// Forgets the result of the attempt before, and asks for the run of the new one.
-fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
-    (solving.stage, solving.form, solving.checked, solving.note) = (Stage::Moves, None, None, None);
-    vec![Request::Replay(cursor), Request::Focus(MOVES)]
+/// Returns the last of the `added` moves, if the run with `all` moves ignores each of them.
+fn without_effect(solving: &Solving, all: &[Timed], added: &[Timed]) -> Option<Ignored<Ask>> {
+    let (assignment, (last, _)) = (&solving.assignment, added.last()?);
+    let choices = assignment.replayed(all, None);
+    let mut session = Session::open(assignment.config(), assignment.start().seed, choices);
+    session.go(Goal::Moment(Moment::after(last.time_us)));
+    let mut ignored = None;
+    for (at, choice) in added {
+        let is_this = |it: &&Ignored<Ask>| it.time_us == at.time_us && it.choice == *choice;
+        ignored = Some(session.ignored().iter().find(is_this)?);
+    }
+    ignored.cloned()
 }
 
-fn check(solving: &mut Solving) -> Vec<Request> {
-    if solving.checked.is_none() {
-        solving.own.tries = solving.own.tries.saturating_add(1);
-        solving.judge();
+/// Gives a move the nearest time that the exercise allows.
+fn retime(solving: &mut Solving, index: usize, time_us: u64) -> Vec<Request> {
+    let from_us = solving.assignment.exercise().allow.from_us;
+    // Whole milliseconds: marking flags equal irregular times, which equal screens give.
+    let time_us =
+        time_us.min(solving.assignment.start().until_us) / MILLISECOND_US * MILLISECOND_US;
+    let at = Moment::after(time_us.max(from_us));
+    match solving.moves.get_mut(index).filter(|_| solving.tap_moment.is_none()) {
+        Some(timed) => timed.0 = at,
+        None => return Vec::new(),
     }
-    solving.form = None;
+    changed(solving, at)
+}
+
+/// Forgets the result of the attempt before, and asks for the run of the new one.
+fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
+    // By hand, the focus stays in the picture or the bar, unless a form or a sheet had it.
+    let loses_focus = !solving.is_by_hand() || solving.has_form() || solving.stage != Stage::Moves;
+    (solving.stage, solving.form, solving.checked, solving.note) = (Stage::Moves, None, None, None);
+    [Request::Replay(cursor)]
+        .into_iter()
+        .chain(loses_focus.then_some(Request::Focus(MOVES)))
+        .collect()
+}
+
+fn check(solving: &mut Solving, run: &Run) -> Vec<Request> {
+    let cursor = solving.check(!run.window.reduced_motion);
+    (solving.stage, solving.form, solving.note) = (Stage::Moves, None, None);
     let solved = solving.built_in.filter(|_| solving.is_reached());
     let solved = solved.map(|exercise| Request::Solved(exercise.name));
-    // On a phone, the note is above the picture, and the lines that are missing are far below it.
-    let focus = Request::Focus(if solving.is_reached() { NOTE } else { GOAL });
-    solved.into_iter().chain([Request::Replay(solving.result_moment()), focus]).collect()
+    solved.into_iter().chain([Request::Replay(cursor)]).collect()
 }

@@ -9,26 +9,27 @@ use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 
+use crate::player::interventions::Command;
 use crate::shared::words::{Language, capitalised, plural, say, tr, words};
 
 /// Returns the name of a kind of move, as on its button.
 pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String {
     let name = match kind {
-        MoveKind::Crash => tr!(language, "Crash"),
-        MoveKind::Restart => tr!(language, "Restart"),
-        MoveKind::Pause => tr!(language, "Pause"),
+        MoveKind::Crash => language.command(Command::Crash),
+        MoveKind::Restart => language.command(Command::Restart),
+        MoveKind::Pause => language.command(Command::Pause),
         MoveKind::Resume => tr!(language, "Resume", context = "a paused node"),
-        MoveKind::Timeout => tr!(language, "Time out"),
-        MoveKind::Cut => tr!(language, "Cut link"),
-        MoveKind::Heal => tr!(language, "Heal"),
-        MoveKind::Partition => tr!(language, "Partition"),
+        MoveKind::Timeout => language.command(Command::TimeOut),
+        MoveKind::Cut => language.command(Command::CutLink),
+        MoveKind::Heal => language.command(Command::Heal),
+        MoveKind::Partition => language.command(Command::Partition),
         MoveKind::Lose => tr!(language, "Lose a message"),
         MoveKind::Duplicate => tr!(language, "Duplicate a message"),
         MoveKind::Delay => tr!(language, "Delay a message"),
-        MoveKind::Clock => tr!(language, "Clock rate"),
+        MoveKind::Clock => language.command(Command::Clock),
         MoveKind::DestroyDisk => tr!(language, "Destroy a disk"),
-        MoveKind::Disk => tr!(language, "Disk speed"),
-        MoveKind::Twin => tr!(language, "Split into twins"),
+        MoveKind::Disk => language.command(Command::Disk),
+        MoveKind::Twin => language.command(Command::Lie),
         MoveKind::StopLying => language.lie_button(true),
         MoveKind::AtPlace(CutOff) => tr!(language, "Cut off a place"),
         MoveKind::AtPlace(Reconnect) => tr!(language, "Reconnect a place"),
@@ -139,9 +140,4 @@ pub(crate) fn finding(
 /// Counts moves: "1 move", "2 moves".
 pub(crate) fn moves(language: Language, count: usize) -> String {
     plural!(language, count, "{count} move", "{count} moves")
-}
-
-/// Labels the step after a solved exercise that is handed in with a list.
-pub(super) fn go_on(language: Language) -> &'static str {
-    tr!(language, "Explain and go on")
 }

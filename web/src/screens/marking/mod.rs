@@ -80,6 +80,8 @@ pub struct Marking {
     unfolded: Vec<Group>,
     /// The source of the row that was watched last.
     watched: Option<String>,
+    /// The same, until that row's run has opened.
+    opening: Option<String>,
     /// Whether another screen is shown instead of marking.
     is_away: bool,
 }
@@ -261,6 +263,11 @@ impl Marking {
     /// Tells whether the lecturer has left the table to watch a hand-in.
     pub(crate) const fn has_watched(&self) -> bool {
         self.watched.is_some()
+    }
+
+    /// Tells whether the run that is being opened is the one that the lecturer has asked to watch.
+    pub(crate) fn take_watch(&mut self) -> bool {
+        self.opening.take().is_some()
     }
 
     fn exercise(&self) -> Option<&Exercise> {

@@ -130,7 +130,7 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             Vec::from_iter(advance(marking))
         }
         Action::Watch(source) => {
-            marking.watched = Some(source);
+            (marking.opening, marking.watched) = (Some(source.clone()), Some(source));
             Vec::new()
         }
         Action::Save if let Some(listed) = &marking.list => {

@@ -26,6 +26,24 @@ pub(crate) fn update(
     request
 }
 
+/// Applies an action on the marks, for a screen that owns its script. Returns the index of a move
+/// that this screen is to change, with its new time or `None` to remove it.
+pub(crate) fn without_changing(
+    moves: &mut Moves,
+    run: &mut Run,
+    action: Action,
+) -> Option<(usize, Option<u64>)> {
+    match (action, moves.dragged) {
+        (Action::Undo | Action::Redo, _) => None,
+        (Action::Remove(index), _) => Some((index, None)),
+        (Action::Drop, Some(Dragged { index, to_us: to_us @ Some(_), .. })) => {
+            moves.dragged = None;
+            Some((index, to_us))
+        }
+        _ => update(moves, run, action).ok().and(None),
+    }
+}
+
 fn apply(moves: &mut Moves, run: &mut Run, action: Action) -> Result<Option<Request>, Reason> {
     let made = run.session.moves();
     let time_us = |index: usize| made.get(index).map(|it| it.at.time_us);

@@ -9,7 +9,7 @@ use lockstep_core::sim::process::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{FORM, MOVES, arguments, button, submit};
+use super::{FORM, arguments, button, submit};
 use crate::screens::exercise::form::DISK_SPEEDS;
 use crate::screens::exercise::form::{BOTH_SIDES, example};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
@@ -24,9 +24,13 @@ const MAX_TEXT_CHARS: usize = 400;
 /// The id of the text that says how a form's field is filled in.
 const HELP: &str = "move-help";
 
-/// Draws the allowed moves, their open form, or the reason why no move can be made now.
+/// Draws the allowed moves, their open form, or the reason why no move can be made now. By hand,
+/// it has only the moves that the picture does not offer.
 pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let (language, allow) = (page.language, &solving.assignment.exercise().allow);
+    if let Some(form) = &solving.form {
+        return self::form(solving, form, run, page);
+    }
     let now_us = run.scene.moment.time_us;
     let seek = |text: String, to_us| {
         let time = language.seconds(to_us);
@@ -36,56 +40,36 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     };
     let kind = |permission: &Permission| {
         let form = MoveForm::new(permission, &solving.assignment);
-        let name = words::move_kind(language, run.scene.lab, &permission.kind);
-        let button = button(page, "button strong", &name, Action::Form(Some(form)));
-        html! { <li key={permission.kind.name()}>{ button }</li> }
+        let onclick = page.on::<MouseEvent>(Action::Form(Some(form)));
+        let disabled = !solving.can_move(run.scene.moment);
+        html! {
+            <li key={permission.kind.name()}>
+                <button class="button strong" {disabled} {onclick}>
+                    { words::move_kind(language, run.scene.lab, &permission.kind) }
+                </button>
+            </li>
+        }
     };
-    let content = match &solving.form {
-        _ if solving.tap_moment.is_some_and(|it| it != run.scene.moment) => {
-            let label = tr!(language, "Back to your last tap");
-            button(
-                page,
-                "button strong",
-                label,
-                Action::GoTo(solving.tap_moment.unwrap_or_default()),
-            )
-        }
-        _ if solving.moves_left() == 0 => {
-            html! { <p>{ tr!(language, "No moves are left.") }</p> }
-        }
+    let listed = || allow.moves.iter().filter(|it| !solving.is_by_hand() || !is_drawn(&it.kind));
+    let buttons = || {
+        html! { <><b>{ tr!(language, "Your move:") }</b><ul>{ for listed().map(kind) }</ul></> }
+    };
+    let content = match solving.moves_left() {
+        _ if solving.is_reading() || listed().next().is_none() => return Html::default(),
+        _ if solving.is_by_hand() => buttons(),
+        0 => html! { <p>{ tr!(language, "No moves are left.") }</p> },
         _ if now_us < allow.from_us => seek(say!(language, "Moves begin later."), allow.from_us),
         _ if now_us >= run.until_us => seek(say!(language, "The run is over."), allow.from_us),
-        Some(form) => return self::form(solving, form, run, page),
-        None => html! {
-            <>
-                <b>{ tr!(language, "Your move:") }</b>
-                <ul>{ for allow.moves.iter().map(kind) }</ul>
-            </>
-        },
+        _ => buttons(),
     };
     let label = tr!(language, "Moves", context = "in an exercise");
-    let undo = tr!(language, "Undo");
-    let again = tr!(language, "Start again");
-    let check = tr!(language, "Check", context = "verb: check the moves");
-    let hand_in = tr!(language, "Explain and hand in");
-    let hand_in = if solving.goes_with_list() { words::go_on(language) } else { hand_in };
-    let has_moves = !solving.moves.is_empty();
-    let (next, action) = match solving.is_reached() {
-        true => (hand_in, Action::HandingIn(true)),
-        false => (check, Action::Check),
-    };
-    html! {
-        <div id={MOVES} class="exercise-moves" role="group" aria-label={label} tabindex="-1">
-            { content }
-            if has_moves {
-                { button(page, "button", undo, Action::Undo) }
-            }
-            if has_moves || !solving.own.reason.is_empty() {
-                { button(page, "button", again, Action::StartAgain) }
-                { button(page, "primary near-check", next, action) }
-            }
-        </div>
-    }
+    html! { <div class="exercise-moves" role="group" aria-label={label}>{ content }</div> }
+}
+
+/// Tells whether the picture offers a kind of move by hand: at a message, or in a node's menu.
+const fn is_drawn(kind: &MoveKind) -> bool {
+    use MoveKind::{AtPlace, Delay, Duplicate, Heal, Partition, Set};
+    !matches!(kind, AtPlace(_) | Delay | Duplicate | Heal | Partition | Set(_))
 }
 
 fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {

@@ -4,12 +4,23 @@ use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{NUMBER, button, kicker, submit};
+use super::{NUMBER, button, submit};
 use crate::screens::exercise::{Action, Solving};
 use crate::shared::ui::Page;
-use crate::shared::words::tr;
+use crate::shared::words::{Language, tr};
 
-pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
+/// Returns "Exercise · Raft · The vanishing entry".
+fn kicker(solving: &Solving, language: Language) -> String {
+    let parts = [
+        tr!(language, "Exercise"),
+        language.lab(solving.assignment.config().lab()),
+        &solving.text(language, |it| &it.start().title),
+    ];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+/// Draws the form.
+pub(crate) fn form(solving: &Solving, page: &Page<Action>) -> Html {
     let question = tr!(page.language, "What is your student number?");
     let why = tr!(
         page.language,

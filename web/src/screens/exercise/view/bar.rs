@@ -1,0 +1,145 @@
+//! The bottom bar: the laboratory's player or its "Deliver all", Undo, the moves left, and Check.
+
+use lockstep_core::scenario::exercise::MAX_MOVES;
+use yew::prelude::*;
+
+use super::{CHECK, attempts, button, hand_in};
+use crate::player::playback::view as playback;
+use crate::player::timeline::Frame;
+use crate::screens::exercise::{Action, Solving, Stage, words};
+use crate::shared::run::{self, Play, Run};
+use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon_button, paths};
+use crate::shared::words::number::tenths;
+use crate::shared::words::{Language, say, tr};
+use crate::tools::{by_hand, moves};
+
+/// A step in time that is finer than a finger, and coarser than one event.
+const NUDGE_MS: i64 = 10;
+
+/// The bar's connections to other features.
+#[derive(Debug)]
+pub(crate) struct Controls {
+    /// The menu of the speed, and the folded timeline, unless the exercise is played by hand.
+    pub(crate) player: Option<(Html, Html)>,
+    pub(crate) hand: Page<by_hand::Action>,
+    pub(crate) undoing: Page<moves::Action>,
+    /// The button that leads a lecturer back to her table.
+    pub(crate) way_back: Html,
+}
+
+/// Draws the bar.
+pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: Controls) -> Html {
+    let Controls { player, hand, undoing, way_back } = controls;
+    let can = (!solving.moves.is_empty(), solving.history.can_redo());
+    html! {
+        <div class="timeline folded">
+            <div class="transport">
+                if let Some((speed, line)) = player {
+                    { playback::buttons(run, page) }
+                    <div class="pace">{ playback::clock(run, page) }{ speed }</div>
+                    <div class="nudges">{ nudge(page, -NUDGE_MS) }{ nudge(page, NUDGE_MS) }</div>
+                    <div class="line-box">{ line }</div>
+                } else if !solving.is_reading() {
+                    <div class="line-box">{ attempts::strip(solving, run, page) }</div>
+                }
+                <div class="exercise-actions">
+                    if solving.is_reading() {
+                        { walk(solving, run, page) }
+                        { way_back }
+                    } else {
+                        { moves::view::buttons(can, &undoing) }
+                        { moves_left(solving, page.language) }
+                        { deliver(solving, run, page, &hand) }
+                        { check(solving, page) }
+                    }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// Draws the pale part of the timeline, which comes before the earliest move.
+pub(crate) fn too_early(solving: &Solving, frame: &Frame) -> Html {
+    let x = frame.x(solving.assignment.exercise().allow.from_us);
+    let width = tenths(x.max(0.0).min(f64::from(frame.width)));
+    html! { <rect class="too-early" {width} height={frame.bottom().to_string()} /> }
+}
+
+fn nudge(page: &Page<Action>, by_ms: i64) -> Html {
+    let onclick = page.act::<MouseEvent>(run::Action::Play(Play::SeekBy(by_ms * 1_000)));
+    html! { <button class="button" {onclick}>{ format!("{by_ms:+} ms") }</button> }
+}
+
+/// Draws the buttons that step through the moves of a hand-in.
+fn walk(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+    let (language, count) = (page.language, solving.taps.len());
+    let number = solving.moves_before(run.scene.moment);
+    let (previous, next) = (tr!(language, "Previous move"), tr!(language, "Next move"));
+    let start = Action::GoTo(solving.moves.first().map_or(run.scene.moment, |(at, _)| *at));
+    let back = number.checked_sub(2).map_or(start, Action::ShowMove);
+    let on =
+        if number < count { Action::ShowMove(number) } else { Action::GoTo(solving.result_moment) };
+    html! {
+        <div class="move-walk">
+            { icon_button(page, previous, paths::PREVIOUS, back) }
+            <b role="status">{ say!(language, "Move {number} of {count}") }</b>
+            { icon_button(page, next, paths::NEXT, on) }
+        </div>
+    }
+}
+
+fn moves_left(solving: &Solving, language: Language) -> Html {
+    let (left, all) = (solving.moves_left(), solving.assignment.exercise().allow.max_moves);
+    let moves = words::moves(language, left);
+    // Translators: {moves} is a phrase such as "2 moves".
+    let text = say!(language, "{moves} left");
+    let dot = |index: u8| {
+        html! { <i key={index} class={classes!((usize::from(index) >= left).then_some("used"))} /> }
+    };
+    html! {
+        <div class="moves-left">
+            <b role="status">{ text }</b>
+            if all <= MAX_MOVES {
+                <span aria-hidden="true">{ for (0..all).map(dot) }</span>
+            }
+        </div>
+    }
+}
+
+/// Draws "Deliver all" while a tap can be made, or the way back to the moment for one.
+fn deliver(
+    solving: &Solving,
+    run: &Run,
+    page: &Page<Action>,
+    hand: &Page<by_hand::Action>,
+) -> Html {
+    match solving.tap_moment {
+        _ if solving.takes_taps(run.scene.moment) => by_hand::view::deliver_all(run, hand),
+        Some(last) if last != run.scene.moment => {
+            let label = tr!(page.language, "Back to your last tap");
+            button(page, "button last-tap", label, Action::GoTo(last))
+        }
+        _ => Html::default(),
+    }
+}
+
+/// Draws Check, which leads on to handing in once the goal is reached.
+fn check(solving: &Solving, page: &Page<Action>) -> Html {
+    let is_reached = solving.is_reached() && !solving.is_playing_on();
+    let is_open = solving.stage == Stage::Reason;
+    let (label, action) = match is_reached {
+        true => (hand_in::label(solving, page), Action::HandingIn(!is_open)),
+        false => (tr!(page.language, "Check", context = "verb: check the moves"), Action::Check),
+    };
+    html! {
+        <button
+            id={CHECK}
+            class={classes!("primary", "exercise-check", is_open.then_some("quiet"))}
+            aria-expanded={is_reached.then(|| is_open.to_string())}
+            onclick={page.on::<MouseEvent>(action)}
+        >
+            { label }
+        </button>
+    }
+}

@@ -1,0 +1,95 @@
+//! The line below the picture: the verdict, else news of the stored attempts, else the last step.
+
+use yew::prelude::*;
+
+use super::{attempts, button};
+use crate::screens::exercise::verdict::Checked;
+use crate::screens::exercise::{Action, Note, Solving, words};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::{Language, columns, say, sentences, tr};
+
+/// The longest sentence in large type, in Latin letters.
+const MAX_SHORT_COLUMNS: usize = 76;
+
+/// Draws the line. A hand-in that is read has its verdict beside its moves.
+pub(super) fn line(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let has_verdict = solving.checked.is_some() && !solving.is_reading();
+    let news = match news(solving, language) {
+        _ if solving.is_playing_on() => {
+            Some(html! { <p>{ tr!(language, "The run goes on by itself …") }</p> })
+        }
+        Some(news) if !has_verdict || solving.note == Some(Note::SetAside) => {
+            Some(html! { <p class="exercise-note">{ news }</p> })
+        }
+        _ => has_verdict.then(|| verdict(solving, page)),
+    };
+    let step = news.is_none().then(|| step(solving, run, language));
+    let length = |text: &str| (columns(text) > MAX_SHORT_COLUMNS).then_some("long");
+    html! {
+        <div class="exercise-said">
+            <div role="status">{ news.unwrap_or_default() }</div>
+            if let Some(step) = step {
+                <p class={classes!("step", length(&step))}>{ &step }</p>
+            }
+        </div>
+    }
+}
+
+fn step(solving: &Solving, run: &Run, language: Language) -> String {
+    let step = match solving.shown_tap(run.scene.moment) {
+        Some(at) => run.step_of_tap(language, at),
+        None => run.last_step(language),
+    };
+    step.map(|step| step.sentence).unwrap_or_default()
+}
+
+/// Says what has become of the stored attempts.
+fn news(solving: &Solving, language: Language) -> Option<&'static str> {
+    Some(match solving.note? {
+        Note::SetAside => tr!(
+            language,
+            "This browser had a different attempt. It is kept under “Other attempts”.",
+        ),
+        Note::Continued => tr!(language, "You are continuing your last attempt."),
+        Note::Followed => tr!(language, "This attempt was changed in another tab."),
+    })
+}
+
+/// Draws the result of the last check. It leads to its moment, or to the lines that are missing.
+pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
+    let language = page.language;
+    if solving.is_reached() {
+        let time = language.seconds(solving.result_moment.time_us);
+        let met = say!(language, "✓ The goal is met at {time} s");
+        let used = words::moves(language, solving.taps.len());
+        // Translators: {used} is a phrase such as "2 moves".
+        let used = say!(language, "Goal reached with {used}.");
+        return html! {
+            <p class="exercise-verdict reached">
+                { button(page, "link-button", &met, Action::GoTo(solving.result_moment)) }
+                { " " }
+                <small>{ sentences([used, attempts::fewest(solving, language)]) }</small>
+            </p>
+        };
+    }
+    let result = match solving.checked {
+        None => return Html::default(),
+        Some(Checked::Judged(_)) => tr!(language, "Not reached yet."),
+        Some(Checked::NotAllowed) => tr!(language, "The exercise does not allow these moves."),
+        Some(Checked::TooLarge) => tr!(language, "This run has too many steps to be checked."),
+    };
+    let first = attempts::unmet(solving, language).next().map(|(_, finding)| finding);
+    html! {
+        <p class="exercise-verdict">
+            <b>{ result }</b>
+            if !solving.is_reading() {
+                { " " }
+                { button(page, "link-button", tr!(language, "Details"), Action::ShowRecord(true)) }
+                { " " }
+                <small>{ first.unwrap_or_default() }</small>
+            }
+        </p>
+    }
+}
