@@ -2,21 +2,23 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, started, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, shoot, started, withPage } from "./harness.mjs";
+import { findUnreadable } from "./overlaps.mjs";
+import { variants } from "./sample.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 /** Presses the timeline at a share of the run's length. */
 async function pickTime(page, share) {
-  const { width } = await page.locator(".touch-area").boundingBox();
-  await page.locator(".touch-area").click({ position: { x: width * share, y: 30 } });
+  const { width } = await page.locator(".scrubber").boundingBox();
+  await page.locator(".scrubber").click({ position: { x: width * share, y: 30 } });
 }
 
 /** Opens an exercise by its address, and starts with a student number. */
 async function start(page, name) {
   await open(page, { fragment: `#exercise=${name}`, told: true });
-  await page.getByLabel("What is your student number?").fill("99230417");
-  await button(page, "Start").click();
+  await page.locator("#student-number").fill("99230417");
+  await page.locator(".exercise-start .primary").click();
 }
 
 /** Fills in the form of a request. */
@@ -31,6 +33,47 @@ async function assertInSight(page, selector) {
   assert.ok(part.y >= main.y - 1 && part.y + part.height <= main.y + main.height + 1, `${selector} is in sight`);
 }
 
+/** Returns the size of the smallest text that is shown, in pixels. */
+const smallestText = (page) =>
+  page.evaluate(() => {
+    const hasText = (element) => [...element.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim());
+    const isShown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen, title, .undo");
+    const size = (element) => {
+      const { a, b } = element.getScreenCTM?.() ?? { a: 1, b: 0 };
+      return parseFloat(getComputedStyle(element).fontSize) * Math.hypot(a, b);
+    };
+    return Math.min(...[...document.querySelectorAll(".solving *")].filter(hasText).filter(isShown).map(size));
+  });
+
+/** Returns the farthest that the page, or any part of it, can be scrolled. */
+const scrollRoom = (page) =>
+  page.evaluate(() => {
+    const parts = [document.documentElement, ...document.querySelectorAll(".exercise, .scrolls .pane")];
+    return Math.max(...parts.flatMap((it) => [it.scrollHeight - it.clientHeight, it.scrollWidth - it.clientWidth]));
+  });
+
+for (const language of variants(["en"], ["id", "zh"])) {
+  test(`the exercises by hand fit a phone without scrolling, and have no text below 11 px: ${language} @quick`, () =>
+    withPage({ width: 390, height: 844, fresh: true, language }, async (page) => {
+      for (const name of ["blocked-by-hand", "duelling-proposers", "last-to-stand", "figure-8-by-hand"]) {
+        await start(page, name);
+        const room = await page.locator(".room").boundingBox();
+        assert.ok(room.width >= 366 && room.height >= 470, `${name}: ${room.width} × ${room.height}`);
+        const first = name === "figure-8-by-hand" ? ".stage .node-button" : ".deliver-all";
+        for (const target of [first, ".deliver-all", ".deliver-all", ".exercise-check"]) {
+          await page.locator(target).first().click();
+          assert.deepEqual(await page.locator(".room").boundingBox(), room, `${name}: the picture stays`);
+          assert.equal(await scrollRoom(page), 0, name);
+          const size = await smallestText(page);
+          assert.ok(size >= 10.95, `${name}: ${size} px`);
+          assert.deepEqual(await findUnreadable(page), [], name);
+        }
+        await shoot(page, `exercise-${name}-${language}`);
+      }
+      await assertAccessible(page);
+    }));
+}
+
 test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work @quick", () =>
   withPage({ width: 390, height: 844, fresh: true }, async (page) => {
     await open(page, { told: true });
@@ -41,8 +84,8 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await page.getByLabel("What is your student number?").fill("A11.2021.13456");
     await button(page, "Start").click();
 
-    await button(page, "Check my moves").click();
-    assert.match(await page.locator(".goal-lines").innerText(), /Still to do/);
+    await button(page, "Check").click();
+    assert.match(await page.locator(".goal-lines").textContent(), /Still to do/);
     await pickTime(page, 0.65);
     assert.deepEqual(await page.locator(".exercise-moves li").allInnerTexts(), ["Partition", "Time out"]);
     await button(page, "Partition").click();
@@ -50,24 +93,26 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await assertAccessible(page);
     await button(page, "Make the move").click();
 
-    await page.reload();
-    await started(page);
-    await button(page, "Check my moves").click();
+    await button(page, "Check").click();
     await page.getByText("Goal reached with 1 move.").waitFor();
     await button(page, "Hand in").click();
+    await page.getByText("You hand in as student A11.2021.13456.").waitFor();
     assert.ok((await button(page, "Copy my link").boundingBox()).y < 800, "the whole form is in view");
     await page.getByLabel("Explain your moves").fill("<i>The old leader</i> has not heard of the new term.");
+    await page.reload();
+    await started(page);
+    await page.getByText("Goal reached with 1 move.").waitFor();
     await button(page, "Copy my link").click();
     const link = await page.locator("#hand-in-link").inputValue();
     await assertAccessible(page);
     await shoot(page, "exercise-phone");
     assert.equal(await page.locator(".exercise").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
 
-    await button(page, "Exercises").click();
+    await choose(page, "more", "Exercises");
     assert.match(await page.locator('a[href="#exercise=two-leaders"]').innerText(), /solved/);
     await page.goto("about:blank");
     await page.goto(link);
-    assert.match(await page.locator(".kicker").innerText(), /Student A11\.2021\.13456/);
+    assert.match(await page.locator(".exercise-title").innerText(), /Student A11\.2021\.13456/);
     assert.match(await page.locator("blockquote").innerText(), /^<i>The old leader<\/i>/);
     assert.equal(await page.locator(".made-moves li").count(), 1);
   }));
@@ -77,7 +122,7 @@ test("an attempt is continued from the list and in another tab, and starting aga
     await start(page, "reach-a-state");
     await fillRequest(page, "Write", "n1", "x = 38");
     await page.keyboard.press("Enter");
-    await button(page, "Hand in as it is").click();
+    await choose(page, "more", "Hand in as it is");
     await page.getByLabel("Explain your moves").fill("The read brings memory up to date.");
     await button(page, "Exercises").click();
     await page.locator('a[href="#exercise=reach-a-state"]').click();
@@ -86,19 +131,20 @@ test("an attempt is continued from the list and in another tab, and starting aga
 
     const other = await page.context().newPage();
     await start(other, "reach-a-state");
+    await choose(other, "more", "Your moves");
     await other.locator("blockquote", { hasText: "brings memory" }).waitFor();
     await fillRequest(other, "Read", "n3", "x");
     await other.keyboard.press("Enter");
     await page.getByText("This attempt was changed in another tab.").waitFor();
-    await button(page, "Check my moves").click();
+    await button(page, "Check").click();
     await page.getByText("Goal reached with 2 moves.").waitFor();
 
-    await button(other, "Start again").click();
-    await page.getByText("Other attempts (1)").click();
+    await choose(other, "more", "Start again");
+    await choose(page, "more", "Other attempts (1)");
     await assertAccessible(page);
     await shoot(page, "exercise-set-aside");
     await button(page, "Continue this one").click();
-    await other.locator(".made-moves li").nth(1).waitFor();
+    await other.locator(".move-marks .move").nth(1).waitFor();
   }));
 
 test("on a phone, an error stands at its field, and Check shows the whole picture of the deadlock", () =>
@@ -114,6 +160,7 @@ test("on a phone, an error stands at its field, and Check shows the whole pictur
     await page.getByRole("button", { name: /The goal is met at/ }).waitFor();
     assert.equal(await page.locator(".stage .wait.lit").count(), 3);
     await assertInSight(page, ".stage");
+    assert.ok((await smallestText(page)) >= 10.95);
     await assertAccessible(page);
     await shoot(page, "exercise-deadlock");
   }));
@@ -126,6 +173,7 @@ test("on a phone turned sideways, the picture stands beside the moves", () =>
     await button(page, "Time out").click();
     await page.locator(".node-chip", { hasText: "n2" }).click();
     await shoot(page, "exercise-sideways");
+    await choose(page, "more", "Your moves");
     assert.match(await page.locator(".made-moves").innerText(), /^0\.310 s: n2/);
   }));
 

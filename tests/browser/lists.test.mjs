@@ -46,22 +46,22 @@ async function follow(page, link) {
 
   await page.getByLabel("What is your student number?").fill("2301");
   await button(page, "Start").click();
-  const { width } = await page.locator(".touch-area").boundingBox();
-  await page.locator(".touch-area").click({ position: { x: width * 0.65, y: 30 } });
+  const { width } = await page.locator(".scrubber").boundingBox();
+  await page.locator(".scrubber").click({ position: { x: width * 0.65, y: 30 } });
   await button(page, "Partition").click();
   await page.locator(".stage .server.leader").click();
   await button(page, "Make the move").click();
   await page.reload();
   await started(page);
   await page.locator(".list-bar").getByText("2/3").waitFor();
-  await button(page, "Check my moves").click();
-  await button(page, "Explain and go on").last().click();
+  await button(page, "Check").click();
+  await button(page, "Explain and go on").click();
   await page.getByLabel("Explain your moves").fill("The old leader has not heard of the new term.");
   await assertAccessible(page);
   await shoot(page, "list-exercise-phone");
   await button(page, "Next in the list").click();
 
-  await page.locator(".kicker", { hasText: /Paxos.*Student 2301/ }).waitFor();
+  await page.locator(".exercise-title", { hasText: /^Chosen.*Student 2301/ }).waitFor();
   await button(page, "Finish").click();
   await page.getByText("2 of 3 done").waitFor();
   assert.match(await page.locator(".list-hand-in").innerText(), /which reach the goal.*not started/s);

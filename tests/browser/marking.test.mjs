@@ -61,6 +61,12 @@ test("a dropped file waits for its exercise, and the table outlasts a student's 
     await page.getByRole("button", { name: "2 more who reached the goal" }).click();
     await page.getByRole("link", { name: "Watch: Indra" }).click();
     await page.waitForSelector(".marking", { state: "detached" });
+    await page.locator(".exercise-record").getByText("Goal reached with 1 move.").waitFor();
+    assert.match(await page.locator(".exercise-record").innerText(), /<img src=x> is text.*0\.200 s: n1 crashes/s);
+    assert.match(await page.locator(".time").innerText(), /^0\.200/);
+    assert.deepEqual(await page.locator(".exercise-actions > button").allInnerTexts(), ["Back to marking"]);
+    await assertAccessible(page);
+    await shoot(page, "marking-reading");
     await page.goBack();
     await page.locator("a:focus[aria-label='Watch: Indra']").waitFor();
     assert.equal((await names(page)).length, 9);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::Choice;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 
 use super::kept::{MAX_SET_ASIDE, record_name};
@@ -15,6 +16,7 @@ use crate::app::features::trail::here;
 use crate::app::model::Model;
 use crate::app::update::tests::page;
 use crate::app::update::update;
+use crate::app::view::rendered::Rendered;
 use crate::shared::run::Play;
 
 const ADDRESS: &str = "#exercise=lost-write";
@@ -206,11 +208,55 @@ fn a_hand_in_is_shown_as_it_is_and_stored_only_once_it_is_changed() {
     let link = solving(&tab).scenario().encode();
     browser.work(&mut tab, 1, "second");
     let (writes, mut reader) = (browser.writes, browser.open(Open::Link(link)));
+    browser.send(&mut reader, Action::TakeOver);
     browser.send(&mut reader, Action::Check);
     browser.send(&mut reader, Action::ChangedElsewhere);
     assert_eq!((attempts(&reader), browser.writes), (vec![(1, "first")], writes));
     browser.send(&mut reader, Action::Reason("third".into()));
     assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(1, "third"), (2, "second")]);
+}
+
+#[test]
+fn a_hand_in_that_is_read_cannot_change_and_is_not_stored_by_a_reload() {
+    let link = solving(&Browser::default().begun()).scenario().encode();
+    let mut browser = Browser::default();
+    let mut reader = browser.open(Open::Link(link));
+    browser.work(&mut reader, 1, "changed");
+    let reader = browser.open(history_entry(&reader));
+    assert!(solving(&reader).is_reading() && browser.records.is_empty());
+    assert_eq!(attempts(&reader), [(1, "first")]);
+}
+
+#[test]
+fn a_verdict_and_its_explanation_survive_a_reload_and_the_same_moves_count_once() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    browser.send(&mut tab, Action::Check);
+    let mut tab = browser.open(history_entry(&tab));
+    let shown = Rendered::of(&tab);
+    assert_eq!(shown.text(".exercise-verdict b"), "Not reached yet.");
+    assert_eq!(shown.texts(".hand-in textarea").len(), 1);
+    browser.send(&mut tab, Action::Check);
+    browser.send(&mut tab, Action::ShowMove(0));
+    browser.work(&mut tab, 1, "first");
+    assert_eq!((&solving(&tab).checked, solving(&tab).own.tries), (&None, 1));
+    for action in [Action::Check, Action::Undo, Action::Check] {
+        browser.send(&mut tab, action);
+    }
+    assert_eq!(solving(&browser.start(ADDRESS, STUDENT)).own.tries, 2);
+}
+
+#[test]
+fn a_record_has_the_links_of_older_releases_which_skip_its_last_word() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    browser.send(&mut tab, Action::Check);
+    let text = browser.records.values_mut().next().unwrap();
+    let word = text.split_off(text.find(' ').unwrap());
+    assert!(Scenario::decode(word.trim()).is_err());
+    assert_eq!(*text, solving(&tab).scenario().encode());
+    let tab = browser.start(ADDRESS, STUDENT);
+    assert_eq!((attempts(&tab), solving(&tab).own.tries), (vec![(1, "first")], 1));
 }
 
 #[test]

@@ -22,7 +22,7 @@ use crate::shared::words::Language;
 const NAME: &str = "vanishing-entry";
 const STUDENT: &str = "A11.2021.13456";
 
-fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+pub(super) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
     update(model, Any::Exercise(action))
 }
 
@@ -131,9 +131,9 @@ fn nothing_but_the_allowed_moves_changes_the_run() {
     act(&mut model, [Command::Crash.into()]);
     send(&mut model, Action::Make(Choice::Crash(NodeId(0))));
     assert_eq!(model.run.session.choices(), script);
-    for _ in 0..3 {
-        send(&mut model, Action::Make(Choice::HealAll));
-    }
+    isolate_leader(&mut model);
+    send(&mut model, Action::Make(Choice::HealAll));
+    isolate_leader(&mut model);
     assert_eq!(model.run.session.choices().len(), script.len() + 2);
 }
 
@@ -142,7 +142,8 @@ fn the_work_so_far_opens_again_from_what_the_browser_keeps() {
     let kept = solved().scenario();
     let mut model = page();
     act(&mut model, [Any::Open(Open::Link(kept.encode()))]);
-    assert_eq!(model.scenario(), kept);
+    send(&mut model, Action::TakeOver);
+    assert_eq!(Scenario { cursor: None, ..model.scenario() }, Scenario { cursor: None, ..kept });
     send(&mut model, Action::Check);
     assert!(model.find.progress.is_solved(NAME), "it is still known as the built-in one");
 }
@@ -310,14 +311,6 @@ fn check_shows_the_deadlock_and_not_the_end() {
 }
 
 #[test]
-fn an_exercise_starts_with_the_whole_picture_and_the_next_run_does_not() {
-    let mut model = started();
-    assert!(model.run.window.wants_whole);
-    act(&mut model, [Any::Open(Open::Lab(Lab::Raft))]);
-    assert!(!model.run.window.wants_whole);
-}
-
-#[test]
 fn a_goal_about_participants_in_doubt_is_a_sentence() {
     let config = LabConfig::usual(Lab::Commit);
     let sentence = |text| {
@@ -351,7 +344,11 @@ fn a_nodes_menu_has_only_the_allowed_moves() {
     assert_eq!(operation.to_string(), "read x");
 
     let model = started();
-    assert!(menu::offers(solving(&model), &model.run, node, &[]).is_empty(), "it only partitions");
+    let offers = menu::offers(solving(&model), &model.run, node, &[]);
+    let [menu::Offer { action: Action::Make(Choice::Partition(groups)), .. }] = &offers[..] else {
+        panic!("it only partitions")
+    };
+    assert_eq!(groups[0], [node], "the node is cut off");
 }
 
 #[test]
@@ -391,6 +388,7 @@ fn a_stored_number_that_is_not_plain_keeps_its_variant() {
     assert_eq!(BuiltIn::named(NAME).unwrap().assignment().review(&stored).objection, None);
     act(&mut model, [Any::Open(Open::Link(stored.encode()))]);
     assert!(solving(&model).built_in.is_some());
+    send(&mut model, Action::TakeOver);
     send(&mut model, Action::ChangeNumber);
     send(&mut model, Action::Start);
     assert_eq!(solving(&model).scenario(), plain);

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::{CHECK, attempts, button, hand_in};
 use crate::player::playback::view as playback;
 use crate::player::timeline::Frame;
+use crate::player::timeline::frame::RULER;
 use crate::screens::exercise::{Action, Solving, Stage, words};
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
@@ -63,7 +64,8 @@ pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: C
 pub(crate) fn too_early(solving: &Solving, frame: &Frame) -> Html {
     let x = frame.x(solving.assignment.exercise().allow.from_us);
     let width = tenths(x.max(0.0).min(f64::from(frame.width)));
-    html! { <rect class="too-early" {width} height={frame.bottom().to_string()} /> }
+    let height = (frame.bottom() - RULER).to_string();
+    html! { <rect class="too-early" y={RULER.to_string()} {width} {height} /> }
 }
 
 fn nudge(page: &Page<Action>, by_ms: i64) -> Html {

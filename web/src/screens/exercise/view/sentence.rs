@@ -80,7 +80,9 @@ pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
         Some(Checked::NotAllowed) => tr!(language, "The exercise does not allow these moves."),
         Some(Checked::TooLarge) => tr!(language, "This run has too many steps to be checked."),
     };
-    let first = attempts::unmet(solving, language).next().map(|(_, finding)| finding);
+    // A finding does not name its line, so it can stand here only if no other line is unmet.
+    let mut unmet = attempts::unmet(solving, language);
+    let only = unmet.next().filter(|_| unmet.next().is_none()).map(|(_, finding)| finding);
     html! {
         <p class="exercise-verdict">
             <b>{ result }</b>
@@ -88,7 +90,7 @@ pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
                 { " " }
                 { button(page, "link-button", tr!(language, "Details"), Action::ShowRecord(true)) }
                 { " " }
-                <small>{ first.unwrap_or_default() }</small>
+                <small>{ only.unwrap_or_default() }</small>
             }
         </p>
     }
