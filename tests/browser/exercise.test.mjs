@@ -144,7 +144,7 @@ test("an attempt is continued from the list and in another tab, and starting aga
     await assertAccessible(page);
     await shoot(page, "exercise-set-aside");
     await button(page, "Continue this one").click();
-    await other.locator(".move-marks .move").nth(1).waitFor();
+    await other.getByText("0 moves left").waitFor();
   }));
 
 test("on a phone, an error stands at its field, and Check shows the whole picture of the deadlock", () =>

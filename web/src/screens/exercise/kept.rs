@@ -19,7 +19,7 @@ use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::digest::Digest;
 
-use crate::screens::exercise::{Note, Request, Solving};
+use crate::screens::exercise::{Note, Request, Solving, Stage};
 
 /// The most attempts that are kept besides the last one.
 pub(super) const MAX_SET_ASIDE: usize = 5;
@@ -60,6 +60,8 @@ pub(super) struct Kept {
     text: String,
     /// Whether the record is to be read.
     is_due: bool,
+    /// Whether the tab has come back to this work, and has not read the record since.
+    pub(super) is_back: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -248,6 +250,9 @@ impl Solving {
             }
         } else if stored.last != known.last && merged.set_aside.contains(&stored.last) {
             self.note = Some(Note::SetAside);
+        }
+        if std::mem::take(&mut self.kept.is_back) && !self.own.reason.is_empty() {
+            self.stage = Stage::Reason;
         }
         self.kept.text = text;
         if self.kept.state != State::Refused {

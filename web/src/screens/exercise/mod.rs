@@ -262,9 +262,7 @@ impl Solving {
     pub(crate) fn come_back(&mut self) {
         if self.stage == Stage::Moves {
             self.continue_last();
-            if !self.own.reason.is_empty() {
-                self.stage = Stage::Reason;
-            }
+            self.kept.is_back = true;
         }
     }
 
