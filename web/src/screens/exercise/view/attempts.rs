@@ -16,7 +16,8 @@ use crate::tools::moves;
 pub(super) fn record(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let (language, tries) = (page.language, solving.own.tries);
     let finding = |(index, finding): (usize, String)| {
-        html! { <li key={index}><b>{ solving.goal_line(language, index) }</b>{ " " }{ finding }</li> }
+        let line = solving.goal_line(language, index);
+        html! { <li key={index}><b>{ line }</b>{ " " }{ finding }</li> }
     };
     let findings =
         html! { <ul class="findings">{ for unmet(solving, language).map(finding) }</ul> };
@@ -39,6 +40,7 @@ pub(super) fn record(solving: &Solving, run: &Run, page: &Page<Action>) -> Html 
             </>
         };
     }
+    let as_it_is = hand_in::label(solving, page);
     html! {
         <>
             { findings }
@@ -54,7 +56,7 @@ pub(super) fn record(solving: &Solving, run: &Run, page: &Page<Action>) -> Html 
             { set_aside(solving, page) }
             <div class="exercise-buttons">
                 if !solving.is_reached() {
-                    { button(page, "button", hand_in::label(solving, page), Action::HandingIn(true)) }
+                    { button(page, "button", as_it_is, Action::HandingIn(true)) }
                 }
                 { button(page, "button", tr!(language, "Close"), Action::ShowRecord(false)) }
             </div>
