@@ -12,6 +12,7 @@ use crate::labs::declared::{cards, geometry, request};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Lane, Layout, Room};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -52,6 +53,11 @@ pub trait Drawing: Debug + Sync {
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         let nodes = shown.run.scene.view.declared_nodes().iter();
         html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
+    }
+
+    /// Lists the steppers that the picture has room for.
+    fn steppers(&self, _: &Shown<'_>) -> Vec<Stepper> {
+        Vec::new()
     }
 
     /// Tells whether `nodes` shows the liars. If not, the stage draws each as a split card, and

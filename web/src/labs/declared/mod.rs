@@ -31,6 +31,7 @@ pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
@@ -96,6 +97,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
         self.1.nodes(shown, page)
+    }
+
+    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
+        self.1.steppers(shown)
     }
 
     fn says(

@@ -15,6 +15,7 @@ pub(crate) mod log_table;
 pub(crate) mod placement;
 pub(crate) mod room;
 pub(crate) mod rows;
+pub mod stepper;
 
 pub use crate::shared::geometry::area::Area;
 pub use crate::shared::geometry::lab::{LabStage, STAGES};
