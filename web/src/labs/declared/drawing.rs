@@ -12,6 +12,7 @@ use crate::labs::declared::{cards, geometry, request};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Lane, Layout, Room};
 use crate::shared::run::Run;
@@ -77,6 +78,17 @@ pub trait Drawing: Debug + Sync {
         let is_first = all.iter().find(|other| other.kind == message.kind)?.id == message.id;
         let is_labelled = !is_routine(message.kind) && (all.len() <= MAX_LABELLED || is_first);
         is_labelled.then(|| self.text(shown, message))?
+    }
+
+    /// Returns the places of waiting messages in the manual mode, if the picture reserves any.
+    /// Otherwise they wait in a margin round the picture.
+    fn inboxes(&self, _: &Shown<'_>) -> Option<Inboxes> {
+        None
+    }
+
+    /// Returns the label of a waiting message, unless it follows from [`Self::text`].
+    fn waiting_label(&self, _: &Shown<'_>, _: &MessageView) -> Option<inbox::Label> {
+        None
     }
 
     /// Lists the icons and labels that the legend shows after the states and messages.

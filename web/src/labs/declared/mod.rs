@@ -31,6 +31,7 @@ pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
 use crate::shared::run::{Reason, Run};
@@ -114,6 +115,14 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         self.1.text(shown, message)
+    }
+
+    fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
+        self.1.inboxes(shown)
+    }
+
+    fn waiting_label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<inbox::Label> {
+        self.1.waiting_label(shown, message)
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

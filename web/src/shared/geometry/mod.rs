@@ -9,6 +9,7 @@ pub(crate) mod area;
 mod clearance;
 pub(crate) mod directions;
 pub mod flight;
+pub mod inbox;
 pub(crate) mod lab;
 pub(crate) mod lane;
 pub(crate) mod log_table;
