@@ -19,9 +19,16 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
     let class = if coordinator.up { "spoke" } else { "spoke dead" };
     let is_whole = |name| !situation.view.cuts.contains(&(coordinator.name, name));
     let nodes = scene.participants.iter().map(|view| situation.node(view.node));
-    let spokes = nodes.filter(|node| is_whole(node.name)).map(|node| {
-        line(class, layout.link(coordinator.node.index(), node.node.index()), node.name.to_string())
-    });
+    let is_wired =
+        |node| places.wiring.as_ref().is_none_or(|it| it.has_wires && it.involved.contains(node));
+    let spokes =
+        nodes.filter(|node| is_wired(node.node)).filter(|node| is_whole(node.name)).map(|node| {
+            line(
+                class,
+                layout.link(coordinator.node.index(), node.node.index()),
+                node.name.to_string(),
+            )
+        });
     let first = situation.node(scene.participants.first()?.node).name;
     let is_aside = !is_whole(first) && !places.notes_aside.is_empty();
     let areas = if is_aside { &places.notes_aside } else { &places.notes };
@@ -34,7 +41,8 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
     let money = if scene.money.adds_up() { "small middle" } else { "small strong bad middle" };
     let corner = Point::new(places.money.left, places.money.bottom() - 4.0);
     let middle = Point::new(places.money.middle(), corner.y);
-    let has_room = layout.form == Form::Wide && layout.told && scene.participants.len() <= 3;
+    let is_story = layout.told && places.wiring.is_none();
+    let has_room = layout.form == Form::Wide && is_story && scene.participants.len() <= 3;
     Some(html! {
         <g class="accounts">
             <g>{ for spokes }</g>

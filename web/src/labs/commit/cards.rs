@@ -11,7 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::commit::situation::Situation;
-use crate::labs::commit::{decision, participant, term};
+use crate::labs::commit::{by_hand, decision, participant, term};
 use crate::labs::declared::selectable;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{fitted, width, word};
@@ -39,12 +39,18 @@ pub(super) fn all(shown: &Shown<'_>, page: &Page<Action>, situation: Situation<'
     for view in &scene.clients {
         all.push(node(view.node, &|node, area| client(language, node, view, area)));
     }
-    all.push(node(scene.coordinator.node, &|node, area| coordinator(situation, node, area)));
+    let wiring = by_hand::wiring(&shown.run.scene.layout);
+    all.push(node(scene.coordinator.node, &|node, area| {
+        coordinator(situation, node, area, wiring.map_or(area.width, |it| it.coordinator_face))
+    }));
     for view in &scene.acceptors {
         all.push(node(view.node, &|node, area| acceptor(language, node, view, area)));
     }
     for view in &scene.participants {
-        all.push(node(view.node, &|node, area| participant::card(situation, node, view, area)));
+        all.push(node(view.node, &|node, area| match wiring {
+            Some(wiring) => by_hand::card(situation, wiring, (node, view), area),
+            None => participant::card(situation, node, view, area),
+        }));
     }
     all
 }
@@ -66,7 +72,7 @@ pub(super) fn snug(class: &'static str, at: Point, text: &str, room: f64) -> Htm
 }
 
 /// Returns a node's name, with a sign if it is down or paused.
-fn title(node: &NodeView) -> String {
+pub(super) fn title(node: &NodeView) -> String {
     let sign = match (node.up, node.paused) {
         (false, _) => " ✕",
         (_, true) => " ‖",
@@ -109,8 +115,9 @@ fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) ->
     frame(node.up.then_some(State::Idle), area, content)
 }
 
-/// Draws the coordinator: its phase or decision, the replies that it has, and its disk.
-fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
+/// Draws the coordinator: its phase or decision, the replies that it has, and its disk. The
+/// texts take the width `face` at its left.
+fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area, face: f64) -> Html {
     let Situation { language, scene, .. } = situation;
     let view = scene.coordinator;
     let (state, status) = match (view.memory, view.round) {
@@ -141,7 +148,7 @@ fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Html {
         (_, false) => tr!(language, "disk: no record"),
     };
     let class = if node.up { "large tone middle" } else { "large bad middle" };
-    let (at, room) = (|y| Point::new(area.width / 2.0, y), area.width - 8.0);
+    let (at, room) = (|y| Point::new(face / 2.0, y), face - 8.0);
     let content = html! {
         <>
             { word("small strong middle", at(13.5), &node.name.to_string()) }

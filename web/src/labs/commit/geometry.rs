@@ -5,6 +5,7 @@
 
 use lockstep_core::lab::Names;
 
+use crate::labs::commit::by_hand::{Wiring, wiring};
 use crate::shared::geometry::lane::shifted;
 use crate::shared::geometry::{Area, Form, LANE_GAP, LANE_OFFSET, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
@@ -17,14 +18,14 @@ pub(super) const REFUSED_HEIGHT: f64 = 23.0;
 /// The least width of a card that has its long texts.
 pub(super) const WIDE_CARD: f64 = 208.0;
 const LEAST_CARD_WIDTH: f64 = 116.0;
-const TOP_HEIGHT: f64 = 65.0;
+pub(super) const TOP_HEIGHT: f64 = 65.0;
 /// The height of the line with the money, and of the one above the acceptors.
-const LINE: f64 = 16.0;
-const CHOICE_HEIGHT: f64 = 18.0;
+pub(super) const LINE: f64 = 16.0;
+pub(super) const CHOICE_HEIGHT: f64 = 18.0;
 /// The least width of an explanation.
 const LEAST_NOTE_WIDTH: f64 = 150.0;
 /// The space around the drawing, which a partition's fence needs.
-const MARGIN: f64 = 3.0;
+pub(super) const MARGIN: f64 = 3.0;
 /// The height of the lowest wide drawing, and of one that has room to spare.
 const LOWEST: f64 = 260.0;
 const AMPLE: f64 = 300.0;
@@ -37,9 +38,9 @@ const MAX_IN_NARROW_ROW: u8 = 3;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Places {
     /// The height of the band between the rows.
-    band: f64,
+    pub(super) band: f64,
     /// Whether the participants stand in two columns.
-    has_aisle: bool,
+    pub(super) has_aisle: bool,
     /// The areas for explanations.
     pub(super) notes: Vec<Area>,
     /// Both areas placed right of the coordinator, clear of a partition on its left. Empty if there
@@ -49,6 +50,23 @@ pub(super) struct Places {
     pub(super) choice: Option<Area>,
     /// The line for the money.
     pub(super) money: Area,
+    /// The parts of the manual mode, in a layout for it.
+    pub(super) wiring: Option<Wiring>,
+}
+
+impl Places {
+    /// Creates places with nothing but a line for the money.
+    pub(super) const fn with_money(money: Area) -> Self {
+        Self {
+            band: 0.0,
+            has_aisle: false,
+            notes: Vec::new(),
+            notes_aside: Vec::new(),
+            choice: None,
+            money,
+            wiring: None,
+        }
+    }
 }
 
 /// Returns the places of a layout of this lab.
@@ -95,7 +113,15 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         height: notes.iter().map(|note| note.bottom()).fold(money.bottom(), f64::max),
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.count().into()),
-        own: Some(Own::new(Places { band, has_aisle, notes, notes_aside, choice, money })),
+        own: Some(Own::new(Places {
+            band,
+            has_aisle,
+            notes,
+            notes_aside,
+            choice,
+            money,
+            wiring: None,
+        })),
         ..frame
     }
 }
@@ -160,10 +186,22 @@ fn beside_coordinator(names: Names, row: Area, upper: &[Area]) -> Vec<Area> {
 pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
     let (&Places { band, has_aisle, .. }, cards) =
         (places(layout)?, [from, to].map(|it| layout.card(it)));
+    let wiring = wiring(layout);
+    if wiring.is_some_and(|it| !it.has_wires) {
+        return None;
+    }
     let is_upper = cards.map(|card| card.top < MARGIN + TOP_HEIGHT);
     let [start, end] = [0, 1].map(|index| {
         let (card, reach) = (cards[index], cards[index].width * 0.3);
-        let lean = ((cards[1 - index].middle() - card.middle()) * 0.15).clamp(-reach, reach);
+        let apart = cards[1 - index].middle() - card.middle();
+        let lean = match wiring {
+            // A wire is upright wherever the upper card spans the lower one.
+            Some(_) if is_upper[index] => {
+                apart.clamp(8.0 - card.width / 2.0, card.width / 2.0 - 8.0)
+            }
+            Some(_) => 0.0,
+            None => (apart * 0.15).clamp(-reach, reach),
+        };
         Point::new(card.middle() + lean, if is_upper[index] { card.bottom() } else { card.top })
     });
     let aside = beside * if from < to { LANE_GAP } else { -LANE_GAP };

@@ -3,10 +3,12 @@
 //! - `geometry`: the places of the nodes, and the lanes between them;
 //! - `participant`, `cards`: the participants' cards, and those of the other nodes;
 //! - `backdrop`: the links, the explanations and the sum of the money;
+//! - `by_hand`: the layout and the cards of the manual mode;
 //! - `situation`: the sentences that are derived from the run;
 //! - `dictionary`, `checks`, `sentences`: the words for the lab's table.
 
 mod backdrop;
+mod by_hand;
 mod cards;
 mod checks;
 mod dictionary;
@@ -32,11 +34,14 @@ use yew::prelude::*;
 pub use crate::labs::commit::dictionary::WORDS;
 
 use crate::labs::commit::situation::Situation;
+use crate::labs::declared::shapes::SMALL;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::stage::drawn::facts;
 use crate::player::timeline::moments::KeyMoment;
+use crate::shared::geometry::inbox::{Inboxes, Label};
+use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Form, Lane, Layout, Room};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -62,7 +67,18 @@ fn decision(language: Language, outcome: Outcome) -> &'static str {
 
 impl Drawing for Accounts {
     fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
-        geometry::layout(session.names(), room)
+        if session.is_manual() {
+            by_hand::layout(session.names(), by_hand::involved(session), room)
+        } else {
+            geometry::layout(session.names(), room)
+        }
+    }
+
+    fn arrange(&self, run: &mut Run) {
+        let wiring = by_hand::wiring(&run.scene.layout).filter(|_| run.session.is_manual());
+        if wiring.is_some_and(|it| it.involved != by_hand::involved(&run.session)) {
+            run.lay_out(run.is_told());
+        }
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
@@ -76,7 +92,28 @@ impl Drawing for Accounts {
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
         let scene = &shown.run.scene;
         let situation = Situation::new(shown.language, &scene.view);
-        situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default()
+        html! {
+            <>
+                { situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default() }
+                if let Some(wiring) = by_hand::wiring(&scene.layout) {
+                    { by_hand::backdrop(shown, wiring) }
+                }
+            </>
+        }
+    }
+
+    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
+        let area = by_hand::wiring(&shown.run.scene.layout).and_then(|it| it.stepper);
+        let label = tr!(shown.language, "Servers");
+        area.map(|area| Stepper::beside(Counted::Servers, label, area, SMALL)).into_iter().collect()
+    }
+
+    fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
+        by_hand::wiring(&shown.run.scene.layout).map(|it| it.inboxes.clone())
+    }
+
+    fn waiting_label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<Label> {
+        by_hand::label(shown, message, &self.text(shown, message)?)
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {

@@ -50,12 +50,7 @@ pub(super) fn card(
     let (language, is_wide) = (situation.language, area.width >= WIDE_CARD);
     let at = |x: f64, y: f64| Point::new(x, y * area.height / CARD_HEIGHT);
     let (right, room) = (area.width - INSET, area.width - 2.0 * INSET);
-    let state = match account.memory {
-        None => tr!(language, "✕ down"),
-        Some(_) if node.paused => tr!(language, "paused"),
-        Some(State::Prepared) => tr!(language, "in doubt"),
-        Some(state) => short_name(language, state),
-    };
+    let state = state(language, node, account);
     let doubt = account.doubt.as_ref();
     let clock = doubt.map(|doubt| situation.time_in_doubt(doubt)).unwrap_or_default();
     let balance = format!("{} {}", term(language, "balance"), account.balance);
@@ -88,11 +83,10 @@ pub(super) fn card(
     };
     let (lock, scale, rule) =
         if is_wide { (at(28.0, 53.0), 1.6, 81.0) } else { (at(INSET + 7.0, 39.0), 0.7, 67.0) };
-    let [inner, head, rule] =
-        [area.width - 18.0, at(0.0, HEAD).y - 9.0, at(0.0, rule).y].map(tenths);
+    let [inner, rule] = [area.width - 18.0, at(0.0, rule).y].map(tenths);
     let content = html! {
         <>
-            <path class="head" d={format!("M0 9q0-9 9-9h{inner}q9 0 9 9v{head}H0z")} />
+            { head(area.width, at(0.0, HEAD).y) }
             <path class="rule" d={format!("M9 {rule}h{inner}")} />
             <g transform={format!("{}scale({scale})", translate(lock))}>
                 { padlock(doubt.is_some()) }
@@ -102,6 +96,26 @@ pub(super) fn card(
         </>
     };
     frame(account.memory, area, content)
+}
+
+/// Draws the coloured head of a card.
+pub(super) fn head(width: f64, height: f64) -> Html {
+    let [inner, side] = [width - 18.0, height - 9.0].map(tenths);
+    html! { <path class="head" d={format!("M0 9q0-9 9-9h{inner}q9 0 9 9v{side}H0z")} /> }
+}
+
+/// Names the state of a participant, for the head of its card.
+pub(super) fn state(
+    language: Language,
+    node: &NodeView,
+    account: &ParticipantView,
+) -> &'static str {
+    match account.memory {
+        None => tr!(language, "✕ down"),
+        Some(_) if node.paused => tr!(language, "paused"),
+        Some(State::Prepared) => tr!(language, "in doubt"),
+        Some(state) => short_name(language, state),
+    }
 }
 
 /// Returns a state's name in a form that fits on a narrow card.
@@ -127,14 +141,17 @@ fn change(language: Language, account: &ParticipantView, is_wide: bool) -> Strin
 }
 
 /// Returns the label and the state of the memory and of the disk.
-fn stores(language: Language, account: &ParticipantView) -> [(&'static str, &'static str); 2] {
+pub(super) fn stores(
+    language: Language,
+    account: &ParticipantView,
+) -> [(&'static str, &'static str); 2] {
     let lost = tr!(language, "lost");
     let memory = account.memory.map_or(lost, |state| short_name(language, state));
     [(tr!(language, "memory"), memory), (tr!(language, "disk"), short_name(language, account.disk))]
 }
 
 /// Says what a participant in doubt is doing about it. Returns nothing while it only waits.
-fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
+pub(super) fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
     let language = situation.language;
     match doubt.step {
         Step::Waiting => String::new(),

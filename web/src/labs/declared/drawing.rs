@@ -33,6 +33,9 @@ pub trait Drawing: Debug + Sync {
         geometry::layout(session.names(), fields.max().unwrap_or(0), room)
     }
 
+    /// Lays the stage out again, if the layout depends on something that has changed.
+    fn arrange(&self, _: &mut Run) {}
+
     /// Returns the line between two nodes if it is not the straight one, as
     /// [`LabStage::lane`](crate::shared::geometry::LabStage::lane) does.
     fn lane(&self, _: &Layout, _from: usize, _to: usize, _beside: f64) -> Option<Lane> {

@@ -3,6 +3,7 @@
 //! It builds the form, the inspector and the legend from the lab's manifest. A lab adds its
 //! [`Dictionary`], and a [`Drawing`] if a card for each node is not enough.
 
+pub(crate) mod canvas;
 mod cards;
 pub mod dictionary;
 mod drawing;
@@ -90,6 +91,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn key_moments(&self, language: Language, view: &LabView) -> Vec<KeyMoment> {
         self.1.key_moments(language, view)
+    }
+
+    fn arrange(&self, run: &mut Run) {
+        self.1.arrange(run);
     }
 
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {

@@ -1,7 +1,6 @@
 //! Draws a single decree: the quorums round the servers, the recent ballots, and the learners.
 
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
-use lockstep_core::labs::paxos::protocol::Command;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -44,11 +43,7 @@ impl Scene<'_> {
         let stems: String = (0..self.grid.columns).filter(|_| self.is_wide()).map(stem).collect();
         html! {
             <g class="paxos">
-                <pattern id="paxos-hatch" width="9" height="9" patternUnits="userSpaceOnUse"
-                    patternTransform="rotate(45)">
-                    <rect width="9" height="9" />
-                    <path d="M4 0v9" />
-                </pattern>
+                { hatch() }
                 <path class="stems" d={stems} />
                 { self.quorums() }
                 <g>{ for ballots }</g>
@@ -173,36 +168,7 @@ impl Scene<'_> {
     fn ballot(self, row: &BallotRow, area: Area) -> Html {
         let Self { language, decree, .. } = self;
         let value = notes::proposed(row);
-        let cell = |server: NodeId| {
-            let area = self.cell(area, server);
-            let vote = row.voted.contains(server).then_some(value.as_str());
-            let is_lost = row.forgotten.contains(server);
-            let (class, words) = match vote {
-                Some(value) if is_lost => ("lost", value),
-                Some(value) => (if row.is_chosen { "chosen" } else { "vote" }, value),
-                None if is_lost => ("lost", tr!(language, "promise")),
-                None if row.too_late.contains(server) => {
-                    ("late", tr!(language, "too late", context = "a narrow cell of a ballot"))
-                }
-                None if row.promised.contains(server) => ("promised", tr!(language, "promise")),
-                None => ("empty", tr!(language, "no vote", context = "a narrow cell of a ballot")),
-            };
-            let label = match vote {
-                Some(_) => centred("strong", area, words, (0.62 * area.height).min(26.0)),
-                None if width(words) < 1.15 * (area.width - 4.0) => {
-                    centred("quiet", area, words, 13.0)
-                }
-                None => Html::default(),
-            };
-            html! {
-                <g key={server.0} class={classes!(class, vote.map(value_class))}>
-                    { rounded("cell", area, 6.0) }{ label }
-                    if is_lost {
-                        <path class="strike" d={diagonal(inset(area, 4.0, 4.0))} />
-                    }
-                </g>
-            }
-        };
+        let cell = |server| cell(language, row, server, self.cell(area, server));
         let outline =
             |class, set| self.outline(class, inset(area, 0.0, 0.06 * area.height), set, 10.0);
         let quorum = match row.is_chosen {
@@ -242,35 +208,84 @@ impl Scene<'_> {
         let caption = self.caption_height();
         let row =
             Area { top: learners.top + caption, height: learners.height - caption, ..learners };
-        let pill = |(server, learned): (u8, &Option<Command>)| {
+        let pill = |server: u8| {
             let column = row.column(server, self.grid.columns);
             let area = inset(column, 0.06 * column.width, (row.height / 2.0 - 16.0).max(2.0));
-            let (class, style, long, short) = match learned {
-                Some(value) => {
-                    let long = say!(language, "✓ knows {value}");
-                    ("learned", "strong", long, format!("✓{value}"))
-                }
-                None => {
-                    let long = say!(language, "doesn’t know");
-                    ("unaware", "quiet", long, "?".to_owned())
-                }
-            };
-            let is_wrong = learned.as_ref().is_some_and(|value| !decree.has_chosen(value));
-            let words = if area.width > 86.0 { long } else { short };
-            html! {
-                <g key={server} class={classes!(class, is_wrong.then_some("wrong"))}>
-                    { rounded("cell", area, area.height / 2.0) }
-                    { centred(style, inset(area, 2.0, 0.0), &words, 15.0) }
-                </g>
-            }
+            learner(language, decree, NodeId(server), area)
         };
         let name = Note::new("", say!(language, "Who knows?"), String::new());
         html! {
             <g>
-                <g>{ for (0..).zip(&decree.learned).map(pill) }</g>
+                <g>{ for (0..self.grid.columns).map(pill) }</g>
                 { self.notes(row, &name, &notes::learners(language, decree)) }
             </g>
         }
+    }
+}
+
+/// Defines the pattern of a cell whose server has promised a higher ballot.
+pub(super) fn hatch() -> Html {
+    html! {
+        <pattern id="paxos-hatch" width="9" height="9" patternUnits="userSpaceOnUse"
+            patternTransform="rotate(45)">
+            <rect width="9" height="9" />
+            <path d="M4 0v9" />
+        </pattern>
+    }
+}
+
+/// Draws a server's promise or vote in a ballot.
+pub(super) fn cell(language: Language, row: &BallotRow, server: NodeId, area: Area) -> Html {
+    let value = notes::proposed(row);
+    let vote = row.voted.contains(server).then_some(value.as_str());
+    let is_lost = row.forgotten.contains(server);
+    let (class, words) = match vote {
+        Some(value) if is_lost => ("lost", value),
+        Some(value) => (if row.is_chosen { "chosen" } else { "vote" }, value),
+        None if is_lost => ("lost", tr!(language, "promise")),
+        None if row.too_late.contains(server) => {
+            ("late", tr!(language, "too late", context = "a narrow cell of a ballot"))
+        }
+        None if row.promised.contains(server) => ("promised", tr!(language, "promise")),
+        None => ("empty", tr!(language, "no vote", context = "a narrow cell of a ballot")),
+    };
+    let label = match vote {
+        Some(_) => centred("strong", area, words, (0.62 * area.height).min(26.0)),
+        None if width(words) < 1.15 * (area.width - 4.0) => centred("quiet", area, words, 13.0),
+        // A narrow cell has a sign in place of its word.
+        None if class == "promised" => centred("quiet", area, "◆", 13.0),
+        None => Html::default(),
+    };
+    html! {
+        <g key={server.0} class={classes!(class, vote.map(value_class))}>
+            { rounded("cell", area, 6.0) }{ label }
+            if is_lost {
+                <path class="strike" d={diagonal(inset(area, 4.0, 4.0))} />
+            }
+        </g>
+    }
+}
+
+/// Draws the value that a server has learned, if any.
+pub(super) fn learner(language: Language, decree: &Decree, server: NodeId, area: Area) -> Html {
+    let learned = &decree.learned[server.index()];
+    let (class, style, long, short) = match learned {
+        Some(value) => {
+            let long = say!(language, "✓ knows {value}");
+            ("learned", "strong", long, format!("✓{value}"))
+        }
+        None => {
+            let long = say!(language, "doesn’t know");
+            ("unaware", "quiet", long, "?".to_owned())
+        }
+    };
+    let is_wrong = learned.as_ref().is_some_and(|value| !decree.has_chosen(value));
+    let words = if area.width > 86.0 { long } else { short };
+    html! {
+        <g key={server.0} class={classes!(class, is_wrong.then_some("wrong"))}>
+            { rounded("cell", area, area.height / 2.0) }
+            { centred(style, inset(area, 2.0, 0.0), &words, 15.0) }
+        </g>
     }
 }
 
@@ -281,6 +296,6 @@ fn diagonal(area: Area) -> String {
 }
 
 /// Returns the class that gives a value its colour.
-fn value_class(value: &str) -> String {
+pub(super) fn value_class(value: &str) -> String {
     format!("value-{}", value.to_ascii_lowercase())
 }

@@ -5,6 +5,7 @@
 
 use lockstep_core::lab::Names;
 
+use crate::labs::paxos::rows::Rows;
 use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
 
@@ -134,7 +135,7 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     }
     let left_edge = |card: Area| Point::new(card.left, card.top + card.height / 2.0 + 4.0 * way);
     let [start, end] = ends.map(left_edge);
-    if from.max(to) < servers {
+    if from.max(to) < servers || Rows::of(layout).is_some() {
         let via = start.x - reach(start.x.min(110.0), |it| it.y);
         let via = Point::new(via, f64::midpoint(start.y, end.y));
         return Some(Lane { from: start, to: end, via: Some(via) });

@@ -1,12 +1,18 @@
 //! The page of the Paxos lab: a grid of ballots for a single decree, and aligned logs for
 //! Multi-Paxos. Both tell a vote from a chosen value, and a chosen value from a learned one.
+//! In the manual mode each node is a row, and the ballots are columns.
 
+mod by_hand;
+#[cfg(test)]
+mod by_hand_tests;
 mod checks;
+mod columns;
 mod decree;
 mod dictionary;
 mod geometry;
 mod log;
 mod notes;
+mod rows;
 mod rules;
 mod sentences;
 #[cfg(test)]
@@ -24,12 +30,15 @@ use yew::prelude::*;
 pub use crate::labs::paxos::dictionary::WORDS;
 
 use crate::labs::declared::shapes::{rounded, two_lines};
-use crate::labs::declared::{Drawing, fact_figures, selectable, state};
+use crate::labs::declared::{Drawing, fact_figures, selectable, selectable_node, state};
+use crate::labs::paxos::rows::Rows;
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::stage::links::line;
 use crate::player::timeline::moments::KeyMoment;
-use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::geometry::inbox::{Inboxes, Label};
+use crate::shared::geometry::stepper::Stepper;
+use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
@@ -46,8 +55,13 @@ pub struct PaxosDrawing;
 
 impl Drawing for PaxosDrawing {
     fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        let has_log = session.config().asks_store();
         match session.names() {
-            names if session.config().asks_store() => geometry::log(names, room),
+            // A phone has no room for messages beside the logs.
+            names if session.is_manual() && (room.form == Form::Wide || !has_log) => {
+                rows::layout(names, room)
+            }
+            names if has_log => geometry::log(names, room),
             names => geometry::decree(names, room),
         }
     }
@@ -66,6 +80,9 @@ impl Drawing for PaxosDrawing {
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
         let (language, layout) = (shown.language, &*shown.run.scene.layout);
+        if let Some(rows) = Rows::of(layout) {
+            return by_hand::backdrop(shown, rows);
+        }
         let draw = || {
             let parts = layout.own.as_ref()?;
             Some(match shown.run.scene.view.picture()? {
@@ -84,8 +101,28 @@ impl Drawing for PaxosDrawing {
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let nodes = shown.run.scene.view.declared_nodes().iter();
-        html! { <>{ for nodes.map(|node| selectable(shown, page, node, server(shown, node))) }</> }
+        let scene = &shown.run.scene;
+        let servers = scene.view.declared_nodes().iter();
+        let servers = servers.map(|node| selectable(shown, page, node, server(shown, node)));
+        let clients = scene.view.clients.iter().filter(|_| Rows::of(&scene.layout).is_some());
+        let clients = clients
+            .map(|it| selectable_node(shown, page, it.node, it.up, by_hand::client(shown, it)));
+        html! { <>{ for servers.chain(clients) }</> }
+    }
+
+    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
+        let layout = &shown.run.scene.layout;
+        Rows::of(layout)
+            .map(|rows| rows.steppers(shown.language, layout.form).into())
+            .unwrap_or_default()
+    }
+
+    fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
+        Rows::of(&shown.run.scene.layout).map(|rows| rows.inboxes.clone())
+    }
+
+    fn waiting_label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<Label> {
+        by_hand::label(shown, message)
     }
 
     /// Labels one message of each kind, with the value that it carries in a single decree. The arcs
@@ -168,7 +205,11 @@ fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
             _ if is_in(State::Idle) => "",
             label => label,
         };
-        (area.height / 2.0, node.name.to_string(), below.to_owned())
+        // Rows without a column of learners show the learned value at the node.
+        let is_crowded = Rows::of(&scene.layout).is_some_and(|rows| rows.learners.is_none());
+        let learned = decree.learned[node.node.index()].as_ref();
+        let learned = learned.filter(|_| is_crowded && is_running).map(|it| format!("✓ {it}"));
+        (area.height / 2.0, node.name.to_string(), learned.unwrap_or_else(|| below.to_owned()))
     } else {
         let name = node.name;
         let title = match label {

@@ -6,6 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::declared::shapes::{SMALL, centre, centred, inset, outlines, rounded, text};
+use crate::labs::quorums::by_hand::Parts;
 use crate::labs::quorums::geometry::{Grid, HEADING};
 use crate::labs::quorums::notes::{self, Note};
 use crate::labs::quorums::values;
@@ -22,6 +23,8 @@ const MAX_HEIGHT: f64 = 68.0;
 const GAP: f64 = 14.0;
 /// The height of the word in a cell.
 const WORD: f64 = 13.0;
+/// The least height of a cell that has room for a value above its word.
+const LOW_CELL: f64 = 34.0;
 
 /// The picture, ready to draw.
 #[derive(Clone, Copy)]
@@ -36,7 +39,7 @@ impl Scene<'_> {
     /// Draws everything but the nodes.
     pub(super) fn draw(self) -> Html {
         let Self { language, board, grid, .. } = self;
-        let caption = if self.is_wide() { 0.0 } else { CAPTION };
+        let caption = if self.has_sides() { 0.0 } else { CAPTION };
         let pitch = (grid.rows.height / real(MAX_ROWS as u64)).min(MAX_HEIGHT + caption);
         let area = |index: u8| {
             let top = grid.rows.top + pitch * f64::from(index) + caption;
@@ -51,9 +54,9 @@ impl Scene<'_> {
         html! {
             <>
                 <g>{ for tints }</g>
-                if self.is_wide() {
+                if self.has_sides() {
                     { self.beside(&heading, grid.servers, true) }
-                } else {
+                } else if Parts::of(self.layout).is_none() {
                     { self.caption(HEADING, &heading.title, &heading.remark, false) }
                 }
                 <g>{ for rows }</g>
@@ -61,8 +64,9 @@ impl Scene<'_> {
         }
     }
 
-    fn is_wide(self) -> bool {
-        self.layout.form == Form::Wide
+    /// Tells whether the texts stand beside the rows, and not above them.
+    fn has_sides(self) -> bool {
+        Parts::of(self.layout).map_or(self.layout.form == Form::Wide, |parts| parts.has_sides)
     }
 
     /// Returns the part of a row that lies in a server's column.
@@ -118,6 +122,12 @@ impl Scene<'_> {
         };
         let kind = if row.is_query { "quorum of-read" } else { "quorum of-write" };
         let asked = format!("{} {}", request.title, request.remark);
+        let outcome = match self.layout.form {
+            Form::Wide if !result.remark.is_empty() => {
+                format!("{} · {}", result.title, result.remark)
+            }
+            _ => result.title.clone(),
+        };
         let cell = |(server, cell)| self.content(row, cell, self.cell(area, server));
         html! {
             <g>
@@ -125,11 +135,11 @@ impl Scene<'_> {
                 { outline("overlap", overlap.map(|(server, _)| NodeId(server)).collect()) }
                 { outline(kind, row.quorum) }
                 <g>{ for cells().map(cell) }</g>
-                if self.is_wide() {
+                if self.has_sides() {
                     { self.beside(&request, area, true) }
                     { self.beside(&result, area, false) }
                 } else {
-                    { self.caption(area.top, &asked, &result.title, result.is_bad) }
+                    { self.caption(area.top, &asked, &outcome, result.is_bad) }
                 }
             </g>
         }
@@ -138,10 +148,16 @@ impl Scene<'_> {
     /// Draws a server's part in an operation: a value, a word, or both.
     fn content(self, row: &Row, cell: &Cell, area: Area) -> Html {
         let Self { language, board, .. } = self;
-        let height = (area.height - WORD - 6.0).min(26.0);
-        let top = centre(area).y - (height + WORD) / 2.0;
-        let above = Area { top, height, ..inset(area, 4.0, 0.0) };
-        let below = Area { top: above.bottom() + 1.0, height: WORD, ..area };
+        let (above, below) = if area.height < LOW_CELL && area.width > 3.5 * area.height {
+            // A low cell has its word beside its value.
+            let value = Area { width: 0.42 * area.width, ..inset(area, 4.0, 3.5) };
+            (value, Area { left: value.left + value.width, width: 0.58 * area.width - 6.0, ..area })
+        } else {
+            let height = (area.height - WORD - 6.0).min(26.0);
+            let top = centre(area).y - (height + WORD) / 2.0;
+            let above = Area { top, height, ..inset(area, 4.0, 0.0) };
+            (above, Area { top: above.bottom() + 1.0, height: WORD, ..area })
+        };
         let word = |word| centred("quiet", area, word, 13.0);
         let both = |value: Html, word| html! { <>{ value }{ centred("", below, word, SMALL) }</> };
         let value = row.value.as_deref().unwrap_or_default();

@@ -4,6 +4,7 @@
 use lockstep_core::lab::Names;
 
 use crate::labs::declared::shapes::inset;
+use crate::labs::quorums::by_hand::Parts;
 use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
 
@@ -25,6 +26,11 @@ pub(super) struct Grid {
 /// Returns the parts of a layout of this lab.
 pub(super) fn grid(layout: &Layout) -> Option<Grid> {
     layout.own.as_ref()?.get().copied()
+}
+
+/// Works like [`grid`], but also for a layout for the manual mode.
+pub(super) fn any_grid(layout: &Layout) -> Option<Grid> {
+    Parts::of(layout).map(|parts| parts.grid).or_else(|| grid(layout))
 }
 
 /// Lays the picture out. A wide one has its texts on both sides, and a narrow one above each row.
@@ -64,7 +70,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
 
 /// Returns the line between two nodes. With `beside` at 1, the two directions lie apart.
 pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
-    let Grid { servers: row, columns, .. } = grid(layout)?;
+    let Grid { servers: row, columns, .. } = any_grid(layout)?;
     let (servers, way) = (usize::from(columns), if from < to { beside } else { -beside });
     let end = |node: usize| {
         let card = layout.card(node);

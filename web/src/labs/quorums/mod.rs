@@ -2,6 +2,7 @@
 //! outline in a row, and an overlap is a column that two outlines share.
 
 mod board;
+mod by_hand;
 mod checks;
 mod dictionary;
 mod geometry;
@@ -24,18 +25,23 @@ pub use crate::labs::quorums::dictionary::WORDS;
 
 use crate::labs::declared::shapes::{SMALL, centred, inset, rounded};
 use crate::labs::declared::{Drawing, fact_figures, selectable_node, state};
+use crate::labs::quorums::by_hand::Parts;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::{shortened, width};
 use crate::player::stage::links::line;
+use crate::shared::geometry::inbox::{Inboxes, Label};
+use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{Language, columns, say, tr};
 use crate::tools::branches::figures::Figure;
 
 /// The most letters of a value in a message's label.
 const MAX_VALUE: usize = 8;
+/// The most letters of a label in a narrow slot.
+const MAX_SHORT_LABEL: usize = 10;
 /// The height of a line on a server's card.
 const LINE: f64 = 17.0;
 
@@ -45,6 +51,11 @@ pub struct Replicas;
 
 impl Drawing for Replicas {
     fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+        if session.is_manual()
+            && let Some(layout) = by_hand::layout(session.names(), room)
+        {
+            return layout;
+        }
         geometry::layout(session.names(), room)
     }
 
@@ -64,10 +75,12 @@ impl Drawing for Replicas {
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
         let (language, layout) = (shown.language, &*shown.run.scene.layout);
-        let parts = shown.run.scene.view.picture::<Board>().zip(geometry::grid(layout));
+        let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
         let Some((board, grid)) = parts else { return Html::default() };
         // The shared links would also join every client to every server.
         let pairs = (0..board.columns.len()).flat_map(|to| (0..to).map(move |from| (from, to)));
+        // In the manual mode, the waiting messages have the room of the arcs.
+        let pairs = pairs.filter(|_| Parts::of(layout).is_none());
         let arcs =
             pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
         html! {
@@ -110,6 +123,18 @@ impl Drawing for Replicas {
         Some(value.map_or_else(|| kind.to_owned(), with_value).into())
     }
 
+    fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
+        Parts::of(&shown.run.scene.layout).map(|parts| parts.inboxes.clone())
+    }
+
+    /// Keeps a message's word in a narrow slot too, unless its value is long.
+    fn waiting_label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<Label> {
+        let bold = self.text(shown, message)?.to_string();
+        let value = bold.rsplit_once(' ').filter(|_| columns(&bold) > MAX_SHORT_LABEL);
+        let short = value.map_or(&*bold, |(_, value)| value).to_owned();
+        Some(Label { bold, plain: String::new(), short })
+    }
+
     fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
         let item = |(class, label)| {
             let icon = html! {
@@ -128,6 +153,12 @@ impl Drawing for Replicas {
 
     fn signs(&self, language: Language) -> &'static str {
         tr!(language, "Outline: a quorum · tint: the last write")
+    }
+
+    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
+        Parts::of(&shown.run.scene.layout)
+            .map(|parts| parts.steppers(shown.language))
+            .unwrap_or_default()
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
@@ -187,6 +218,12 @@ fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
         (false, _) => format!("{name} · {}", tr!(shown.language, "down")),
         (_, true) => format!("{name} · {}", tr!(shown.language, "paused")),
         _ => say!(shown.language, "client {name}"),
+    };
+    let title = match (client.up, client.paused) {
+        _ if Parts::of(&shown.run.scene.layout).is_none() => title,
+        (false, _) => format!("{name} ✕"),
+        (_, true) => format!("{name} ‖"),
+        _ => name.to_string(),
     };
     html! { <>{ rounded("body", area, area.height / 2.0) }{ centred("", area, &title, 13.0) }</> }
 }

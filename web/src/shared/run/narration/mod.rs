@@ -138,7 +138,7 @@ impl Run {
 
     /// Returns the events since the last step that was no disk sync. A run that plays does not look
     /// back, because that could take a replay in every frame.
-    fn last_events(&self) -> Cow<'_, [Event]> {
+    pub(crate) fn last_events(&self) -> Cow<'_, [Event]> {
         let is_sync = |event: &Event| event.what == What::Synced;
         let is_moving = self.is_moving();
         // By hand, one tap can take many steps.

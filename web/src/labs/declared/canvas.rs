@@ -1,0 +1,105 @@
+//! The size of a picture for the manual mode, and the slots of its waiting messages.
+//!
+//! Text is never smaller than 12 units. A wide picture of the least size therefore has 18 pixels in
+//! projector mode at 1280 × 720, and on a phone a unit is a pixel.
+
+use crate::shared::geometry::inbox::Direction;
+use crate::shared::geometry::{Area, Form, Room};
+
+/// The least size of a wide picture.
+const LEAST_WIDE: (f64, f64) = (808.0, 305.0);
+/// The width of a narrow picture, and the greatest height to which it is spread.
+const NARROW: (f64, f64) = (366.0, 560.0);
+/// The height of a narrow picture that needs no scrolling in an exercise.
+const LEAST_NARROW_HEIGHT: f64 = 470.0;
+/// The least and the greatest height of a slot: in a wide picture, and in a narrow one.
+const SLOT_HEIGHTS: [(f64, f64); 2] = [(19.5, 26.0), (36.0, 44.0)];
+/// The space between two slots.
+pub(crate) const SLOT_GAP: f64 = 2.0;
+/// The space that the tip of a message needs above or below its slot.
+pub(crate) const TIP: f64 = 7.0;
+
+/// The size of a picture for the manual mode.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Canvas {
+    pub(crate) width: f64,
+    pub(crate) height: f64,
+    pub(crate) is_wide: bool,
+}
+
+impl Canvas {
+    /// Fills a room with a picture that has at least the given size. A narrow picture has a fixed
+    /// width.
+    pub(crate) fn new(room: Room, (width, height): (f64, f64)) -> Self {
+        if room.form == Form::Wide {
+            let (width, height) =
+                room.filled_by_few(width.max(LEAST_WIDE.0), height.max(LEAST_WIDE.1));
+            return Self { width, height, is_wide: true };
+        }
+        let [across, down] = room.size_px.unwrap_or([1, 0]).map(f64::from);
+        let spread = (NARROW.0 * down / across.max(1.0)).clamp(LEAST_NARROW_HEIGHT, NARROW.1);
+        Self { width: NARROW.0, height: spread.max(height), is_wide: false }
+    }
+
+    /// Returns the height of a button.
+    pub(crate) const fn button(self) -> f64 {
+        if self.is_wide { 22.0 } else { 36.0 }
+    }
+
+    /// Fills an area with `columns` of slots, in at most `rows` rows. The slots nearest to the node
+    /// that they point at come first.
+    pub(crate) fn slots(
+        self,
+        area: Area,
+        [columns, rows]: [u8; 2],
+        points: Direction,
+    ) -> Vec<Area> {
+        let (least, greatest) = SLOT_HEIGHTS[usize::from(!self.is_wide)];
+        let pitch = |rows: u8| (area.height + SLOT_GAP) / f64::from(rows);
+        let rows = (1..=rows).rfind(|rows| pitch(*rows) + 0.01 >= least + SLOT_GAP).unwrap_or(1);
+        let pitch = pitch(rows).min(greatest + SLOT_GAP);
+        let spare = area.height + SLOT_GAP - pitch * f64::from(rows);
+        let slot = |index: u8| {
+            let (column, row, top) = match points {
+                Direction::Left => (index / rows, index % rows, spare / 2.0),
+                Direction::Right => (columns - 1 - index / rows, index % rows, spare / 2.0),
+                Direction::Up => (index % columns, index / columns, 0.0),
+                Direction::Down => (index % columns, rows - 1 - index / columns, spare),
+            };
+            let column = Area { width: area.width + SLOT_GAP, ..area }.column(column, columns);
+            let top = area.top + top + pitch * f64::from(row);
+            Area::new(column.left, top, column.width - SLOT_GAP, pitch - SLOT_GAP)
+        };
+        (0..columns * rows).map(slot).collect()
+    }
+}
+
+/// Checks of the pictures for the manual mode.
+#[cfg(test)]
+pub(crate) mod checks {
+    use crate::shared::geometry::inbox::Inboxes;
+    use crate::shared::geometry::{Area, Form, Layout, Room};
+
+    /// The rooms in projector mode at 1280 × 720, and in an exercise on a phone.
+    pub(crate) const PROJECTOR: Room = Room { form: Form::Wide, size_px: Some([1_248, 470]) };
+    pub(crate) const PHONE: Room = Room { form: Form::Narrow, size_px: Some([366, 470]) };
+
+    /// Lists the rooms in which a picture is checked.
+    pub(crate) fn rooms() -> impl Iterator<Item = Room> {
+        Room::samples().chain([PROJECTOR, PHONE])
+    }
+
+    /// Returns the pixels per unit of a layout in a measured room.
+    pub(crate) fn scale(layout: &Layout, room: Room) -> f64 {
+        let [width, height] = room.size_px.expect("the room is measured").map(f64::from);
+        (width / layout.width).min(height / layout.height)
+    }
+
+    /// Lists the areas of all slots and buttons, each once.
+    pub(crate) fn targets(inboxes: &Inboxes) -> Vec<Area> {
+        let slots = inboxes.inboxes.iter().flat_map(|inbox| inbox.slots.iter().copied());
+        let mut all: Vec<_> = slots.chain(inboxes.buttons.iter().map(|it| it.area)).collect();
+        all.dedup();
+        all
+    }
+}
