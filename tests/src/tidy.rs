@@ -74,6 +74,7 @@ pub const PAGE_ORDER: [&str; 42] = [
     "tools/metrics",
     "tools/saved",
     "tools/film",
+    "tools/settings",
     "tools/new_run",
     "tools/quiz",
     "tools/by_hand",

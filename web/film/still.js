@@ -249,6 +249,17 @@ function svgOf(subject, title, { ground, wrapped }) {
   return make("svg", { width, height, viewBox: `0 0 ${width} ${height}`, role: "img" }, name, defs, background, ...heading, picture);
 }
 
+// Calls `draw` while nothing on a stage has the ring of a selection.
+function withoutSelection(draw) {
+  const selected = [...document.querySelectorAll(".stage .selected")];
+  for (const element of selected) element.classList.remove("selected");
+  try {
+    return draw();
+  } finally {
+    for (const element of selected) element.classList.add("selected");
+  }
+}
+
 async function png(text, { width, height }) {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
@@ -262,7 +273,7 @@ async function png(text, { width, height }) {
 
 // Returns the file of a subject, in the format `svg` or `png`. `camera` has the functions that a film uses too.
 export async function still(subject, format, title, camera) {
-  const svg = svgOf(subject, title, camera);
+  const svg = withoutSelection(() => svgOf(subject, title, camera));
   // XML cannot hold control characters, which a user's text may have.
   const text = new XMLSerializer().serializeToString(svg).replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, " ");
   return format === "png" ? png(text, svg) : new Blob([text], { type: "image/svg+xml" });

@@ -45,6 +45,7 @@ use crate::tools::quiz;
 use crate::tools::saved;
 use crate::tools::saved::trail;
 use crate::tools::search;
+use crate::tools::settings;
 use crate::tools::tuning;
 
 /// An input to [`update`](crate::app::update::update). Most variants wrap one feature's actions.
@@ -96,6 +97,7 @@ pub enum Action {
     /// A report about the browser's history or storage.
     Trail(trail::Action),
     NewRun(new_run::Action),
+    Settings(settings::Action),
     Quiz(quiz::Action),
     Comparison(comparison::Action),
     Recording(recording::Action),

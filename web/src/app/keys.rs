@@ -19,6 +19,7 @@ use crate::tools::moves;
 use crate::tools::quiz;
 use crate::tools::saved;
 use crate::tools::search;
+use crate::tools::settings::Pane;
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -391,7 +392,7 @@ impl Shortcut {
             Self::Redo => Action::Moves(moves::Action::Redo),
             Self::Share => Action::Share,
             Self::Keep => Action::Saved(saved::Action::Show),
-            Self::NewRun => Action::Page(Page::Dialog(Dialog::NewRun)),
+            Self::NewRun => Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun))),
             Self::Quiz => Action::Quiz(quiz::Action::Begin),
             Self::NextTab => Action::Page(Page::NextTab),
             Self::Language => Action::Page(Page::Language(languages::Action::Next)),

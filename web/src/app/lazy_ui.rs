@@ -34,6 +34,7 @@ use crate::shared::words::{Language, sentences};
 use crate::tools::new_run;
 use crate::tools::saved;
 use crate::tools::saved::trail::Held;
+use crate::tools::settings;
 
 /// The interface through which earlier chunks call the lazy UI chunk.
 pub trait LazyUi: Debug + Sync {
@@ -125,7 +126,7 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
 
-    /// Draws the open menu of a message or a node.
+    /// Draws the steppers, and the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the open dialog.
@@ -181,7 +182,9 @@ fn opened_lab(model: &Model, action: &Action) -> Option<Lab> {
             Open::Chosen(files, _) => code_editor::program_in(files).map(|_| code_editor::LAB),
             _ => None,
         },
-        Action::NewRun(new_run::Action::Begin) => Some(model.new_run.lab),
+        Action::NewRun(new_run::Action::Begin) | Action::Settings(settings::Action::Apply) => {
+            Some(model.new_run.lab)
+        }
         Action::Marking(action) => action.labs().into_iter().find(|lab| !is_here(Part::Lab(*lab))),
         Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
         Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
@@ -353,7 +356,8 @@ impl LazyUi for WholeLazyUi {
         let menu = interventions::view::menu(&model.per_run.interventions, &model.run, &own, offer);
         let of_node = || view::node_menu::in_drawing(model, page);
         let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
-        html! { <>{ for menu.or_else(of_node).or_else(of_place) }</> }
+        let steppers = view::steppers::of_model(model, page);
+        html! { <>{ steppers }<g>{ for menu.or_else(of_node).or_else(of_place) }</g></> }
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {
@@ -369,7 +373,7 @@ impl LazyUi for WholeLazyUi {
         let draw = |run: &Run| {
             let shown =
                 crate::labs::Shown { run, interventions, timeline_data: None, ..model.shown() };
-            view::stage_card::picture(&shown, page)
+            view::stage_card::picture_with(&shown, page, view::steppers::draw(&shown, page, false))
         };
         let own = page.of(Action::SideBySide);
         crate::screens::side_by_side::view::columns(

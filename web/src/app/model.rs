@@ -52,6 +52,7 @@ use crate::tools::quiz::Quiz;
 use crate::tools::saved::trail::Trail;
 use crate::tools::saved::{Said, Saved};
 use crate::tools::search::{Finding, Search};
+use crate::tools::settings::{Pane, Versions};
 use crate::tools::tuning::{self, Tuning};
 
 #[derive(Debug)]
@@ -77,7 +78,7 @@ pub struct Model {
     /// Whether the side panel with the details is open.
     pub shows_details: bool,
     pub notice: Option<Notice>,
-    /// The form for a new run.
+    /// The form in the panel of settings.
     pub new_run: NewRun,
     /// The practice questions, once they have been opened.
     pub practice: Option<Box<Practice>>,
@@ -128,6 +129,8 @@ pub struct PerRun {
     pub timeline: Timeline,
     pub tray: Tray,
     pub moves: Moves,
+    /// The runs that changes of the configuration have replaced.
+    pub versions: Option<Box<Versions>>,
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
@@ -151,6 +154,7 @@ impl PerRun {
             timeline: Timeline::default(),
             tray: Tray::default(),
             moves: Moves::default(),
+            versions: None,
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
@@ -165,12 +169,8 @@ impl PerRun {
 pub enum Dialog {
     /// The list of shortcuts.
     Keys,
-    NewRun,
     /// A link to share.
-    Link {
-        link: String,
-        copied: bool,
-    },
+    Link { link: String, copied: bool },
     /// This link as a QR code.
     Code(String),
     /// Saved runs, files and exports.
@@ -179,11 +179,10 @@ pub enum Dialog {
     Film,
     /// A still picture of the stage or of a comparison.
     Still,
-    Settings,
+    /// The panel of settings, at this pane.
+    Settings(Pane),
     /// The lab's table, enlarged.
     Table,
-    /// The search for better settings.
-    Tuning,
 }
 
 /// The greatest length of a link, in characters, that common mail and chat programs pass on.
@@ -208,7 +207,7 @@ pub enum Notice {
     /// The run exceeds the limits of a link.
     CannotShare(Problem),
     Branched,
-    /// The number of later moves that no longer apply after a move was removed or moved.
+    /// The number of moves that no longer apply after a move or the configuration was changed.
     LeftOut(usize),
     /// A check has failed in a bug hunt, so the user can name the bug.
     Broken,

@@ -81,7 +81,7 @@ impl Language {
             }
             Notice::LeftOut(count) => say!(
                 self,
-                "Later moves that no longer find their message or timer are left out: {count}.",
+                "Moves that no longer apply are left out: {count}. Undo brings them back.",
             ),
             Notice::Broken => tr!(self, "A check fails: something is broken.").to_owned(),
             Notice::OlderRules => {

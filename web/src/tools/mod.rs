@@ -11,4 +11,5 @@ pub mod new_run;
 pub mod quiz;
 pub mod saved;
 pub mod search;
+pub mod settings;
 pub mod tuning;

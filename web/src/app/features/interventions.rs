@@ -17,6 +17,7 @@ use crate::player::interventions::{Action, Command, Deed, Request, Verb, conditi
 use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::words::Language;
 use crate::tools::branches;
+use crate::tools::settings::Pane;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let own = if let Action::Do(command) = &action { own_deed(model, *command) } else { None };
@@ -107,11 +108,7 @@ fn carry_out(model: &mut Model, request: Request, choices: &mut Vec<Choice>) -> 
             model.per_run.interventions.menu = Some(message);
             effects
         }
-        Request::ShowSettings => page::page(model, Page::Dialog(Dialog::Settings)),
-        Request::HideSettings => {
-            model.dialog = None;
-            Vec::new()
-        }
+        Request::ShowSettings => page::page(model, Page::Dialog(Dialog::Settings(Pane::Values))),
         Request::Compare(setting, value) => {
             features::branches::update(model, branches::Action::CompareWith(setting, value))
         }

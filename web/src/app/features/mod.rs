@@ -29,6 +29,7 @@ pub(crate) mod recording;
 pub(crate) mod saved;
 pub(crate) mod script;
 pub(crate) mod search;
+pub(crate) mod settings;
 pub(crate) mod side_by_side;
 pub(crate) mod still;
 pub(crate) mod story;

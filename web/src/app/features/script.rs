@@ -91,6 +91,11 @@ fn update_session(model: &mut Model, action: Action) -> Vec<Effect> {
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
+    // A move that was undone is redone before a change of the configuration.
+    let redoes_move = action == Action::Redo && model.per_run.moves.can_redo(&model.run);
+    if !redoes_move && let Some(effects) = features::settings::undo_or_redo(model, action) {
+        return effects;
+    }
     if matches!(action, Action::Undo | Action::Redo) {
         model.per_run.interventions.node_menu = None;
         model.notice.take_if(|it| {
@@ -115,7 +120,9 @@ pub(crate) fn can_undo_and_redo(model: &Model) -> (bool, bool) {
     match &model.per_run.exercise_editor {
         Some(editor) => (editor.history.can_undo(), editor.history.can_redo()),
         None => {
-            (model.per_run.moves.can_undo(&model.run), model.per_run.moves.can_redo(&model.run))
+            let (moves, run) = (&model.per_run.moves, &model.run);
+            let (can_undo, can_redo) = features::settings::can_undo_and_redo(model);
+            (can_undo || moves.can_undo(run), can_redo || moves.can_redo(run))
         }
     }
 }

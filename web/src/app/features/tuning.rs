@@ -6,11 +6,12 @@ use yew::Html;
 use crate::app;
 use crate::app::effect::Effect;
 use crate::app::features;
-use crate::app::model::{Dialog, Model, Notice};
+use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, open, say};
 use crate::app::view::Context;
 use crate::screens::story::Telling;
 use crate::shared::run::Origin;
+use crate::tools::settings::Pane;
 use crate::tools::tuning::{self, Action, Request};
 
 /// Applies an action of the search.
@@ -62,11 +63,7 @@ const fn is_about_timeouts(story: Story) -> bool {
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
-        Request::Show => {
-            model.run.player.playing = false;
-            (model.dialog, model.notice) = (Some(Dialog::Tuning), None);
-            Vec::new()
-        }
+        Request::Show => features::settings::show(model, Pane::Search),
         Request::Search(errand) => vec![Effect::Ask(errand, model.preferences.language)],
         Request::Stop => vec![Effect::StopTuning],
         Request::Copy(text) => vec![Effect::Copy(text)],

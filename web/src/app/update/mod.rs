@@ -304,6 +304,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Saved(action) => features::saved::update(model, action),
         Action::Trail(action) => trail::trail(model, action),
         Action::NewRun(action) => features::new_run::update(model, action),
+        Action::Settings(action) => features::settings::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
         Action::Find(action) => features::catalogue::update(model, action),
         Action::List(action) => features::list::update(model, action),

@@ -12,7 +12,6 @@ use crate::screens::screen::Screen;
 use crate::tools::branches;
 use crate::tools::futures;
 use crate::tools::inspect::Tab;
-use crate::tools::new_run::NewRun;
 use crate::tools::saved::link::LONGEST_LINK;
 
 pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
@@ -104,17 +103,11 @@ pub(crate) fn show_tab(model: &mut Model, tab: Tab) {
 }
 
 fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
-    model.run.player.playing = false;
-    let draws = dialog == Dialog::NewRun;
-    if draws {
-        model.new_run = NewRun::of(model.run.session.config());
-        if model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none()) {
-            // The form must not reveal the planted bug.
-            model.new_run.conceal_bugs();
-        }
+    if let Dialog::Settings(pane) = dialog {
+        return features::settings::show(model, pane);
     }
-    model.dialog = Some(dialog);
-    if draws { vec![Effect::DrawSeed] } else { Vec::new() }
+    (model.run.player.playing, model.dialog) = (false, Some(dialog));
+    Vec::new()
 }
 
 /// Closes the topmost thing that is open.

@@ -22,6 +22,7 @@ use crate::shared::worker::carry_out;
 use crate::tools::branches;
 use crate::tools::inspect::Tab;
 use crate::tools::new_run;
+use crate::tools::settings::Pane;
 
 pub(crate) fn page() -> Model {
     Model::new(Preferences::default(), Surroundings::default())
@@ -293,7 +294,7 @@ fn every_story_plays_to_its_end_within_a_frame_budget_at_a_time() {
 #[test]
 fn a_new_run_is_what_was_set_up() {
     let mut model = page();
-    let effects = act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    let effects = act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     assert_eq!(effects, [Effect::DrawSeed], "a seed of its own");
     let mut new_run = model.new_run.clone();
     for (field, text) in [(Field::Servers, "9"), (Field::Clients, "4"), (Field::Load, "60")] {

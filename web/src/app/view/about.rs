@@ -74,7 +74,6 @@ pub(crate) fn files(page: &Context) -> Html {
         <>
             { save_file(page) }
             { open_file(page, tr!(page.language, "Open a file")) }
-            { still(page) }
         </>
     }
 }

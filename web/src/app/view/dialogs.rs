@@ -6,32 +6,16 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Dialog, Model};
-use crate::app::view::{Context, about, lab_page, notice, paper, use_page};
-use crate::player::interventions::settings;
-use crate::screens::side_by_side;
+use crate::app::view::{Context, about, lab_page, notice, paper, settings, use_page};
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Text, text, tr};
 use crate::tools::film;
-use crate::tools::new_run::view as new_run;
 use crate::tools::saved;
-use crate::tools::tuning;
 
 /// Draws the open dialog, if there is one.
 pub(crate) fn open(model: &Model, page: &Context) -> Html {
     let dialog = model.dialog.as_ref().map(|dialog| match dialog {
         Dialog::Keys => keys(page),
-        Dialog::NewRun => html! {
-            <Frame
-                title={if model.new_run.compares {
-                    text!("Same seed, one change")
-                } else {
-                    text!("A new run")
-                }}
-                class="wide"
-            >
-                { new_run::form_of(&model.new_run, &model.run.session, &page.of(Action::NewRun)) }
-            </Frame>
-        },
         Dialog::Link { link, copied } => {
             let file = html! { <>{ about::save_file(page) }{ about::film(page) }</> };
             let (code, print) = (paper::code_button(page), paper::print_button(model, page));
@@ -43,12 +27,7 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         Dialog::Code(link) => html! {
             <Frame title={text!("QR code")} class="wall">{ paper::wall(model, page, link) }</Frame>
         },
-        Dialog::Settings => html! {
-            <Frame title={text!("Same seed, one change")} class="wide">
-                { side_by_side::view::dialog(&model.run, &page.of(Action::SideBySide)) }
-                { settings::dialog(&model.run, &page.of(Action::Interventions)) }
-            </Frame>
-        },
+        Dialog::Settings(pane) => settings::panel(model, page, *pane),
         Dialog::Saved => {
             let files = about::files(page);
             let content = saved::view::dialog(&model.saved, &page.of(Action::Saved), files);
@@ -61,15 +40,6 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         Dialog::Still => {
             let content = film::still::dialog(&model.per_run.film.still, &page.of(Action::Still));
             framed(model, page, text!("Save a picture"), content)
-        }
-        Dialog::Tuning => {
-            let own = page.of(Action::Tuning);
-            html! {
-                <Frame title={text!("Find better settings")} class="tuning">
-                    { for model.tuning.as_ref().map(|it| tuning::view::dialog(it, &own)) }
-                    { notice::bar(model, model.notice.as_ref(), page) }
-                </Frame>
-            }
         }
         Dialog::Table => html! {
             <Frame title={text!("Transition table")} class="wide table">
@@ -92,7 +62,7 @@ fn framed(model: &Model, page: &Context, title: Text, content: Html) -> Html {
 
 /// Tells whether the open dialog shows the page's notice.
 pub(crate) const fn speaks(model: &Model) -> bool {
-    matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. } | Dialog::Tuning))
+    matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. } | Dialog::Settings(_)))
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -100,6 +70,9 @@ pub(crate) struct FrameProps {
     pub(crate) title: Text,
     #[prop_or_default]
     pub(crate) class: &'static str,
+    /// The controls beside the title.
+    #[prop_or_default]
+    pub(crate) tools: Html,
     pub(crate) children: Html,
 }
 
@@ -124,6 +97,7 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
         >
             <div class="dialog-head">
                 <h2 id="dialog-title">{ page.language.translate(props.title) }</h2>
+                { props.tools.clone() }
                 <button
                     class="icon-button"
                     aria-label={tr!(page.language, "Close")}

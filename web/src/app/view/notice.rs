@@ -81,6 +81,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                         </button>
                         { paper::code_button(page) }
                         <span class="narrow-only">{ paper::print_button(model, page) }</span>
+                        { about::still(page) }
                         { about::film(page) }
                     }
                     if let Notice::Broken = notice {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
 use crate::app::features;
-use crate::app::model::{Dialog, Model};
+use crate::app::model::Model;
 use crate::app::parts::viewer;
 use crate::app::view::{Context, about, doors, header, lab_page, named_bugs, panel, picker};
 use crate::labs;
@@ -24,7 +24,6 @@ use crate::shared::words::tr;
 use crate::tools::inspect::Tab;
 use crate::tools::metrics;
 use crate::tools::saved;
-use crate::tools::tuning;
 
 /// The icon of a window with a panel at its right.
 const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
@@ -114,7 +113,6 @@ fn Run(props: &RunProps) -> Html {
     };
     let save = Action::Saved(saved::Action::Show);
     let (own, tell) = (page.of(Action::Interventions), Action::Story(story::Action::Tell(true)));
-    let new_run = tr!(page.language, "New run");
     html! {
         <>
             <Dropdown
@@ -126,10 +124,8 @@ fn Run(props: &RunProps) -> Html {
                     { picker::list(page, *lab, *origin, *is_quiz) }
                 }
                 <div class="run-tools">
-                    { button(new_run, Action::Page(Page::Dialog(Dialog::NewRun))) }
                     <>{ for offers.iter().map(|offer| offered(&own, *offer, false)) }</>
                     if !is_draft {
-                        { tuning::view::way_in(&page.of(Action::Tuning), "") }
                         { about::open_file(page, tr!(language, "Open…")) }
                         { button(tr!(language, "Save…"), save) }
                         { button(tr!(language, "Show as a story"), tell) }

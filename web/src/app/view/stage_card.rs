@@ -136,6 +136,11 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
     drawn(shown, page, Default::default(), None)
 }
 
+/// Draws any run's whole picture, with `marks` above it.
+pub(crate) fn picture_with(shown: &Shown<'_>, page: &Context, marks: Html) -> Html {
+    drawn(shown, page, [marks, Html::default()], None)
+}
+
 /// Draws a picture with the marks on its nodes and a message's open menu.
 fn drawn(
     shown: &Shown<'_>,

@@ -2,14 +2,14 @@
 
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::declared::{Count, Number, Preset};
-use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
 use crate::labs::declared::{DeclaredUi, manifest};
 use crate::shared::ui::form::{Blank, Measure};
-use crate::shared::words::{LabWords, Language, capitalised, tr};
+use crate::shared::words::{LabWords, Language, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{self, LabForm, Parts};
@@ -46,12 +46,17 @@ fn fill(config: &mut LabConfig, values: &[u64]) -> Option<()> {
     Some(())
 }
 
-/// Lists the numbers with the bounds that the other numbers leave them. An invalid number counts
-/// as its default.
-fn narrowed(lab: Lab, typed: &[String]) -> Vec<Number> {
+/// Returns a configuration with the typed numbers. An invalid number counts as its default.
+fn typed_config(lab: Lab, typed: &[String]) -> LabConfig {
     let value = |(row, text): (Number, &String)| parse(&row, text).unwrap_or(row.default);
     let mut config = LabConfig::usual(lab);
     fill(&mut config, &numbers(lab).zip(typed).map(value).collect::<Vec<_>>());
+    config
+}
+
+/// Lists the numbers with the bounds that the other numbers leave them.
+fn narrowed(lab: Lab, typed: &[String]) -> Vec<Number> {
+    let config = typed_config(lab, typed);
     let narrow = |row: Number| Number {
         bounds: manifest(lab).narrowed(row.name, &config).unwrap_or(row.bounds),
         ..row
@@ -111,6 +116,10 @@ impl LabForm for DeclaredUi {
         fill(config, &values.collect::<Option<Vec<_>>>()?)
     }
 
+    fn narrowed(&self, new_run: &NewRun, setting: AnySetting) -> Option<Bounds> {
+        manifest(self.lab).narrowed(setting.name(), &typed_config(self.lab, new_run.own_texts()))
+    }
+
     fn effect(&self, language: Language, field: Field) -> Option<&'static str> {
         match field {
             Field::DelayMax => Some(tr!(language, "The longest time that a message takes.")),
@@ -128,11 +137,9 @@ impl LabForm for DeclaredUi {
                 Some(field) => [language.field(*field), ""],
                 None => self.explained(language, number.name),
             };
-            // A parameter may share its entry with a message, whose label is in lower case.
-            let label = if index > CLIENTS { capitalised(label) } else { label.to_owned() };
             let input = Input {
                 is_shown: number.bounds.low < number.bounds.high,
-                ..Input::number(number.name, [&label, hint], blank(number), text)
+                ..Input::number(number.name, [label, hint], blank(number), text)
             };
             if !number.options.is_empty() {
                 let labels = number.options.iter().map(|name| self.term(language, name).to_owned());

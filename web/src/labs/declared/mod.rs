@@ -11,6 +11,7 @@ pub(super) mod form;
 mod geometry;
 mod request;
 pub(crate) mod shapes;
+pub(crate) mod steppers;
 #[cfg(test)]
 mod tests;
 mod words;

@@ -22,6 +22,7 @@ use crate::labs::locks::own;
 use crate::player::interventions::{self, Call, Command};
 use crate::shared::run::{Play, Selection};
 use crate::shared::words::Language;
+use crate::tools::settings::Pane;
 use crate::tools::{by_hand, moves, new_run};
 
 const DEADLOCK: [&str; 4] = ["c1 orders", "c2 stock", "c1 stock", "c2 orders"];
@@ -208,7 +209,7 @@ fn the_tray_and_the_sentence_call_the_vault_the_store() {
 #[test]
 fn the_form_s_new_run_begins_with_a_leader_too() {
     let mut model = new_run(false);
-    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     act(&mut model, [Action::NewRun(new_run::Action::Begin)]);
     assert_eq!(model.run.session.answer("leader"), "n1");
 }

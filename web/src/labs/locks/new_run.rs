@@ -35,7 +35,7 @@ pub(super) fn names(parts: &Parts<'_>, locks: &LockForm) -> Html {
         />
     };
     let fault = fault.map(|fault| parts.page.language.name_fault(&fault));
-    described("about-resources".to_owned(), label, control, (fault, None), hint)
+    described("about-resources".to_owned(), &label, control, (fault, None), hint)
 }
 
 /// Draws an editor for each client's script.

@@ -33,6 +33,7 @@ use crate::tools::new_run;
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::form;
 use crate::tools::search;
+use crate::tools::settings::Pane;
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -166,7 +167,7 @@ fn playing_stops_where_a_deadlock_is_found() {
 #[test]
 fn a_new_run_of_two_groups_begins() {
     let mut model = page();
-    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     let mut new_run = NewRun::of_lab(Lab::Locks, model.run.session.config()).with("groups", "2");
     let place = Field::ALL.iter().position(|field| *field == Field::Servers).expect("a field");
     "6".clone_into(&mut new_run.texts[place]);

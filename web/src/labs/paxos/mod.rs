@@ -15,6 +15,7 @@ mod notes;
 mod rows;
 mod rules;
 mod sentences;
+mod steppers;
 #[cfg(test)]
 mod tests;
 mod verbs;
@@ -30,6 +31,7 @@ use yew::prelude::*;
 pub use crate::labs::paxos::dictionary::WORDS;
 
 use crate::labs::declared::shapes::{rounded, two_lines};
+use crate::labs::declared::steppers::above_row;
 use crate::labs::declared::{Drawing, fact_figures, selectable, selectable_node, state};
 use crate::labs::paxos::rows::Rows;
 use crate::labs::{Action, Shown};
@@ -54,16 +56,16 @@ const MAX_LABELS: usize = 2;
 pub struct PaxosDrawing;
 
 impl Drawing for PaxosDrawing {
-    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+    fn layout(&self, session: &Session, room: Room, is_told: bool) -> Layout {
         let has_log = session.config().asks_store();
-        match session.names() {
-            // A phone has no room for messages beside the logs.
-            names if session.is_manual() && (room.form == Form::Wide || !has_log) => {
-                rows::layout(names, room)
-            }
+        // A phone has no room for messages beside the logs.
+        if session.is_manual() && (room.form == Form::Wide || !has_log) {
+            return rows::layout(session.names(), room);
+        }
+        above_row(room, is_told, &|room| match session.names() {
             names if has_log => geometry::log(names, room),
             names => geometry::decree(names, room),
-        }
+        })
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
@@ -108,13 +110,6 @@ impl Drawing for PaxosDrawing {
         let clients = clients
             .map(|it| selectable_node(shown, page, it.node, it.up, by_hand::client(shown, it)));
         html! { <>{ for servers.chain(clients) }</> }
-    }
-
-    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
-        let layout = &shown.run.scene.layout;
-        Rows::of(layout)
-            .map(|rows| rows.steppers(shown.language, layout.form).into())
-            .unwrap_or_default()
     }
 
     fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
@@ -183,6 +178,14 @@ impl Drawing for PaxosDrawing {
             place.map(|(time_us, node)| KeyMoment { time_us, node, label: label.to_owned() })
         };
         moments.into_iter().filter_map(moment).collect()
+    }
+
+    fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
+        let layout = &shown.run.scene.layout;
+        match Rows::of(layout) {
+            Some(rows) => rows.steppers(shown.language, layout.form).into(),
+            None => steppers::of(shown),
+        }
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

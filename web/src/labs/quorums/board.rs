@@ -50,7 +50,11 @@ impl Scene<'_> {
         let band = Area { top: grid.servers.top - 4.0, height, ..grid.servers };
         let holders = (0..).zip(&board.columns).filter(|(_, column)| column.has_last_write);
         let tints = holders.map(|(server, _)| rounded("tint", self.cell(band, server), 10.0));
-        let heading = notes::copies(language, board);
+        let mut heading = notes::copies(language, board);
+        if !self.layout.told {
+            // The steppers state N, R and W.
+            heading.remark.clear();
+        }
         html! {
             <>
                 <g>{ for tints }</g>

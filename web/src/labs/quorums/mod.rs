@@ -9,6 +9,7 @@ mod geometry;
 mod notes;
 mod rules;
 mod sentences;
+mod steppers;
 #[cfg(test)]
 mod tests;
 mod values;
@@ -24,6 +25,7 @@ use yew::prelude::*;
 pub use crate::labs::quorums::dictionary::WORDS;
 
 use crate::labs::declared::shapes::{SMALL, centred, inset, rounded};
+use crate::labs::declared::steppers::above_row;
 use crate::labs::declared::{Drawing, fact_figures, selectable_node, state};
 use crate::labs::quorums::by_hand::Parts;
 use crate::labs::{Action, Shown};
@@ -31,7 +33,7 @@ use crate::player::stage::drawn::{shortened, width};
 use crate::player::stage::links::line;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
-use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
@@ -50,13 +52,15 @@ const LINE: f64 = 17.0;
 pub struct Replicas;
 
 impl Drawing for Replicas {
-    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
+    fn layout(&self, session: &Session, room: Room, is_told: bool) -> Layout {
         if session.is_manual()
             && let Some(layout) = by_hand::layout(session.names(), room)
         {
             return layout;
         }
-        geometry::layout(session.names(), room)
+        let lay_out = |room| geometry::layout(session.names(), room);
+        // A wide picture has its steppers beside the servers.
+        if room.form == Form::Wide { lay_out(room) } else { above_row(room, is_told, &lay_out) }
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
@@ -156,9 +160,10 @@ impl Drawing for Replicas {
     }
 
     fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
-        Parts::of(&shown.run.scene.layout)
-            .map(|parts| parts.steppers(shown.language))
-            .unwrap_or_default()
+        match Parts::of(&shown.run.scene.layout) {
+            Some(parts) => parts.steppers(shown.language),
+            None => steppers::of(shown),
+        }
     }
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {

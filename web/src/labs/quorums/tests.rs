@@ -17,6 +17,7 @@ use crate::shared::geometry::{Form, Room};
 use crate::shared::words::Language;
 use crate::tools::by_hand;
 use crate::tools::new_run::{self, NewRun};
+use crate::tools::settings::Pane;
 
 fn board(story: &str, time_ms: u64) -> Board {
     let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
@@ -117,7 +118,7 @@ fn the_preset_gives_the_same_run_in_the_form_as_in_a_file() {
     let file = |like| format!("{{lockstep: 1, lab: 'quorums', config: {{{like} servers: 5}}}}");
     let mut model = page();
     open_file(&mut model, &file(""));
-    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     assert_eq!(Rendered::of(&model).text(".like [aria-pressed=false]"), "Like Cassandra");
 
     let new_run = like(&NewRun::of(model.run.session.config()), &MANIFEST.presets[0]);

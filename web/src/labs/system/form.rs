@@ -53,13 +53,13 @@ fn too_many(new_run: &NewRun, count: i64, others: i64) -> Option<Fault> {
     (count > most).then_some(Fault::OutOfBounds(1, most))
 }
 
-/// Returns the form of a rush that meets all four targets. Keeps the seed and the form's purpose.
+/// Returns the form of a rush that meets all four targets. Keeps the seed.
 pub(super) fn with_rush(new_run: &NewRun) -> NewRun {
     let mut config = LabConfig::usual(Lab::System);
     config.resize_system(Size { machines: 3, workers: 2, shops: 2 });
     config.equip_for_rush();
     config.set(Setting::Rush.into(), 1);
-    NewRun { seed: new_run.seed, compares: new_run.compares, ..NewRun::of(&config) }
+    NewRun { seed: new_run.seed, ..NewRun::of(&config) }
 }
 
 impl LabQuiz for SystemForm {

@@ -114,7 +114,7 @@ impl Command {
     pub(crate) const FAULTS: [Self; 4] = [Self::Partition, Self::Heal, Self::Network, Self::Luck];
 
     /// The interventions in the run's menu.
-    pub(crate) const OF_RUN: [Self; 2] = [Self::Operate, Self::Settings];
+    pub(crate) const OF_RUN: [Self; 2] = [Self::Settings, Self::Operate];
 }
 
 #[cfg(test)]

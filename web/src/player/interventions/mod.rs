@@ -9,7 +9,7 @@
 //! - `verb`: the requests that a node's menu offers first;
 //! - `placement`: the place of that menu in the drawing;
 //! - `update`: the handling of actions;
-//! - `view`, `node_menu`, `asking`, `numbers`, `settings`: the controls;
+//! - `view`, `node_menu`, `asking`, `numbers`: the controls;
 //! - `words`: the texts.
 
 pub(crate) mod asking;
@@ -20,7 +20,6 @@ pub(crate) mod lie;
 pub(crate) mod node_menu;
 pub(crate) mod numbers;
 mod placement;
-pub(crate) mod settings;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -218,7 +217,6 @@ pub enum Request {
     OpenNodeMenu(NodeId),
     OpenMenu(MessageId),
     ShowSettings,
-    HideSettings,
     /// Compare the run with one that has this value from the start.
     Compare(AnySetting, u64),
     /// Submit the lab's own form.

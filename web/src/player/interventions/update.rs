@@ -64,7 +64,7 @@ pub(crate) fn update(
         Action::Set(setting, value) => {
             interventions.node_menu = None;
             let choice = Choice::Set { setting: setting.number(), value };
-            return vec![Request::HideSettings, Request::Make(choice)];
+            return vec![Request::Make(choice)];
         }
         Action::Compare(setting, value) => return vec![Request::Compare(setting, value)],
         Action::Fire(node, timer) => {

@@ -85,9 +85,7 @@ impl Language {
                 tr!(self, "Change the selected node's clock")
             }
             Command::Disk => tr!(self, "Slow down or hang the selected node's disk"),
-            Command::Settings => {
-                tr!(self, "Toggle a feature, or compare the run with and without it")
-            }
+            Command::Settings => tr!(self, "Change the run's settings, or compare other values"),
             Command::Transfer => {
                 tr!(self, "Transfer leadership to another server")
             }

@@ -8,7 +8,7 @@
 //! - `offers`: the variants that one press makes;
 //! - `update`: action handling, and how the variants follow the run;
 //! - `values`: the values in which configurations differ, in words;
-//! - `view`: the columns, and the offers in the dialog of settings.
+//! - `view`: the columns, and the offers in the panel of settings.
 
 mod offers;
 #[cfg(test)]
@@ -67,17 +67,6 @@ pub enum Action {
     Add(Box<LabConfig>),
     /// Close the variant with this index.
     Close(usize),
-    /// Open the form in which any value can be changed.
-    OpenForm,
-}
-
-/// Work for the rest of the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Request {
-    /// Close the dialog, and show the pictures in place of the metrics.
-    Reveal,
-    /// Open the form for a new run, to make a variant.
-    OpenForm,
 }
 
 impl SideBySide {

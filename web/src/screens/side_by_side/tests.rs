@@ -6,7 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Dialog, Model};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
 use crate::player::interventions::Command;
@@ -16,7 +16,7 @@ use crate::screens::side_by_side::values::differing;
 use crate::screens::side_by_side::view::describe;
 use crate::shared::run::{Run, Selection};
 use crate::shared::words::Language;
-use crate::tools::new_run;
+use crate::tools::settings::{self, Pane};
 
 /// The coordinator crashes after all have voted.
 const BLOCKED: &str = r#"{ "lockstep": 1, "lab": "commit", "until": "4s",
@@ -76,8 +76,7 @@ fn the_commit_protocols_meet_the_same_crash_and_travel_in_a_link() {
 fn any_value_of_the_form_is_compared_and_a_later_fault_hits_both_runs() {
     let mut model = page();
     seek(&mut model, 900_000);
-    does(&mut model, own::Action::OpenForm);
-    assert_eq!(model.dialog, Some(Dialog::NewRun));
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::Values)))]);
     for (field, text) in Field::ALL.into_iter().zip(&mut model.new_run.texts) {
         match field {
             Field::ElectionMin => *text = "1000".to_owned(),
@@ -86,7 +85,7 @@ fn any_value_of_the_form_is_compared_and_a_later_fault_hits_both_runs() {
         }
     }
     let digest = model.run.scene.digest;
-    act(&mut model, [Action::NewRun(new_run::Action::Begin)]);
+    act(&mut model, [Action::Settings(settings::Action::Compare)]);
     settle(&mut model);
     assert_eq!((&model.dialog, model.run.scene.digest), (&None, digest), "the run stays");
     assert_eq!(titles(&model), ["Election timeout: 150–300 ms", "Election timeout: 1000–3000 ms"]);

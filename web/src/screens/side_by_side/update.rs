@@ -10,7 +10,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::labs;
 use crate::player::map;
-use crate::screens::side_by_side::{Action, Request, Runs, SideBySide, Variant};
+use crate::screens::side_by_side::{Action, Runs, SideBySide, Variant};
 use crate::shared::run::Run;
 use crate::shared::run::focus::Focus;
 use crate::tools::metrics::Metrics;
@@ -20,7 +20,7 @@ use crate::tools::new_run::NewRun;
 const STEPS: u64 = 3_000;
 
 /// Applies an action.
-pub(crate) fn update(state: &mut SideBySide, action: Action) -> Request {
+pub(crate) fn update(state: &mut SideBySide, action: Action) {
     let mut configs = state.configs.clone();
     match action {
         Action::Show(shown) => configs = shown,
@@ -30,11 +30,9 @@ pub(crate) fn update(state: &mut SideBySide, action: Action) -> Request {
         }
         Action::Close(index) if index < configs.len() => drop(configs.remove(index)),
         Action::Close(_) => {}
-        Action::OpenForm => return Request::OpenForm,
     }
     let stored = |config| LabConfig { rules: Rules::TODAY, ..config };
     *state = SideBySide::of(configs.into_iter().map(stored).collect());
-    Request::Reveal
 }
 
 /// Takes the variants towards the cursor, and measures all runs. It is called after every action,

@@ -1,4 +1,4 @@
-//! Draws the runs as columns, and the offers to compare in the dialog of settings.
+//! Draws the runs as columns, and the offers to compare in the panel of settings.
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::scenario::MAX_BESIDE;
@@ -13,6 +13,7 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Language, capitalised, tr};
 use crate::tools::metrics::totals;
+use crate::tools::settings::compare::{Offer, row};
 
 /// The number of metrics below each picture.
 const METRICS: usize = 3;
@@ -102,51 +103,20 @@ fn column(page: &Page<Action>, index: usize, texts: Column, picture: Html) -> Ht
     }
 }
 
-/// Draws the values that are fixed for a run, each with buttons that compare it, and the way to the
-/// form that has all others.
-pub(crate) fn dialog(run: &Run, page: &Page<Action>) -> Html {
+/// Draws a line for each value that is fixed for a run and is worth comparing.
+pub(crate) fn rows(run: &Run, page: &Page<Action>) -> Vec<Html> {
     let (config, language) = (run.session.config(), page.language);
-    let other = tr!(language, "Compare any other value…");
-    html! {
-        <section class="fixed-values">
-            <h3>{ tr!(language, "Fixed for a run") }</h3>
-            <ul class="switches">
-                { for offers(config).iter().filter_map(|group| offer(page, config, group)) }
-            </ul>
-            <button class="button" onclick={page.on::<MouseEvent>(Action::OpenForm)}>
-                { other }
-            </button>
-        </section>
-    }
-}
-
-fn offer(page: &Page<Action>, config: &LabConfig, group: &[LabConfig]) -> Option<Html> {
-    let language = page.language;
-    let configs: Vec<&LabConfig> = [config].into_iter().chain(group).collect();
-    let (name, texts) = differing(language, &configs).into_iter().next()?;
-    let button = |text: String, configs: &[LabConfig]| {
-        html! {
-            <button
-                key={text.clone()}
-                class="button small"
-                aria-label={language.with_label(&name, &text)}
-                onclick={page.on::<MouseEvent>(Action::Show(configs.to_vec()))}
-            >
-                { text }
-            </button>
+    let line = |group: &Vec<LabConfig>| {
+        let configs: Vec<&LabConfig> = [config].into_iter().chain(group).collect();
+        let (name, texts) = differing(language, &configs).into_iter().next()?;
+        let show = |configs: &[LabConfig]| page.on(Action::Show(configs.to_vec()));
+        let single = |(text, other): (&String, _)| Offer::of(language, text.clone(), show(other));
+        let mut offers: Vec<Offer> = texts[1..].iter().zip(group.chunks(1)).map(single).collect();
+        if group.len() == MAX_BESIDE {
+            let (text, label) = (tr!(language, "both"), tr!(language, "Compare with both"));
+            offers.push(Offer { text: text.into(), label: label.into(), onclick: show(group) });
         }
+        Some(row(language, &name, &texts[0], offers))
     };
-    let single =
-        |(text, other): (&String, &[LabConfig])| button(language.set_to(text, true), other);
-    let mut buttons: Vec<Html> = texts[1..].iter().zip(group.chunks(1)).map(single).collect();
-    if group.len() == MAX_BESIDE {
-        let both = tr!(language, "Compare with both");
-        buttons.push(button(both.to_owned(), group));
-    }
-    Some(html! {
-        <li key={name.clone()}>
-            <p><strong>{ &name }</strong>{ language.with_label("", &texts[0]) }</p>
-            <div class="dialog-tools">{ for buttons }</div>
-        </li>
-    })
+    offers(config).iter().filter_map(line).collect()
 }

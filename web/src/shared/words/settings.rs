@@ -3,7 +3,7 @@
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::raft::setting::Setting;
 
-use crate::shared::words::{Language, plural, say, tr, words};
+use crate::shared::words::{Language, plural, tr, words};
 
 impl Language {
     #[must_use]
@@ -141,33 +141,6 @@ impl Language {
             (Setting::Pipeline, _) => value.to_string(),
             (_, 0) => tr!(self, "off", context = "value of a setting").to_owned(),
             _ => tr!(self, "on", context = "value of a setting").to_owned(),
-        }
-    }
-
-    /// Explains the buttons that change a setting during a run.
-    #[must_use]
-    pub fn settings_intro(self) -> &'static str {
-        tr!(
-            self,
-            "“Compare” reruns from the start with only this setting changed and shows both runs \
-             side by side. “Now” changes the current run from this point.",
-        )
-    }
-
-    /// Heads the settings that can change during a run.
-    #[must_use]
-    pub fn changing_settings(self) -> &'static str {
-        tr!(self, "Can change during a run")
-    }
-
-    /// Compares with another value, or sets it now.
-    #[must_use]
-    pub fn set_to(self, value: &str, compares: bool) -> String {
-        if compares {
-            say!(self, "Compare with “{value}”")
-        } else {
-            // Translators: A button that changes a setting to {value} from this moment on.
-            say!(self, "Now {value}")
         }
     }
 

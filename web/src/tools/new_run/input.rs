@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::player::interventions::numbers;
 use crate::shared::ui::form::{Blank, Fault};
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, capitalised, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::{Parts, Value, form};
 
@@ -89,7 +89,7 @@ impl Parts<'_> {
             Control::Choice(options) => choice(name, about.clone(), options, &text, set),
         };
         let fault = fault.map(|fault| language.fault(fault, blank.measure()));
-        described(about, label, control, (fault, warning), hint)
+        described(about, &label, control, (fault, warning), hint)
     }
 
     /// Starts an empty section.
@@ -182,7 +182,7 @@ impl Section<'_> {
 /// Draws a label, a control, and below them the fault, or else the warning, or else the hint.
 pub(crate) fn described(
     about: String,
-    label: String,
+    label: &str,
     control: Html,
     (fault, warning): (Option<String>, Option<String>),
     hint: String,
@@ -194,7 +194,7 @@ pub(crate) fn described(
     };
     html! {
         <label key={about.clone()} class="number-row">
-            <span class="name">{ label }</span>
+            <span class="name">{ capitalised(label) }</span>
             { control }
             <small id={about} {class}>{ words }</small>
         </label>

@@ -1,9 +1,10 @@
 //! The trait through which a lab adds to the form for a new run.
 
 use lockstep_core::lab::config::Field;
-use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::raft::advice::Warning;
+use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
 use crate::shared::table::{Own, Table};
@@ -93,6 +94,11 @@ pub trait LabForm: Sync {
     /// Returns the unit and bounds of a shared field.
     fn blank(&self, field: Field) -> Blank {
         Blank::Field(field)
+    }
+
+    /// Returns the values that the form's other numbers leave a setting, if they limit it.
+    fn narrowed(&self, _: &NewRun, _: AnySetting) -> Option<Bounds> {
+        None
     }
 
     /// Returns the hint of a shared field, if it differs from the Raft lab's.

@@ -1,7 +1,6 @@
 //! The form for a new run: the text of every value, with its faults and warnings.
 //!
-//! The form starts from the configuration of the run that is shown. It can keep that run's seed,
-//! and those of its interventions that still apply.
+//! The [panel of settings](crate::tools::settings) shows it, and can also apply it to the open run.
 
 pub mod input;
 pub mod lab;
@@ -53,10 +52,6 @@ pub struct NewRun {
     /// The places of the nodes, and their round trips.
     pub places: Option<Own>,
     pub seed: u64,
-    /// Whether the seed and the interventions of the run that is shown are kept.
-    pub keeps: bool,
-    /// Whether the result runs beside the run that is shown, and not in its place.
-    pub compares: bool,
     /// The servers' initial states. Only a file can set them, and the form carries them over.
     pub presets: Vec<(NodeId, Preset)>,
     /// The user's code, which is carried over too.
@@ -88,8 +83,6 @@ pub enum Action {
 pub enum Request {
     DrawSeed,
     Open(Box<Scenario>),
-    /// Run this configuration beside the run that is shown.
-    Compare(Box<LabConfig>),
 }
 
 impl NewRun {
@@ -112,8 +105,6 @@ impl NewRun {
             bugs: config.bugs.clone(),
             places: Some(Own::new(PlacesForm::of(config))),
             seed: 1,
-            keeps: false,
-            compares: false,
             presets: config.presets.clone(),
             program: config.program().cloned(),
             transport: config.transport,
@@ -173,7 +164,7 @@ impl NewRun {
         if self.program.is_some() {
             usual.own_texts_mut().clone_from_slice(self.own_texts());
         }
-        Self { seed: self.seed, compares: self.compares, program: self.program.clone(), ..usual }
+        Self { seed: self.seed, program: self.program.clone(), ..usual }
     }
 
     /// Returns this form with a preset's values. Everything else stays as it was typed.
@@ -370,31 +361,11 @@ impl NewRun {
         kept.filter(|(_, choice)| config.allows(choice)).collect()
     }
 
-    /// Counts the session's choices: all of them, and those that can be kept.
-    #[must_use]
-    pub fn can_keep(&self, session: &Session) -> (usize, usize) {
-        let all = session.choices().len();
-        (all, self.config().map_or(all, |config| Self::kept(&config, session).len()))
-    }
-
     /// Returns the new run, or `None` while an entry is invalid.
     #[must_use]
-    pub fn scenario(&self, session: &Session, until_us: u64) -> Option<Scenario> {
-        let mut config = self.config()?;
-        if self.keeps {
-            // The new run should differ from the old one only in what the user has changed.
-            config.rules = session.config().rules;
-        }
-        let begun = match self.keeps {
-            true => Scenario {
-                seed: session.seed(),
-                until_us,
-                choices: Self::kept(&config, session),
-                ..Scenario::default()
-            },
-            false => Scenario { seed: self.seed, until_us: UNTIL_US, ..Scenario::default() },
-        };
-        Some(Scenario { config, ..begun })
+    pub fn scenario(&self) -> Option<Scenario> {
+        let (config, seed) = (self.config()?, self.seed);
+        Some(Scenario { config, seed, until_us: UNTIL_US, ..Scenario::default() })
     }
 }
 

@@ -10,6 +10,7 @@ use crate::app::model::Dialog;
 use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
 use crate::shared::words::Language;
+use crate::tools::settings::Pane;
 
 fn set(new_run: &mut NewRun, field: Field, text: &str) {
     let place = Field::ALL.iter().position(|other| *other == field).expect("a field");
@@ -163,7 +164,7 @@ fn another_lab_begins_as_it_usually_is_and_keeps_what_both_have() {
 /// Renders the page with this form open.
 fn rendered(new_run: NewRun) -> Rendered {
     let mut model = page();
-    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     model.new_run = new_run;
     Rendered::of(&model)
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::shared::ui::Page;
 use crate::shared::ui::form::{Blank, Measure};
-use crate::shared::words::{sentences, tr, words};
+use crate::shared::words::{capitalised, sentences, tr, words};
 use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{Parts, form};
 use crate::tools::new_run::{Action, NewRun};
@@ -32,15 +32,10 @@ pub(crate) const BASIC: [Field; 9] = [
     Field::Load,
 ];
 
-/// Draws the form. `shown` is the run behind the dialog.
-pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> Html {
+/// Draws the fields of the form. `shown` is the open run.
+pub(crate) fn fields(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> Html {
     let lab = new_run.lab;
     let parts = Parts { page, new_run, faults: new_run.faults(), warnings: new_run.warnings() };
-    let begin = page.dispatch.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        begin.emit(Action::Begin);
-    });
     let beyond = parts.is_beyond_wrong();
     let has = |field: &Field| new_run.has(*field);
     let basic = BASIC.into_iter().filter(has);
@@ -50,54 +45,46 @@ pub(crate) fn form_of(new_run: &NewRun, shown: &Session, page: &Page<Action>) ->
         .into_iter()
         .zip(&parts.faults)
         .any(|(field, fault)| fault.is_some() && !BASIC.contains(&field));
+    let basic = html! { <div class="numbers-form">{ for basic.map(|it| parts.row(it)) }</div> };
+    let own = (lab != Lab::Raft).then(|| form(lab).sections(&parts, shown)).unwrap_or_default();
+    // The numbers of the protocol come first. Without Raft, the shared ones are the network's.
+    let (first, second) = if lab.has_raft() { (basic, own) } else { (own, basic) };
     html! {
-            <form class="new-run-form" {onsubmit}>
-                if new_run.compares {
-                    <p class="hint">{ page.language.runs_beside() }</p>
-                } else {
-                    <p class="hint">{ page.language.begins_from() }</p>
-                    { parts.which_lab(shown) }
-                }
-                { for lab.has_store().then(|| parts.like_etcd()) }
-                { form(lab).presets(&parts) }
-                <div class="numbers-form">
-                    { for basic.map(|field| parts.row(field)) }
-                </div>
-                if lab != Lab::Raft {
-                    { form(lab).sections(&parts, shown) }
-                }
-                { parts.places(!shown.config().places.is_empty()) }
-                if lab.has_raft() {
-                    <details key="beyond" open={lab.has_store()}>
-                        <summary class={beyond.then_some("wrong")}>
-                            { page.language.beyond() }
-                        </summary>
-                        { parts.beyond() }
-                    </details>
-                }
-                if !new_run.compares {
-                    { parts.seed() }
-                    { parts.keep(shown) }
-                }
-                <details key="more">
-                    <summary class={hidden.then_some("wrong")}>
-                        { tr!(page.language, "Advanced: network, disk, clients, bugs") }
-                    </summary>
-                    <div class="numbers-form">
-                        { for advanced.map(|field| parts.row(field)) }
-                        if lab.has_raft() {
-                            { parts.transport() }
-                        }
-                    </div>
-                    <h3>{ tr!(page.language, "Bugs to plant") }</h3>
-                    { for [lab].iter().chain(lab.layers()).map(|lab| parts.own_bugs(*lab)) }
-                    if lab.has_raft() {
-                        { for Area::ALL.map(|area| parts.bugs(area)) }
-                    }
-                    <p class="hint">{ parts.presets(shown) }</p>
+        <>
+            { for lab.has_store().then(|| parts.like_etcd()) }
+            { form(lab).presets(&parts) }
+            <div>{ first }</div>
+            <div>{ second }</div>
+            if lab.has_raft() {
+                <details key="beyond" open={lab.has_store()}>
+                    <summary class={beyond.then_some("wrong")}>{ page.language.beyond() }</summary>
+                    { parts.beyond() }
                 </details>
-                { parts.foot() }
-            </form>
+            }
+            { parts.places(!shown.config().places.is_empty()) }
+            <details key="more">
+                <summary class={hidden.then_some("wrong")}>
+                    { tr!(page.language, "Advanced: network, disk, clients, bugs") }
+                </summary>
+                <div class="numbers-form">
+                    { for advanced.map(|field| parts.row(field)) }
+                    if lab.has_raft() {
+                        { parts.transport() }
+                    }
+                </div>
+                <h3>{ tr!(page.language, "Bugs to plant") }</h3>
+                { for [lab].iter().chain(lab.layers()).map(|lab| parts.own_bugs(*lab)) }
+                if lab.has_raft() {
+                    { for Area::ALL.map(|area| parts.bugs(area)) }
+                }
+                <p class="hint">{ parts.presets(shown) }</p>
+            </details>
+            <div class="whole-run">
+                { parts.seed() }
+                { parts.which_lab(shown) }
+                { parts.defaults() }
+            </div>
+        </>
     }
 }
 
@@ -123,7 +110,7 @@ impl Parts<'_> {
         let own = Some(shown.config().lab()).filter(|lab| lab.has_program());
         html! {
             <div class="row">
-                <label for="lab">{ tr!(language, "laboratory") }</label>
+                <label for="lab">{ capitalised(tr!(language, "laboratory")) }</label>
                 <select id="lab" name="lab" class="field" {onchange}>
                     { for Lab::with_protocol().chain(own).map(option) }
                 </select>
@@ -196,31 +183,11 @@ impl Parts<'_> {
         }
     }
 
-    /// Draws the buttons, with the reason why the run cannot begin or the number of warnings.
-    fn foot(&self) -> Html {
-        let page = self.page;
-        let defaults = Action::Change(Box::new(self.new_run.defaults()));
-        let cannot = self.new_run.config().is_none();
-        let (class, said) = match (cannot, self.warnings.len()) {
-            (true, _) => ("wrong", tr!(page.language, "Fix the marked fields first.").to_owned()),
-            (false, 0) => ("effect unwise", String::new()),
-            (false, count) => ("effect unwise", page.language.unwise(count)),
-        };
-        html! {
-            <div class="dialog-foot">
-                <button type="button" class="button" onclick={page.on::<MouseEvent>(defaults)}>
-                    { tr!(page.language, "Defaults") }
-                </button>
-                <span {class} role="status">{ said }</span>
-                <button class="primary" type="submit" aria-disabled={cannot.to_string()}>
-                    if self.new_run.compares {
-                        { tr!(page.language, "Compare") }
-                    } else {
-                        { tr!(page.language, "Begin") }
-                    }
-                </button>
-            </div>
-        }
+    /// Draws the button that resets the form to the lab's defaults.
+    fn defaults(&self) -> Html {
+        let onclick = self.page.on::<MouseEvent>(Action::Change(Box::new(self.new_run.defaults())));
+        let label = tr!(self.page.language, "Defaults");
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
     }
 
     fn row(&self, field: Field) -> Html {
@@ -247,7 +214,7 @@ impl Parts<'_> {
         });
         html! {
             <div class="row">
-                <label for="seed">{ tr!(page.language, "seed") }</label>
+                <label for="seed">{ capitalised(tr!(page.language, "seed")) }</label>
                 <span class="seed-box">
                     <input
                         id="seed"
@@ -256,7 +223,6 @@ impl Parts<'_> {
                         pattern="[0-9]{1,19}"
                         maxlength="19"
                         size="10"
-                        disabled={self.new_run.keeps}
                         value={self.new_run.seed.to_string()}
                         oninput={change}
                     />
@@ -269,18 +235,6 @@ impl Parts<'_> {
                     </button>
                 </span>
             </div>
-        }
-    }
-
-    /// Draws the checkbox that keeps the seed and the interventions of the run that is shown.
-    fn keep(&self, shown: &Session) -> Html {
-        let (all, kept) = self.new_run.can_keep(shown);
-        let change = self.change(|new_run, input| new_run.keeps = input.checked());
-        html! {
-            <label class="tick">
-                <input type="checkbox" name="keep" checked={self.new_run.keeps} oninput={change} />
-                { self.page.language.keep_interventions(all, kept) }
-            </label>
         }
     }
 
@@ -365,20 +319,27 @@ impl Parts<'_> {
     /// Draws a setting as a checkbox, a menu or a number, depending on its bounds.
     pub(super) fn setting(&self, setting: AnySetting) -> Html {
         let (language, value) = (self.page.language, self.new_run.setting(setting));
-        let control = match setting.bounds() {
-            Bounds::SWITCH if !words(setting.lab()).is_choice(setting) => Control::Switch,
-            Bounds { low: 0, high: high @ 1..=4 } => {
-                let option = |value| (value, language.setting_value(setting, value));
-                Control::Choice((0..=high).map(option).collect())
+        let options = |Bounds { low, high }| {
+            let option = |value| (value, language.setting_value(setting, value));
+            Control::Choice((low..=high).map(option).collect())
+        };
+        let narrowed = form(self.new_run.lab).narrowed(self.new_run, setting);
+        let control = match (narrowed, setting.bounds()) {
+            (Some(bounds), _) | (None, bounds @ Bounds { low: 0, high: 2..=4 }) => options(bounds),
+            (None, Bounds::SWITCH) if words(setting.lab()).is_choice(setting) => {
+                options(Bounds::SWITCH)
             }
+            (None, Bounds::SWITCH) => Control::Switch,
             _ => Control::Number,
         };
         let voids = language.voids(setting, value.map_or(1, i64::unsigned_abs));
         let hint = sentences([language.setting_effect(setting), voids]);
         let mut warnings = self.warnings.iter();
         let warning = warnings.find(|it| it.setting().map(AnySetting::Raft) == Some(setting));
-        let (words, text) =
-            ([language.setting(setting), &hint], self.new_run.setting_text(setting));
+        let words = [language.setting(setting), &hint];
+        let limited = narrowed.zip(value.ok()).map(|(it, value)| it.clamp(value.unsigned_abs()));
+        let limited = limited.map(|value| value.to_string());
+        let text = limited.as_deref().unwrap_or_else(|| self.new_run.setting_text(setting));
         let input = Input {
             control,
             fault: value.err(),

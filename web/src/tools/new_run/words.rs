@@ -40,41 +40,6 @@ impl Language {
         }
     }
 
-    /// Explains the form when its result runs beside the run that is shown.
-    #[must_use]
-    pub fn runs_beside(self) -> &'static str {
-        tr!(
-            self,
-            "Change any value. The result runs beside this run, with the same seed and \
-             interventions.",
-        )
-    }
-
-    /// Explains the form when its result replaces the run that is shown.
-    #[must_use]
-    pub fn begins_from(self) -> &'static str {
-        tr!(self, "Start a new run, based on the current run's configuration.")
-    }
-
-    /// Returns the label of the checkbox that keeps `kept` of `all` interventions.
-    #[must_use]
-    pub fn keep_interventions(self, all: usize, kept: usize) -> String {
-        if kept == all {
-            return plural!(
-                self,
-                all,
-                "Keep this run's seed and its {all} intervention",
-                "Keep this run's seed and its {all} interventions",
-            );
-        }
-        plural!(
-            self,
-            kept,
-            "Keep this run's seed and the {kept} of its {all} interventions that still applies",
-            "Keep this run's seed and the {kept} of its {all} interventions that still apply",
-        )
-    }
-
     /// Says how many warnings there are.
     #[must_use]
     pub fn unwise(self, count: usize) -> String {

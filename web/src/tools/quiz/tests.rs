@@ -13,6 +13,7 @@ use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::tests::{act, fragment, page, seek, settle};
 use crate::player::interventions::{Action as Act, Command};
 use crate::tools::quiz::{Action as QuizAction, End, Quiz};
+use crate::tools::settings::Pane;
 
 fn with(bug: Bug) -> Model {
     let place = GUESSED.iter().position(|other| *other == bug).expect("it is to be found");
@@ -70,7 +71,7 @@ fn the_rule_is_named_once_the_cluster_is_broken() {
 #[test]
 fn nothing_tells_the_bug_before_one_gives_up_and_a_hint_tells_its_part() {
     let mut model = with(Bug::CommitOldTerm);
-    act(&mut model, [Action::Page(Page::Dialog(Dialog::NewRun))]);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
     assert!(model.new_run.bugs.is_empty(), "the form of a new run keeps silent");
     let quiz = model.per_run.quiz.clone().expect("there is one");
     assert_eq!((quiz.told(), quiz.hint()), (None, None));

@@ -13,6 +13,7 @@ use crate::shared::run::Replay;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::{pack, unpack};
 use crate::shared::worker::{Errand, carry_out};
+use crate::tools::settings::Pane;
 use crate::tools::tuning::words::milliseconds;
 use crate::tools::tuning::{Action, Status, Tuning};
 
@@ -60,7 +61,7 @@ fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
     assert!(model.dialog.is_none() && matches!(model.run.replay, Replay::Verified(_)));
 
     assert_eq!(asked(&tune(&mut model, [Action::Show])), None);
-    assert_eq!(model.dialog, Some(Dialog::Tuning));
+    assert_eq!(model.dialog, Some(Dialog::Settings(Pane::Search)));
     assert!(tune(&mut model, [Action::Copy]).contains(&Effect::Copy(best.fields())));
     tune(&mut model, [Action::Apply]);
     let session = &model.run.session;

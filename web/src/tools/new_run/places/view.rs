@@ -162,7 +162,7 @@ impl Parts<'_> {
                 _ => fault.map(|fault| language.fault(fault, ROUND_TRIP.measure())),
             };
             let title = pair.map(|place| language.place(place)).join(" ↔ ");
-            described(about, title, control, (fault, None), language.published(published_us))
+            described(about, &title, control, (fault, None), language.published(published_us))
         };
         html! { <div class="numbers-form">{ for pairs(places).into_iter().map(row) }</div> }
     }

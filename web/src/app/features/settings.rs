@@ -1,0 +1,133 @@
+//! The settings of the open run on the page: the panel, the steppers, and undoing their changes.
+
+use lockstep_core::lab::LabConfig;
+
+use crate::app::effect::Effect;
+use crate::app::features::{exercise_editor, saved, script, side_by_side, story};
+use crate::app::model::{Dialog, Model, Notice};
+use crate::app::update::{open, say};
+use crate::player::map;
+use crate::screens::screen::Screen;
+use crate::screens::side_by_side::Action::Add;
+use crate::shared::run::focus::Focus;
+use crate::shared::run::{Origin, Reason};
+use crate::tools::moves;
+use crate::tools::settings::edit::{Edit, form_of};
+use crate::tools::settings::replay::{Wanted, replay};
+use crate::tools::settings::versions::Version;
+use crate::tools::settings::{Action, Pane, Versions, count};
+
+/// Applies an input to a stepper or to the panel.
+pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    if let Action::Step(counted, value) = action {
+        let (config, seed) = (model.run.session.config(), model.run.session.seed());
+        let pinned = Vec::from_iter(count::setting(config, counted));
+        let wanted =
+            count::stepped(config, counted, value).map(|config| Wanted { config, seed, pinned });
+        return wanted.map(|wanted| change(model, wanted)).unwrap_or_default();
+    }
+    let Some(edit) = edit(model) else { return Vec::new() };
+    let effects = match (action, edit.choices()) {
+        (Action::Compare, _) if edit.changes_config() => {
+            return side_by_side::update(model, Add(Box::new(edit.config)));
+        }
+        (Action::FromNowOn, Some(choices)) => script::make_move(model, choices),
+        (Action::Apply, _) if edit.changes_run() => {
+            let seed = model.new_run.seed;
+            change(model, Wanted { config: edit.config, seed, pinned: edit.settings })
+        }
+        _ => return Vec::new(),
+    };
+    // The panel stays open for the next change, which Enter then applies too.
+    model.dialog = model.dialog.take().map(|_| Dialog::Settings(Pane::Values));
+    effects
+}
+
+/// Opens the panel at a pane. If it is open already, the form keeps what has been typed.
+pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
+    model.run.player.playing = false;
+    if !matches!(model.dialog, Some(Dialog::Settings(_))) {
+        (model.new_run, model.notice) = (form_of(&model.run.session, conceals(model)), None);
+    }
+    model.dialog = Some(Dialog::Settings(pane));
+    Vec::from_iter((pane == Pane::NewRun).then_some(Effect::DrawSeed))
+}
+
+/// Returns the form's changes, or `None` while an entry is invalid.
+pub(crate) fn edit(model: &Model) -> Option<Edit> {
+    Edit::of(&model.new_run, &model.run.session, conceals(model))
+}
+
+/// Tells whether the form must not reveal the planted bugs.
+fn conceals(model: &Model) -> bool {
+    model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none())
+}
+
+/// Reopens the run under another configuration, with the moves that still apply.
+pub(crate) fn reconfigure(model: &mut Model, config: LabConfig) -> Vec<Effect> {
+    change(model, Wanted { config, seed: model.run.session.seed(), pinned: Vec::new() })
+}
+
+fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
+    if model.run.session.is_travelling() {
+        return say(model, Notice::CannotDo(Reason::Travelling));
+    }
+    if model.screen == Screen::ExerciseEditor {
+        let mut scenario = replay(&model.run.session, &wanted).scenario;
+        (scenario.cursor, scenario.until_us) = (None, model.run.until_us);
+        return exercise_editor::begin_with(model, &scenario);
+    }
+    let mut effects = story::visit_laboratory(model);
+    let (mut versions, present) = (take_versions(model), model.scenario());
+    let (version, left_out) = versions.change(&model.run, present, wanted);
+    effects.extend(reopen(model, versions, version));
+    if left_out > 0 {
+        effects.extend(say(model, Notice::LeftOut(left_out)));
+    }
+    effects
+}
+
+/// Tells whether Undo and Redo would take back or repeat a change of the configuration.
+pub(crate) fn can_undo_and_redo(model: &Model) -> (bool, bool) {
+    let (session, versions) = (&model.run.session, model.per_run.versions.as_deref());
+    let versions = versions.filter(|_| model.story.is_none());
+    versions.map_or((false, false), |it| (it.can_undo(session), it.can_redo(session)))
+}
+
+/// Undoes or redoes a change of the configuration. Returns `None` if the action is about a move.
+pub(crate) fn undo_or_redo(model: &mut Model, action: moves::Action) -> Option<Vec<Effect>> {
+    let step = match (action, can_undo_and_redo(model)) {
+        (moves::Action::Undo, (true, _)) => Versions::undo,
+        (moves::Action::Redo, (_, true)) => Versions::redo,
+        _ => return None,
+    };
+    let mut versions = take_versions(model);
+    let version = step(&mut versions, &model.run, model.scenario())?;
+    Some(reopen(model, versions, version))
+}
+
+fn take_versions(model: &mut Model) -> Versions {
+    model.per_run.versions.take().map(|versions| *versions).unwrap_or_default()
+}
+
+/// Opens a version in place of the open run, in the same kind of picture.
+fn reopen(model: &mut Model, mut versions: Versions, version: Version) -> Vec<Effect> {
+    let is_same_lab = version.scenario.config.lab() == model.run.scene.lab;
+    let (was_own, map) = (model.run.origin == Origin::Own, model.run.map.take());
+    let Focus { log_table, is_detailed, shows_lease, shows_raft, .. } = model.run.focus;
+    let effects = open::install(model, &version.scenario, version.origin);
+    if is_same_lab {
+        let focus = Focus { log_table, is_detailed, shows_lease, shows_raft, ..model.run.focus };
+        (model.run.focus, model.run.map) = (focus, map);
+        map::update::forget_write(&mut model.run);
+    }
+    saved::restore_view(model, &version.scenario);
+    // The user's own run is still the same work, so it keeps its entry in the browser's history.
+    if was_own && is_same_lab {
+        (model.trail.opened, model.trail.is_behind) = (None, true);
+    }
+    model.notice = None;
+    versions.arrive(version, &model.run.session);
+    model.per_run.versions = Some(Box::new(versions));
+    effects
+}

@@ -1,0 +1,105 @@
+//! The panel of settings: the form with all values, the comparisons, and the search.
+
+use yew::prelude::*;
+
+use crate::app::action::{Action, Page};
+use crate::app::features;
+use crate::app::model::{Dialog, Model};
+use crate::app::view::dialogs::Frame;
+use crate::app::view::{Context, notice};
+use crate::screens::screen::Screen;
+use crate::screens::side_by_side;
+use crate::shared::words::{text, tr};
+use crate::tools::settings::foot::Foot;
+use crate::tools::settings::{self, Pane, compare};
+use crate::tools::{new_run, tuning};
+
+/// Draws the panel at one of its panes.
+pub(crate) fn panel(model: &Model, page: &Context, pane: Pane) -> Html {
+    let content = match pane {
+        Pane::Values | Pane::NewRun => form(model, page, pane),
+        Pane::Compare => comparisons(model, page),
+        Pane::Search => {
+            let own = page.of(Action::Tuning);
+            model.tuning.iter().map(|it| tuning::view::dialog(it, &own)).collect()
+        }
+    };
+    let class = if pane == Pane::Search { "settings tuning" } else { "settings" };
+    html! {
+        <Frame title={text!("Settings")} {class} tools={tabs(model, page, pane)}>
+            { content }
+            { notice::bar(model, model.notice.as_ref(), page) }
+        </Frame>
+    }
+}
+
+/// Draws the buttons that choose a pane.
+fn tabs(model: &Model, page: &Context, open: Pane) -> Html {
+    let (language, is_embedded) = (page.language, model.run.window.embed.is_some());
+    // An embedded story offers only the search.
+    if is_embedded && open == Pane::Search {
+        return Html::default();
+    }
+    let can_search =
+        model.run.scene.lab.has_raft() && !is_embedded && model.screen != Screen::ExerciseEditor;
+    let tab = |pane: Pane, label: &'static str| {
+        let is_open = pane == open || (pane, open) == (Pane::Values, Pane::NewRun);
+        let action = match pane {
+            Pane::Search => Action::Tuning(tuning::Action::Show),
+            _ => Action::Page(Page::Dialog(Dialog::Settings(pane))),
+        };
+        let onclick = page.on::<MouseEvent>(action);
+        html! { <button aria-pressed={is_open.to_string()} {onclick}>{ label }</button> }
+    };
+    html! {
+        <div class="panes">
+            { tab(Pane::Values, tr!(language, "Values")) }
+            { tab(Pane::Compare, tr!(language, "Compare with…")) }
+            if can_search {
+                { tab(Pane::Search, tr!(language, "Find better settings")) }
+            }
+        </div>
+    }
+}
+
+fn form(model: &Model, page: &Context, pane: Pane) -> Html {
+    let begin = Action::NewRun(new_run::Action::Begin);
+    let submit = if pane == Pane::NewRun {
+        begin.clone()
+    } else {
+        Action::Settings(settings::Action::Apply)
+    };
+    let onsubmit = page.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        submit.clone()
+    });
+    let foot = Foot {
+        page: &page.of(Action::Settings),
+        pane,
+        edit: features::settings::edit(model),
+        warnings: model.new_run.warnings().len(),
+        begin: page.on(begin),
+    };
+    html! {
+        <form class="new-run-form" {onsubmit}>
+            { new_run::view::fields(&model.new_run, &model.run.session, &page.of(Action::NewRun)) }
+            { foot.draw() }
+        </form>
+    }
+}
+
+fn comparisons(model: &Model, page: &Context) -> Html {
+    let settings = compare::settings(&model.run.session, &page.of(Action::Interventions));
+    let fixed = side_by_side::view::rows(&model.run, &page.of(Action::SideBySide));
+    html! {
+        <section class="comparisons">
+            <p class="hint">{ tr!(
+                page.language,
+                "Tap a value to see this run beside one that has it, with the same seed and moves. \
+                 For any other value, change it under “Values” and press “Compare”.",
+            ) }</p>
+            <ul class="switches">{ for settings }</ul>
+            <ul class="switches">{ for fixed }</ul>
+        </section>
+    }
+}

@@ -1,0 +1,126 @@
+//! The runs that a change of the configuration has replaced, for Undo and Redo.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Session, Timed};
+use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::run::{Origin, Run};
+use crate::tools::moves::History;
+use crate::tools::settings::replay::{Replayed, Wanted, replay};
+
+/// The earlier and the undone versions of the open run.
+#[derive(Debug, Default)]
+pub struct Versions {
+    history: History<Version>,
+    /// The change that has led to the open run.
+    change: Option<Rc<Change>>,
+    /// The choices that the open run had when it was opened, or reopened by Undo or Redo.
+    opened_with: Vec<Timed>,
+}
+
+/// A whole run, with its branches and captions.
+#[derive(Clone, Debug)]
+pub(crate) struct Version {
+    pub(crate) scenario: Scenario,
+    pub(crate) origin: Origin,
+    change: Option<Rc<Change>>,
+}
+
+/// One or more changes of the configuration, with no move between them.
+#[derive(Debug)]
+struct Change {
+    /// The run before the first of them. Each is replayed from it, so a move that one leaves out
+    /// can return with the next.
+    source: Rc<(Version, Session)>,
+    pinned: Vec<AnySetting>,
+    /// The choices of the resulting run.
+    choices: Vec<Timed>,
+}
+
+impl Versions {
+    /// Records the open run, whose scenario is `present`. Returns the run that replaces it, and the
+    /// number of moves that it leaves out.
+    pub(crate) fn change(
+        &mut self,
+        run: &Run,
+        present: Scenario,
+        mut wanted: Wanted,
+    ) -> (Version, usize) {
+        let present = self.version(run, present);
+        let source = match self.last_change(&run.session) {
+            Some(change) => {
+                wanted.pinned.extend(&change.pinned);
+                Rc::clone(&change.source)
+            }
+            None => Rc::new((present.clone(), run.session.clone())),
+        };
+        let (first, session) = &*source;
+        let is_return = (&wanted.config, wanted.seed) == (session.config(), session.seed())
+            && !session.choices().iter().any(|(_, choice)| wanted.overrules(choice));
+        let (scenario, origin, choices, left_out) = if is_return {
+            (first.scenario.clone(), first.origin, session.choices().to_vec(), 0)
+        } else {
+            let Replayed { scenario, left_out } = replay(session, &wanted);
+            let choices = scenario.choices.clone();
+            (in_place_of(&present.scenario, run, scenario), Origin::Own, choices, left_out)
+        };
+        self.history.record(present);
+        let change = Some(Rc::new(Change { source, pinned: wanted.pinned, choices }));
+        (Version { scenario, origin, change }, left_out)
+    }
+
+    /// Returns the run before the last change.
+    pub(crate) fn undo(&mut self, run: &Run, present: Scenario) -> Option<Version> {
+        let present = self.version(run, present);
+        self.history.undo(|_| present)
+    }
+
+    /// Returns the run before the last undo.
+    pub(crate) fn redo(&mut self, run: &Run, present: Scenario) -> Option<Version> {
+        let present = self.version(run, present);
+        self.history.redo(|_| present)
+    }
+
+    /// Records that a version has been opened as `session`.
+    pub(crate) fn arrive(&mut self, version: Version, session: &Session) {
+        (self.change, self.opened_with) = (version.change, session.choices().to_vec());
+    }
+
+    /// Tells whether the user's last action on this branch was a change of the configuration.
+    pub(crate) fn can_undo(&self, session: &Session) -> bool {
+        self.history.can_undo() && self.last_change(session).is_some()
+    }
+
+    /// Tells whether a change can be redone. Any move ends that.
+    pub(crate) fn can_redo(&self, session: &Session) -> bool {
+        self.history.can_redo() && self.opened_with == session.choices()
+    }
+
+    fn last_change(&self, session: &Session) -> Option<&Change> {
+        self.change.as_deref().filter(|change| change.choices == session.choices())
+    }
+
+    fn version(&self, run: &Run, scenario: Scenario) -> Version {
+        let scenario = Scenario { digest: None, ..scenario };
+        Version { scenario, origin: run.origin, change: self.change.clone() }
+    }
+}
+
+/// Gives a replayed run the view of the `present` one. It opens at the same time, or by hand at its
+/// last move.
+fn in_place_of(present: &Scenario, run: &Run, replayed: Scenario) -> Scenario {
+    // Steps are counted differently in each run, so only the time is shared.
+    let now = run.session.moment();
+    let at = if now == Moment::START { now } else { Moment::after(now.time_us) };
+    let cursor = replayed.cursor.filter(|_| run.session.is_manual());
+    let cursor = cursor.or(Some(Cursor { branch: 0, at }));
+    let scenario = Scenario { cursor, until_us: present.until_us, ..replayed };
+    if scenario.config.lab() != present.config.lab() {
+        return scenario;
+    }
+    let Scenario { metrics, layer, quiz, .. } = *present;
+    Scenario { beside: present.beside.clone(), metrics, layer, quiz, ..scenario }
+}
