@@ -22,6 +22,7 @@ use crate::app::update::Before;
 use crate::app::view::Context;
 use crate::app::view::sentence::Sentence;
 use crate::app::{features, screen, update, view};
+use crate::labs::Shown;
 use crate::player::interventions;
 use crate::player::map;
 use crate::screens::catalogue::PRACTISED;
@@ -31,6 +32,7 @@ use crate::screens::story::Telling;
 use crate::screens::story_editor;
 use crate::shared::run::Run;
 use crate::shared::words::{Language, sentences};
+use crate::tools::by_hand::Layers;
 use crate::tools::new_run;
 use crate::tools::saved;
 use crate::tools::saved::trail::Held;
@@ -120,8 +122,8 @@ pub trait LazyUi: Debug + Sync {
     /// Draws a phone's open node menu, which lies outside the drawing.
     fn node_sheet(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// Draws the tray, if the run is led by hand.
-    fn tray(&self, model: &Model, page: &Context) -> Option<Html>;
+    /// Draws the inboxes of a run that is led by hand. `model` is `None` unless it is the open run.
+    fn inboxes(&self, model: Option<&Model>, shown: &Shown<'_>, page: &Context) -> Option<Layers>;
 
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
@@ -336,8 +338,8 @@ impl LazyUi for WholeLazyUi {
         view::node_menu::sheet(model, page)
     }
 
-    fn tray(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::by_hand::tray(model, page)
+    fn inboxes(&self, model: Option<&Model>, shown: &Shown<'_>, page: &Context) -> Option<Layers> {
+        view::by_hand::inboxes(model, shown, page)
     }
 
     fn move_marks(&self, model: &Model, page: &Context) -> Html {
@@ -371,8 +373,7 @@ impl LazyUi for WholeLazyUi {
     fn side_by_side(&self, model: &Model, page: &Context, room: Html) -> Html {
         let interventions = &interventions::Interventions::default();
         let draw = |run: &Run| {
-            let shown =
-                crate::labs::Shown { run, interventions, timeline_data: None, ..model.shown() };
+            let shown = Shown { run, interventions, timeline_data: None, ..model.shown() };
             view::stage_card::picture_with(&shown, page, view::steppers::draw(&shown, page, false))
         };
         let own = page.of(Action::SideBySide);

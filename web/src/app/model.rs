@@ -41,7 +41,7 @@ use crate::shared::run::stories;
 use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
 use crate::shared::words::Language;
 use crate::tools::branches::Branches;
-use crate::tools::by_hand::Tray;
+use crate::tools::by_hand::ByHand;
 use crate::tools::film::Film;
 use crate::tools::futures::Futures;
 use crate::tools::inspect::Tab;
@@ -127,7 +127,7 @@ pub struct PerRun {
     pub branches: Branches,
     pub side_by_side: SideBySide,
     pub timeline: Timeline,
-    pub tray: Tray,
+    pub by_hand: ByHand,
     pub moves: Moves,
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
@@ -152,7 +152,7 @@ impl PerRun {
             branches: Branches::of(scenario),
             side_by_side: SideBySide::default(),
             timeline: Timeline::default(),
-            tray: Tray::default(),
+            by_hand: ByHand::default(),
             moves: Moves::default(),
             versions: None,
             metrics: Metrics::default(),

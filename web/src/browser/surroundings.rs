@@ -54,6 +54,7 @@ pub fn look() -> Surroundings {
     Surroundings {
         form: form(matches(narrow())),
         stage_px: None,
+        picture_px: None,
         wants_whole: false,
         has_columns: false,
         line_px: 0,

@@ -138,7 +138,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     let (run, work) = (&mut model.run, &mut model.per_run);
     (work.author, work.exercise) = (kept.author, kept.exercise);
     (work.exercise_editor, work.interventions) = (kept.exercise_editor, kept.interventions);
-    work.tray = kept.tray;
+    work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
     // A lecturer may add moves while the run plays.
     run.player.playing &= matches!(model.screen, Screen::ExerciseEditor);

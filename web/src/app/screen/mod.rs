@@ -4,8 +4,6 @@ pub mod lazy;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::Choice;
-
 use crate::app::action::{Action, Page};
 use crate::app::effect::Effect;
 use crate::app::features;
@@ -160,7 +158,7 @@ impl Screen {
 /// Applies an action that has a meaning of its own on the open screen, and drops one that the
 /// screen does not allow. Returns `None` if the action is to be applied as usual.
 pub(crate) fn route(model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
-    use interventions::Action::{Deliver, Menu, Press};
+    use interventions::Action::{Menu, Press};
     let has_form = model.per_run.exercise.as_ref().is_some_and(|solving| solving.has_form());
     let is_editing = || model.comparison.as_deref().is_some_and(Board::is_editing);
     let own = match (&model.screen, action) {
@@ -182,9 +180,6 @@ pub(crate) fn route(model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
         }
         (Screen::Exercise, Action::Copied { link, copied }) => {
             Action::Exercise(exercise::Action::Copied(link.clone(), *copied))
-        }
-        (Screen::Exercise, Action::Interventions(Deliver(message))) => {
-            Action::Exercise(exercise::Action::Make(Choice::Deliver(*message)))
         }
         (Screen::Exercise, Action::Interventions(Menu(message))) => {
             model.run.player.playing = false;

@@ -115,7 +115,9 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     features::operation::keep_up(model);
     effects.extend(features::exercise::keep_up(model));
     model.run.window.has_columns = !model.per_run.side_by_side.configs.is_empty();
+    features::by_hand::follow_mode(model);
     arrange_picture(model);
+    features::by_hand::keep_up(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
     features::timeline::reveal(model);

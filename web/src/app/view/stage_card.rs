@@ -46,12 +46,11 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     }
     let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);
     let charts = charts.map(|lazy_ui| lazy_ui.metrics(model, page, &mut sentence));
-    let tray = lazy_ui().and_then(|lazy_ui| lazy_ui.tray(model, page));
-    let by_hand = tray.is_some().then_some("by-hand");
+    let by_hand = run.scene.view.manual.then_some("by-hand");
     let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
     html! {
         <>
-            <div class="stage-head">
+            <div class={classes!("stage-head", by_hand)}>
                 { run_bar::row(model, page) }
                 { banner.unwrap_or_else(|| sentence.draw(model, page.language)) }
             </div>
@@ -59,7 +58,6 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
                 class={classes!("stage-card", asks.then_some("has-form"), by_hand)}
                 aria-labelledby="headline"
             >
-                { tray.unwrap_or_default() }
                 { charts.unwrap_or_else(|| drawing(model, page)) }
                 { last_step(&sentence.below) }
                 <div class="tools-box">
@@ -92,8 +90,6 @@ fn room(model: &Model, page: &Context) -> Html {
     let menu = lazy_ui().map(|lazy_ui| lazy_ui.menu(model, page)).unwrap_or_default();
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
-    let width =
-        scrolls.then(|| tenths(model.run.scene.layout.width * LEAST_SCALE / EM_PX + 0.05) + "em");
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
     let fit = if is_whole { text!("Larger") } else { text!("Whole picture") };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
@@ -101,7 +97,7 @@ fn room(model: &Model, page: &Context) -> Html {
         <>
             <div {class}>
                 <div class="pane">
-                    { drawn(&model.shown(), page, [marked(model, page), menu], width) }
+                    { drawn(Some(model), &model.shown(), page, [marked(model, page), menu], scrolls) }
                 </div>
                 if is_cramped {
                     <button class="button fit" onclick={other}>
@@ -120,7 +116,7 @@ fn room(model: &Model, page: &Context) -> Html {
 
 /// Tells whether the picture is too large for its room. It never is in print, when embedded, beside
 /// other runs, on the first page or in the story editor. A low room hides no answer to a question.
-fn is_cramped(model: &Model) -> bool {
+pub(crate) fn is_cramped(model: &Model) -> bool {
     let (window, telling) = (&model.run.window, model.story.as_ref());
     let [too_narrow, too_low] = window.room().lacks(&model.run.scene.layout);
     let is_whole = window.prints
@@ -133,27 +129,39 @@ fn is_cramped(model: &Model) -> bool {
 
 /// Draws any run's whole picture, without marks.
 pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
-    drawn(shown, page, Default::default(), None)
+    drawn(None, shown, page, Default::default(), false)
 }
 
 /// Draws any run's whole picture, with `marks` above it.
 pub(crate) fn picture_with(shown: &Shown<'_>, page: &Context, marks: Html) -> Html {
-    drawn(shown, page, [marks, Html::default()], None)
+    drawn(None, shown, page, [marks, Html::default()], false)
 }
 
-/// Draws a picture with the marks on its nodes and a message's open menu.
+/// Draws a picture with the marks on its nodes and a message's open menu. `model` is `None` unless
+/// it shows the open run.
 fn drawn(
+    model: Option<&Model>,
     shown: &Shown<'_>,
     page: &Context,
     [marks, menu]: [Html; 2],
-    width: Option<String>,
+    scrolls: bool,
 ) -> Html {
-    if let Some(diagram) = viewer().and_then(|viewer| viewer.diagram(shown.run, page)) {
+    // A diagram has no inboxes, so only a story keeps it in the manual mode.
+    let may_be_diagram = !shown.run.scene.view.manual || model.is_none_or(|it| it.story.is_some());
+    if let Some(diagram) =
+        viewer().filter(|_| may_be_diagram).and_then(|it| it.diagram(shown.run, page))
+    {
         return diagram;
     }
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
-    let details = viewer().map(|viewer| viewer.details(shown, page)).unwrap_or_default();
+    let mut details = viewer().map(|viewer| viewer.details(shown, page)).unwrap_or_default();
+    let (mut menu, mut width, mut by_hand) = (menu, shown.run.scene.layout.width, None);
+    if let Some(inboxes) = lazy_ui().and_then(|lazy_ui| lazy_ui.inboxes(model, shown, page)) {
+        (width, by_hand) = (inboxes.width, Some(inboxes.view_box));
+        details.faults = html! { <>{ inboxes.below }{ details.faults }</> };
+        menu = html! { <>{ inboxes.above }{ menu }</> };
+    }
     let (backdrop, cast) = if shown.run.scene.layout.is_map() {
         (Html::default(), details.cast.clone())
     } else {
@@ -166,7 +174,8 @@ fn drawn(
         cast,
         marks,
         menu,
-        width,
+        width: scrolls.then(|| tenths(width * LEAST_SCALE / EM_PX + 0.05) + "em"),
+        by_hand,
         says: &|message| lab.says(shown, message, lit),
         shape: &|message| lab.shape(message),
         is_dim: &|message| lab.is_dim(shown.run, message, lit),

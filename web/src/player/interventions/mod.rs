@@ -192,8 +192,6 @@ pub enum Action {
     Lie(Choice),
     /// Sends a write to one copy of a liar: 0 for the first, 1 for the second.
     WriteTo(NodeId, usize),
-    /// Delivers a message that waits for a tap.
-    Deliver(MessageId),
     Menu(MessageId),
     /// The pointer is pressed on the stage.
     Press(Point),

@@ -70,7 +70,7 @@ impl Entry {
 /// Returns the menu's area in the drawing, and the factor by which it is drawn smaller.
 fn area(run: &Run, node: NodeId, cells: u64) -> (Area, f64) {
     let layout = &run.scene.layout;
-    let (room, scale) = placement::room(layout, run.window.stage_px);
+    let (room, scale) = placement::room(layout, run.window.room().size_px);
     let factor = (MAX_SCALES[usize::from(run.window.projector)] / scale).min(1.0);
     let sizes = [2, 4].map(|columns: u64| {
         let (width, height) = (real(columns) * CELL.0, real(cells.div_ceil(columns)) * CELL.1);

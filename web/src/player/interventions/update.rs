@@ -95,7 +95,6 @@ pub(crate) fn update(
                 Err(reason) => vec![Request::Say(reason)],
             };
         }
-        Action::Deliver(message) => return vec![Request::Make(Choice::Deliver(message))],
         Action::Menu(message) => {
             // Pause, because the menu of a moving message could not be used.
             run.player.playing = false;

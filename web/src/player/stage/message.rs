@@ -46,8 +46,6 @@ pub(crate) struct Props {
     /// Whether it will be lost in flight.
     pub(crate) doomed: bool,
     pub(crate) held: bool,
-    /// Whether it waits for a tap, which delivers it.
-    pub(crate) waits: bool,
     pub(crate) selected: bool,
     /// Whether the pointer is over it, here or on the timeline.
     pub(crate) lit: bool,
@@ -71,9 +69,8 @@ pub(crate) fn MessageMark(props: &Props) -> Html {
     // A click on a selected message opens its menu.
     let menu = Action::Menu(*id);
     let select = run::Action::Select(Some(Selection::Message(*id)));
-    let tap = if props.waits { Action::Deliver(*id) } else { menu.clone() };
-    let (by_click, by_key) = match *selected || props.waits {
-        true => (page.on::<MouseEvent>(tap.clone()), page.on_key(tap)),
+    let (by_click, by_key) = match *selected {
+        true => (page.on::<MouseEvent>(menu.clone()), page.on_key(menu.clone())),
         false => (page.act::<MouseEvent>(select), page.act_on_key(select)),
     };
     let dispatch = page.dispatch.clone();
@@ -306,15 +303,21 @@ pub(crate) fn crowded(
     html! { <g class="crowd" onpointerover={over}>{ for flocks }</g> }
 }
 
-/// Returns the stage and an event's point in the drawing. Returns `None` over a menu.
+/// Returns the stage and an event's point in the drawing. Returns `None` over a menu or an inbox.
 pub(crate) fn under(layout: &Layout, event: &PointerEvent) -> Option<(web_sys::Element, Point)> {
     let target = event.target_dyn_into::<web_sys::Element>()?;
     let around = |selector| target.closest(selector).ok().flatten();
-    let (Some(stage), None) = (around("svg.stage"), around(".menu")) else { return None };
-    let area = stage.get_bounding_client_rect();
-    let area = [area.left(), area.top(), area.width(), area.height()];
+    let (Some(stage), None) = (around("svg.stage"), around(".menu,.inboxes")) else { return None };
+    let area = picture_box(&stage);
     let [x, y] = [event.client_x(), event.client_y()].map(f64::from);
     Some((stage, in_drawing(layout, area, x, y)))
+}
+
+/// Returns the left, top, width and height of a stage in the window, without a margin of inboxes.
+pub(crate) fn picture_box(stage: &web_sys::Element) -> [f64; 4] {
+    let inner = stage.query_selector(".picture-box").ok().flatten();
+    let area = inner.as_ref().unwrap_or(stage).get_bounding_client_rect();
+    [area.left(), area.top(), area.width(), area.height()]
 }
 
 /// Returns the SVG transform that moves the origin to `at`.

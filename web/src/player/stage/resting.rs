@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::player::interventions::drag::in_drawing;
-use crate::player::stage::message::{translate, way};
+use crate::player::stage::message::{picture_box, translate, way};
 use crate::shared::geometry::placement::{Obstacle, place};
 use crate::shared::geometry::{Area, Lane, Layout, Point};
 use crate::shared::run::Run;
@@ -154,8 +154,7 @@ fn arrange(stage: &Element, Props { layout, lanes }: &Props) -> Vec<Element> {
     if labels.is_empty() && pills.is_empty() && shapes.is_empty() {
         return Vec::new();
     }
-    let rect = stage.get_bounding_client_rect();
-    let gauge = Gauge { layout, frame: [rect.left(), rect.top(), rect.width(), rect.height()] };
+    let gauge = Gauge { layout, frame: picture_box(stage) };
     let room = stage.closest(".room").ok().flatten();
     let texts = format!("text:not({ICON_LABELS}, .message *), {SWITCHES}");
     let mut obstacles = gauge.obstacles(stage, BODIES, BODY_COST);

@@ -67,6 +67,8 @@ pub(crate) struct Additions<'a> {
     pub(crate) menu: Html,
     /// The drawing's width in ems, if it is larger than its room.
     pub(crate) width: Option<String>,
+    /// The view box, if inboxes draw the waiting messages. It includes their margin.
+    pub(crate) by_hand: Option<String>,
     /// Returns a message's label.
     pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
     /// Returns the lab's own shape for a message that has a label.
@@ -97,7 +99,7 @@ pub(crate) fn drawing(
     let (view, layout) = (&*scene.view, &scene.layout);
     let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
     let has_room = !layout.is_map() && layout.form == Form::Wide;
-    // In the manual mode, the tray shows the labels.
+    // In the manual mode, the inboxes show the labels.
     let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own, has_labels };
     let names = run.session.names();
@@ -110,9 +112,11 @@ pub(crate) fn drawing(
     let long = (layout.height > 1.5 * layout.width).then_some("long");
     let beads = (layout.radius <= BEAD_RADIUS).then_some("beads");
     let class = classes!("stage", form, asks.then_some("asks"), long, beads);
-    let view_box = format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
+    let whole = || format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
+    let view_box = own.by_hand.clone().unwrap_or_else(whole);
     let label = tr!(page.language, "Stage");
-    let apart: Vec<_> = view.messages.iter().filter(|message| stage.is_apart(message)).collect();
+    let is_drawn = |it: &&MessageView| stage.is_apart(it) && !(it.held && own.by_hand.is_some());
+    let apart: Vec<_> = view.messages.iter().filter(is_drawn).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
     let clients = view.clients.iter().filter(|_| !layout.has_own_clients);
@@ -247,7 +251,6 @@ impl Stage<'_> {
                     {tail}
                     doomed={message.breaks_us.is_some()}
                     held={message.held && !scene.view.manual}
-                    waits={message.held && scene.view.manual}
                     selected={run.selection == Some(Selection::Message(message.id))}
                     lit={run.focus.lit == Some(message.id)}
                     shift={shift(says.as_deref(), at, &scene.layout)}

@@ -313,6 +313,15 @@ impl Solving {
         Some(self.moves[tap.start].0)
     }
 
+    /// Tells whether the exercise allows this kind of move at its nodes.
+    pub(crate) fn allows(&self, choice: &Choice) -> bool {
+        let kind = MoveKind::of(choice, self.assignment.config());
+        let mut permissions = self.assignment.exercise().allow.moves.iter();
+        let nodes = lockstep_core::scenario::exercise::limited_nodes(choice);
+        permissions
+            .any(|it| Some(&it.kind) == kind.as_ref() && nodes.iter().all(|node| it.covers(*node)))
+    }
+
     /// Tells whether the exercise allows the loss of a message.
     pub(crate) fn may_drop(&self) -> bool {
         self.assignment.exercise().allow.moves.iter().any(|it| it.kind == MoveKind::Lose)

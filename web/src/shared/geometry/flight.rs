@@ -34,7 +34,9 @@ pub const fn is_crowd(view: &LabView) -> bool {
 #[must_use]
 pub fn nearest(view: &LabView, layout: &Layout, at: Point) -> Option<MessageId> {
     let far = |message: &MessageView| place(message, layout, view.time_us).distance(at);
-    let near = view.messages.iter().map(|message| (far(message), message.id));
+    // In the manual mode, messages wait in inboxes instead.
+    let near =
+        view.messages.iter().filter(|_| !view.manual).map(|message| (far(message), message.id));
     let near = near.filter(|(distance, _)| *distance <= REACH);
     near.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, id)| id)
 }

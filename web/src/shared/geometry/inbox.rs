@@ -2,6 +2,7 @@
 //!
 //! A picture only says where they are. [`by_hand`](crate::tools::by_hand) fills them.
 
+use lockstep_core::lab::view::MessageKind;
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::geometry::{Area, Point};
@@ -16,11 +17,13 @@ pub enum Direction {
 }
 
 /// The slots in which messages to one node wait.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Inbox {
     pub node: NodeId,
     /// The only sender whose messages wait here. `None` takes those of all other senders.
     pub from: Option<NodeId>,
+    /// The test for the kinds of message that wait here. `None` takes all kinds.
+    pub takes: Option<fn(MessageKind) -> bool>,
     /// The slots, in the order in which they fill. A tip to the left or right lies inside its
     /// slot, and a tip upwards or downwards sticks out by half the text size.
     pub slots: Vec<Area>,
@@ -35,7 +38,7 @@ impl Inbox {
     /// Creates an inbox for all senders, without lines.
     #[must_use]
     pub const fn new(node: NodeId, slots: Vec<Area>, points: Direction) -> Self {
-        Self { node, from: None, slots, points, wire_to: None, names_sender: true }
+        Self { node, from: None, takes: None, slots, points, wire_to: None, names_sender: true }
     }
 }
 
@@ -48,6 +51,10 @@ pub enum Purpose {
     Verb(usize),
     /// Crashes or restarts the node, in an exercise that allows it.
     Crash,
+    /// Unfolds the node's messages and timers. Without this button, the last slot does that.
+    More,
+    /// Names the node, away from its place in the picture, and opens its menu.
+    Name,
 }
 
 /// The place of a button. It stays empty while the button does not apply.
@@ -61,7 +68,7 @@ pub struct Button {
 }
 
 /// All inboxes and buttons of a picture.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Inboxes {
     /// The font size, in units of the drawing.
     pub text_size: f64,

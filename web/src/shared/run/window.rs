@@ -13,6 +13,8 @@ pub struct Surroundings {
     pub form: Form,
     /// The drawing's available width and height, once measured, in pixels at the default text size.
     pub stage_px: Option<[u32; 2]>,
+    /// The room that the picture is laid out for instead, while inboxes take a margin of it.
+    pub picture_px: Option<[u32; 2]>,
     /// Whether the reader wants to see the whole drawing, even if it becomes too small to read.
     pub wants_whole: bool,
     /// Whether the stage is one of several columns, with other runs beside it.
@@ -43,6 +45,9 @@ impl Surroundings {
             // Omit the size, or a low column would be taken for a phone in landscape.
             Some([width, _]) if self.has_columns && width < LEAST_WIDE_COLUMN_PX => {
                 Room { form: Form::Narrow, size_px: None }
+            }
+            Some(_) if self.picture_px.is_some() => {
+                Room { form: self.form, size_px: self.picture_px }
             }
             size_px => Room { form: self.form, size_px },
         }

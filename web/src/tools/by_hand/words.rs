@@ -1,11 +1,17 @@
-//! The texts of the tray.
+//! The texts of the inboxes.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::participant::Timer;
 
 use crate::shared::words::{Language, say, tr, words};
-use crate::tools::by_hand::inbox::Alarm;
+use crate::tools::by_hand::timers::Alarm;
+
+/// Says what a tap on a message does.
+#[must_use]
+pub fn hint(language: Language) -> &'static str {
+    tr!(language, "Tap a message to deliver it, or × to lose it.")
+}
 
 /// Returns the text on a timer's button.
 pub(super) fn alarm(language: Language, alarm: Alarm) -> String {
@@ -55,4 +61,12 @@ pub(super) fn message_names(language: Language, text: &str, message: &MessageVie
         say!(language, "Deliver {text} from {from} to {to}"),
         say!(language, "Drop {text} from {from} to {to}"),
     ]
+}
+
+/// Returns the accessible name of the button that unfolds `hidden` messages and timers.
+pub(super) fn more_name(language: Language, hidden: usize, node: Option<NodeName>) -> String {
+    match node {
+        Some(name) => say!(language, "+{hidden} at {name}"),
+        None => say!(language, "+{hidden} at other nodes"),
+    }
 }

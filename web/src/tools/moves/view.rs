@@ -20,7 +20,7 @@ const REDO: &str =
     "M12 3.5v3.2H7.8a4.9 4.9 0 0 0 0 9.8H13v-1.6H7.8a3.3 3.3 0 0 1 0-6.6H12v3.2l5.2-4z";
 /// The most moves that the strip lists.
 const MAX_LISTED: usize = 100;
-/// The number of moves from which the strip no longer explains the tray.
+/// The number of moves from which the strip no longer explains the taps.
 const HINTED_MOVES: usize = 3;
 /// The room of a mark besides its label, in pixels.
 const PADDING_PX: f64 = 14.0;

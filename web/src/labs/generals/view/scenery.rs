@@ -135,6 +135,8 @@ pub(super) fn messengers(shown: &Shown<'_>, page: &Page<Action>, valley: Valley)
             </g>
         }
     };
-    let messengers = view.messages.iter().take(MAX_MESSENGERS).map(messenger);
+    // In the manual mode, a message waits in its receiver's inbox instead.
+    let running = view.messages.iter().filter(|message| !(view.manual && message.held));
+    let messengers = running.take(MAX_MESSENGERS).map(messenger);
     html! { <g aria-hidden="true">{ for messengers }</g> }
 }

@@ -1,0 +1,258 @@
+//! Draws the inboxes into the stage: the waiting messages, the nodes' buttons and an open list.
+
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::player::interventions::condition;
+use crate::player::stage::message::translate;
+use crate::shared::geometry::inbox::{Direction, Inboxes, Label};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::run::{self, Run, Selection};
+use crate::shared::ui::Page;
+use crate::shared::ui::kinds::look;
+use crate::shared::words::events::called;
+use crate::shared::words::number::tenths;
+use crate::shared::words::{say, tr};
+use crate::tools::by_hand::contents::{Contents, Item, Offers, Placed};
+use crate::tools::by_hand::control::Control;
+use crate::tools::by_hand::queue::{Queue, Waiting};
+use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag, pair, rectangle};
+use crate::tools::by_hand::timers::Alarm;
+use crate::tools::by_hand::unfolded::List;
+use crate::tools::by_hand::{Action, ByHand, Layers, margin, words};
+
+/// The inputs of the drawing.
+#[derive(Clone, Copy)]
+pub(crate) struct Drawing<'a> {
+    pub(crate) run: &'a Run,
+    pub(crate) state: &'a ByHand,
+    pub(crate) page: &'a Page<Action>,
+    pub(crate) places: &'a Inboxes,
+    /// The view box: the picture with its margin, if it has one.
+    pub(crate) frame: Area,
+    /// Returns a message's text for screen readers, and its label.
+    pub(crate) texts: &'a dyn Fn(&MessageView) -> (String, Label),
+    pub(crate) offers: Offers<'a>,
+    /// Whether messages can be delivered and timers fired.
+    pub(crate) may_tap: bool,
+    /// Whether messages can be dropped.
+    pub(crate) may_drop: bool,
+}
+
+impl Drawing<'_> {
+    pub(crate) fn layers(self) -> Layers {
+        let Self { run, state, places, frame, .. } = self;
+        let unread;
+        let queue = if let Some(queue) = state.queue.as_ref().filter(|it| it.is_current(run)) {
+            queue
+        } else {
+            unread = Queue::of_scene(run);
+            &unread
+        };
+        let mut contents = Contents::of(run, places, queue, self.offers);
+        let list =
+            state.unfolded.and_then(|it| List::open(&mut contents, it, frame, places.text_size));
+        let next = self.next(list.as_ref().map_or(&contents.placed, |list| &list.cells));
+        let items = |placed: &[Placed<'_>]| -> Html {
+            placed.iter().map(|it| self.item(it, next == Some(it.area))).collect()
+        };
+        let wires = contents.placed.iter().filter_map(|it| self.wire(it));
+        let picture = Area::new(0.0, 0.0, run.scene.layout.width, run.scene.layout.height);
+        Layers {
+            view_box: format!(
+                "{} {}",
+                pair(frame.left, frame.top),
+                pair(frame.width, frame.height)
+            ),
+            width: frame.width,
+            below: html! {
+                <>
+                    if frame != picture {
+                        { rectangle("picture-box", picture, 0.0) }
+                    }
+                    <path class="inbox-leads" d={margin::leads(&run.scene.layout, places, queue)} />
+                    <path class="inbox-wires" d={wires.collect::<String>()} />
+                </>
+            },
+            above: html! {
+                <g
+                    class="inboxes"
+                    role="group"
+                    aria-label={tr!(self.page.language, "Waiting at each node")}
+                    font-size={tenths(places.text_size + 0.05)}
+                >
+                    <g>{ items(&contents.placed) }</g>
+                    { for list.as_ref().map(|list| self.list(list, items(&list.cells))) }
+                </g>
+            },
+        }
+    }
+
+    /// Returns the place of the item that takes the focus: the next message from the receiver of
+    /// the last one on, or else the first message, or else the first button.
+    fn next(self, placed: &[Placed<'_>]) -> Option<Area> {
+        let ready =
+            || placed.iter().filter(|it| matches!(it.item, Item::Message(it) if !it.is_behind));
+        let receiver = self.state.tapped.map(|id| id.to);
+        let button = || placed.iter().find(|it| matches!(it.item, Item::Timer(_) | Item::Move(..)));
+        let message = ready().find(|it| it.item.node() >= receiver).or_else(|| ready().next());
+        message.or_else(button).map(|it| it.area)
+    }
+
+    fn name(self, node: NodeId) -> NodeName {
+        called(self.run.session.names().name(node))
+    }
+
+    fn list(self, list: &List<'_>, cells: Html) -> Html {
+        let (language, em, head) = (self.page.language, self.places.text_size, list.head);
+        let title = match list.unfolded.node.map(|node| self.name(node)) {
+            Some(node) => say!(language, "Waiting at {node}"),
+            None => say!(language, "Waiting at other nodes"),
+        };
+        let area = Area { left: head.left + head.width - head.height, width: head.height, ..head };
+        let face = shapes::button(area, em, Some(CROSS), "");
+        let close = Control::new(say!(language, "Close"), Some(self.page.on(Action::Unfold(None))));
+        html! {
+            <g class="inbox-list" role="group" aria-label={title.clone()}>
+                { rectangle("list-sheet", list.area, 0.6 * em) }
+                <text x={tenths(head.left + 0.3 * em)} y={tenths(head.centre().y + 0.36 * em)}>
+                    { title }
+                </text>
+                <g transform={translate(origin(area))}>{ close.draw("node-button", face) }</g>
+                <g>{ cells }</g>
+            </g>
+        }
+    }
+
+    fn item(self, placed: &Placed<'_>, is_next: bool) -> Html {
+        let (language, area) = (self.page.language, placed.area);
+        let face = |icon, text: &str| shapes::button(area, self.places.text_size, icon, text);
+        let (class, control, face) = match &placed.item {
+            Item::Message(waiting) => return self.message(placed, waiting, is_next),
+            Item::Timer(alarm) => {
+                let name =
+                    words::alarm_name(language, self.run.session.names().name(alarm.node), *alarm);
+                let control = Control::new(name, self.making(vec![alarm.choice()], self.may_tap));
+                (
+                    "node-button timer",
+                    control,
+                    face(Some(icon(*alarm)), &words::alarm(language, *alarm)),
+                )
+            }
+            Item::Move(node, offer) => {
+                let name = language.with_label(&offer.label, &self.name(*node));
+                let control = Control::new(name, self.making(offer.choices.clone(), self.may_tap));
+                let is_harmful = matches!(offer.choices[..], [Choice::Crash(_)]);
+                let class = if is_harmful { "node-button harmful" } else { "node-button" };
+                (class, control, face(None, &offer.label))
+            }
+            Item::Name(node) => {
+                let (name, touch) = (self.name(*node), run::Action::Touch(*node));
+                let control =
+                    Control::new(say!(language, "{name}: menu"), Some(self.page.act(touch)));
+                let is_up = condition(&self.run.scene.view, *node).0;
+                let class = if is_up { "inbox-name" } else { "inbox-name off" };
+                (class, control, face(None, &name.to_string()))
+            }
+            Item::More(hidden, list) => {
+                let name = words::more_name(language, *hidden, list.node.map(|it| self.name(it)));
+                let control = Control::new(name, Some(self.page.on(Action::Unfold(Some(*list)))));
+                ("node-button more", control, face(None, &format!("+{hidden}")))
+            }
+        };
+        let at = translate(origin(area));
+        html! {
+            <g key={at.clone()} transform={at}>{ Control { is_next, ..control }.draw(class, face) }</g>
+        }
+    }
+
+    fn tag(self, placed: &Placed<'_>, waiting: &Waiting) -> Tag {
+        let (area, em) = (placed.area, self.places.text_size);
+        let points = placed.inbox.map(|inbox| inbox.points).filter(|points| {
+            matches!(points, Direction::Left | Direction::Right) || placed.is_in_front(em)
+        });
+        let aim = placed.inbox.and_then(|inbox| inbox.wire_to).map_or(area.middle(), |to| to.x);
+        let tip_x = (aim - area.left).min(area.width - 1.3 * em).max(1.3 * em);
+        let has_cross = self.may_drop && !waiting.is_behind;
+        Tag { width: area.width, height: area.height, em, points, tip_x, has_cross }
+    }
+
+    fn wire(self, placed: &Placed<'_>) -> Option<String> {
+        let Item::Message(waiting) = placed.item else { return None };
+        let to = placed.inbox?.wire_to.filter(|_| placed.is_in_front(self.places.text_size))?;
+        self.tag(placed, waiting).wire(origin(placed.area), to)
+    }
+
+    fn message(self, placed: &Placed<'_>, waiting: &Waiting, is_next: bool) -> Html {
+        let (page, message, tag) = (self.page, &waiting.message, self.tag(placed, waiting));
+        let (id, (text, label)) = (message.id, (self.texts)(message));
+        let (from, to) = (called(message.from), called(message.to));
+        let prefix = match placed.inbox {
+            Some(inbox) if !inbox.names_sender => String::new(),
+            None if self.state.unfolded.is_some_and(|it| it.node.is_none()) => {
+                format!("{from}→{to}: ")
+            }
+            _ => format!("{from}: "),
+        };
+        let [deliver, drop] = words::message_names(page.language, &text, message);
+        let may_tap = self.may_tap && !waiting.is_behind;
+        let deliver = Control {
+            is_next,
+            title: Some(format!("{from} → {to}: {} {}", label.bold, label.plain)),
+            ..Control::new(deliver, self.making(vec![Choice::Deliver(id)], may_tap))
+        };
+        let drop = Control::new(drop, self.making(vec![Choice::Lose(id)], may_tap));
+        let body = html! {
+            <>
+                { rectangle("tap-area", tag.body(), 0.35 * tag.em) }
+                { tag.face(message.kind, &prefix, &label) }
+            </>
+        };
+        let is_selected = self.run.selection == Some(Selection::Message(id));
+        let state =
+            classes!(waiting.is_behind.then_some("behind"), is_selected.then_some("selected"));
+        html! {
+            <g
+                key={message.name.to_string()}
+                class={classes!("waiting", "glides", look(message.kind).class, state)}
+                transform={translate(origin(placed.area))}
+                data-message={message.name.to_string()}
+                onpointerover={page.act::<PointerEvent>(run::Action::Light(Some(id)))}
+                onpointerout={page.act::<PointerEvent>(run::Action::Light(None))}
+                oncontextmenu={self.menu(id)}
+            >
+                <path class="outline" d={tag.outline()} />
+                { deliver.draw("deliver", body) }
+                if tag.has_cross {
+                    { drop.draw("drop screen-only", tag.cross_face()) }
+                }
+            </g>
+        }
+    }
+
+    fn menu(self, id: MessageId) -> Callback<MouseEvent> {
+        self.page.dispatch.reform(move |event: MouseEvent| {
+            event.prevent_default();
+            Action::Menu(id)
+        })
+    }
+
+    fn making(self, choices: Vec<Choice>, is_allowed: bool) -> Option<Callback<bool>> {
+        let press = move |is_by_key| Action::Press { choices: choices.clone(), is_by_key };
+        is_allowed.then(|| self.page.dispatch.reform(press))
+    }
+}
+
+const fn origin(area: Area) -> Point {
+    Point::new(area.left, area.top)
+}
+
+/// Returns the icon of a timer's button.
+fn icon(alarm: Alarm) -> &'static str {
+    let is_heartbeat = alarm.name.is_none() && alarm.timer.split().1 == Timer::Heartbeat;
+    if is_heartbeat && !alarm.is_candidate { PULSE } else { STOPWATCH }
+}
