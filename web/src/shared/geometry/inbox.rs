@@ -42,6 +42,13 @@ impl Inbox {
     }
 }
 
+impl PartialEq for Inbox {
+    /// Compares the nodes and the places. Functions cannot be compared.
+    fn eq(&self, other: &Self) -> bool {
+        (self.node, self.from, &self.slots) == (other.node, other.from, &other.slots)
+    }
+}
+
 /// The purpose of a node's button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
@@ -68,7 +75,7 @@ pub struct Button {
 }
 
 /// All inboxes and buttons of a picture.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Inboxes {
     /// The font size, in units of the drawing.
     pub text_size: f64,
