@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 42] = [
+pub const PAGE_ORDER: [&str; 43] = [
     "browser",
     "app",
     "screens/recording",
@@ -77,6 +77,7 @@ pub const PAGE_ORDER: [&str; 42] = [
     "tools/settings",
     "tools/new_run",
     "tools/quiz",
+    "tools/log_editor",
     "tools/by_hand",
     "tools/moves",
     "player/map",

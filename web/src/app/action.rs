@@ -38,6 +38,7 @@ use crate::tools::film;
 use crate::tools::futures;
 use crate::tools::inspect;
 use crate::tools::inspect::Tab;
+use crate::tools::log_editor;
 use crate::tools::metrics;
 use crate::tools::moves;
 use crate::tools::new_run;
@@ -69,6 +70,8 @@ pub enum Action {
     SelectNextClient,
     Interventions(interventions::Action),
     ByHand(by_hand::Action),
+    /// An input to the field in which a log is typed.
+    LogEditor(log_editor::Action),
     /// Undo, redo, or a change of a move.
     Moves(moves::Action),
     Open(Open),

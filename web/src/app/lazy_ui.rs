@@ -25,6 +25,8 @@ use crate::app::{features, screen, update, view};
 use crate::labs::Shown;
 use crate::player::interventions;
 use crate::player::map;
+use crate::player::stage::log_table;
+use crate::player::stage::view::Details;
 use crate::screens::catalogue::PRACTISED;
 use crate::screens::catalogue::practised::Practised;
 use crate::screens::exercise::{self, Solving};
@@ -32,7 +34,8 @@ use crate::screens::story::Telling;
 use crate::screens::story_editor;
 use crate::shared::run::Run;
 use crate::shared::words::{Language, sentences};
-use crate::tools::by_hand::Layers;
+use crate::tools::by_hand::{self, Layers};
+use crate::tools::log_editor;
 use crate::tools::new_run;
 use crate::tools::saved;
 use crate::tools::saved::trail::Held;
@@ -124,6 +127,9 @@ pub trait LazyUi: Debug + Sync {
 
     /// Draws the inboxes of a run that is led by hand. `model` is `None` unless it is the open run.
     fn inboxes(&self, model: Option<&Model>, shown: &Shown<'_>, page: &Context) -> Option<Layers>;
+
+    /// Draws the log table into the stage's details, if it has replaced the ring.
+    fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context);
 
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
@@ -327,7 +333,8 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn invitation(&self, model: &Model, language: Language) -> Option<String> {
-        view::node_menu::invitation(model, language)
+        let of_logs = log_editor::words::impossible_start(&model.run, language);
+        of_logs.or_else(|| view::node_menu::invitation(model, language))
     }
 
     fn tool(&self, model: &Model, page: &Context) -> Option<Html> {
@@ -340,6 +347,11 @@ impl LazyUi for WholeLazyUi {
 
     fn inboxes(&self, model: Option<&Model>, shown: &Shown<'_>, page: &Context) -> Option<Layers> {
         view::by_hand::inboxes(model, shown, page)
+    }
+
+    fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context) {
+        let (own, hint) = (page.of(Action::Interventions), by_hand::words::hint(page.language));
+        log_table::rows::add_to(details, shown.run, shown.interventions, &own, hint);
     }
 
     fn move_marks(&self, model: &Model, page: &Context) -> Html {
@@ -359,7 +371,8 @@ impl LazyUi for WholeLazyUi {
         let of_node = || view::node_menu::in_drawing(model, page);
         let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
         let steppers = view::steppers::of_model(model, page);
-        html! { <>{ steppers }<g>{ for menu.or_else(of_node).or_else(of_place) }</g></> }
+        let (logs, menu) = (features::log_editor::view(model, page), menu.or_else(of_node));
+        html! { <>{ steppers }{ logs }<g>{ for menu.or_else(of_place) }</g></> }
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {

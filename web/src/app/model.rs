@@ -45,6 +45,7 @@ use crate::tools::by_hand::ByHand;
 use crate::tools::film::Film;
 use crate::tools::futures::Futures;
 use crate::tools::inspect::Tab;
+use crate::tools::log_editor::TypedLog;
 use crate::tools::metrics::Metrics;
 use crate::tools::moves::Moves;
 use crate::tools::new_run::NewRun;
@@ -128,6 +129,8 @@ pub struct PerRun {
     pub side_by_side: SideBySide,
     pub timeline: Timeline,
     pub by_hand: ByHand,
+    /// The log that is being typed.
+    pub typed_log: Option<TypedLog>,
     pub moves: Moves,
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
@@ -153,6 +156,7 @@ impl PerRun {
             side_by_side: SideBySide::default(),
             timeline: Timeline::default(),
             by_hand: ByHand::default(),
+            typed_log: None,
             moves: Moves::default(),
             versions: None,
             metrics: Metrics::default(),

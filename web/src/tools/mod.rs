@@ -5,6 +5,7 @@ pub mod by_hand;
 pub mod film;
 pub mod futures;
 pub(crate) mod inspect;
+pub mod log_editor;
 pub mod metrics;
 pub mod moves;
 pub mod new_run;

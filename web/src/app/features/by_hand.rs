@@ -11,6 +11,7 @@ use crate::app::update::{playing, say};
 use crate::app::view;
 use crate::labs;
 use crate::player::interventions::Action as Intervention;
+use crate::player::stage::log_table;
 use crate::shared::run::Play;
 use crate::tools::by_hand::control::NEXT;
 use crate::tools::by_hand::margin::{Circumstances, Margin};
@@ -107,5 +108,6 @@ fn make_room(model: &mut Model, margin: Option<Margin>) {
         run.lay_out_like(&Rc::clone(&run.scene.layout));
         map::keep_up(model);
         labs::arrange(&mut model.run);
+        log_table::rows::arrange(&mut model.run);
     }
 }

@@ -17,6 +17,7 @@ pub(crate) mod history;
 pub(crate) mod interventions;
 pub(crate) mod labs;
 pub(crate) mod list;
+pub(crate) mod log_editor;
 pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;

@@ -1,6 +1,6 @@
 //! The settings of the open run on the page: the panel, the steppers, and undoing their changes.
 
-use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::Session;
 
 use crate::app::effect::Effect;
 use crate::app::features::{exercise_editor, saved, script, side_by_side, story};
@@ -63,9 +63,11 @@ fn conceals(model: &Model) -> bool {
     model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none())
 }
 
-/// Reopens the run under another configuration, with the moves that still apply.
-pub(crate) fn reconfigure(model: &mut Model, config: LabConfig) -> Vec<Effect> {
-    change(model, Wanted { config, seed: model.run.session.seed(), pinned: Vec::new() })
+/// Replaces the run with that of `session`, so that Undo brings it back.
+pub(crate) fn restart(model: &mut Model, session: Session) -> Vec<Effect> {
+    let mut versions = take_versions(model);
+    let version = versions.restart(&model.run, model.scenario(), session);
+    reopen(model, versions, version)
 }
 
 fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {

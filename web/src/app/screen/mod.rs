@@ -109,7 +109,9 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         | Action::Film(film::Action::Show)
         | Action::Page(Page::Tab(_) | Page::NextTab) => Ability::Analyse,
         Action::Page(Page::Dialog(Dialog::Keys)) => Ability::Help,
-        Action::Page(Page::Dialog(_)) | Action::Settings(_) => Ability::Configure,
+        Action::Page(Page::Dialog(_)) | Action::Settings(_) | Action::LogEditor(_) => {
+            Ability::Configure
+        }
         Action::Quiz(quiz::Action::Begin | quiz::Action::Drawn(_)) => Ability::Hunt,
         Action::Saved(saved::Action::Show) => Ability::Save,
         Action::Share => Ability::Share,

@@ -32,6 +32,7 @@ use crate::app::parts::{demo, is_here, lazy_ui, viewer};
 use crate::app::screen;
 use crate::app::speech::Pace;
 use crate::player::playback::update as playback;
+use crate::player::stage::log_table;
 use crate::player::timeline;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
@@ -117,6 +118,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     model.run.window.has_columns = !model.per_run.side_by_side.configs.is_empty();
     features::by_hand::follow_mode(model);
     arrange_picture(model);
+    log_table::rows::arrange(&mut model.run);
     features::by_hand::keep_up(model);
     let mut goes_on = features::search::keep_up(model);
     features::search::find_cone(model);
@@ -277,6 +279,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         Action::Interventions(action) => features::interventions::update(model, action),
         Action::ByHand(action) => features::by_hand::update(model, action),
+        Action::LogEditor(action) => features::log_editor::update(model, action),
         Action::Moves(action) => features::script::update(model, action),
         Action::Open(open) => open::open(model, open),
         Action::Share => share(model),

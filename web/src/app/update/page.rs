@@ -122,6 +122,7 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         return vec![Effect::Focus(place)];
     }
     if model.dialog.take().is_some()
+        || model.per_run.typed_log.take().is_some()
         || model.per_run.interventions.menu.take().is_some()
         || model.per_run.by_hand.unfolded.take().is_some()
         || model.per_run.interventions.drag.take().is_some()

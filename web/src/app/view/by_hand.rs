@@ -11,6 +11,7 @@ use crate::app::model::Model;
 use crate::app::view::{Context, stage_card};
 use crate::labs::{self, Shown};
 use crate::player::interventions::{Command, condition, verb};
+use crate::player::stage::log_table::rows;
 use crate::screens::exercise::Solving;
 use crate::shared::geometry::Area;
 use crate::shared::geometry::inbox::{Inboxes, Label, Purpose};
@@ -26,12 +27,13 @@ pub(crate) fn reserved(shown: &Shown<'_>) -> Option<Inboxes> {
     if layout.is_map() {
         return None;
     }
-    labs::page(layout.lab).inboxes(shown)
+    rows::inboxes::of(shown.run).or_else(|| labs::page(layout.lab).inboxes(shown))
 }
 
 /// Returns the lab's own label of a waiting message, if it has one.
 fn label(shown: &Shown<'_>, message: &MessageView) -> Option<Label> {
-    labs::page(shown.run.scene.layout.lab).waiting_label(shown, message)
+    let of_lab = || labs::page(shown.run.scene.layout.lab).waiting_label(shown, message);
+    rows::labels::of(shown.run, shown.language, message).or_else(of_lab)
 }
 
 /// Draws the inboxes, if the run is led by hand. `model` is `None` unless it is the open run: any

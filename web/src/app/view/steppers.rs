@@ -6,6 +6,7 @@ use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs::{self, Shown};
+use crate::player::stage::log_table;
 use crate::screens::screen::Screen;
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::run::embed::{Control, shows};
@@ -28,6 +29,9 @@ pub(crate) fn draw(shown: &Shown<'_>, page: &Context, has_buttons: bool) -> Html
 
 /// Lists the steppers of the picture that is shown.
 fn places(shown: &Shown<'_>) -> Vec<Stepper> {
+    if let Some(stepper) = log_table::rows::stepper(shown.run, shown.language) {
+        return vec![stepper];
+    }
     let layout = &shown.run.scene.layout;
     if layout.is_map() { Vec::new() } else { labs::page(layout.lab).steppers(shown) }
 }

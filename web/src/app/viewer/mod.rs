@@ -181,6 +181,9 @@ impl Viewer for WholeViewer {
         };
         let hides_costs = shown.step.is_some_and(asks_later);
         map::view::add_to(&mut details, run, interventions, &page.of(Action::Map), hides_costs);
+        if let Some(lazy_ui) = lazy_ui() {
+            lazy_ui.add_log_rows(&mut details, shown, page);
+        }
         if shown.is_still {
             details.arranger = resting::arranger(run, details.divide);
         }

@@ -77,6 +77,9 @@ pub(crate) fn arrange(run: &mut Run) {
     if run.session.is_travelling() && run.scene.layout.is_map() {
         return;
     }
+    if run.scene.layout.log_rows().is_some() {
+        run.lay_out(run.is_told());
+    }
     measure(&mut map, run);
     let (session, names) = (&run.session, run.session.names());
     let rows = map.costs.as_ref().map_or(0, |costs| costs.rows.len());

@@ -314,9 +314,9 @@ pub(crate) fn sayings(
     sayings
 }
 
-/// Returns the class of a term's colour. Terms cycle through five colours.
+/// Returns the class of a term's colour. Terms cycle through eight colours.
 pub(crate) fn term_class(term: u64) -> Classes {
-    classes!(format!("term-{}", term % 5))
+    classes!(format!("term-{}", term % 8))
 }
 
 /// The radius below which a server is drawn in its small style.

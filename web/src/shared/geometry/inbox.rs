@@ -25,7 +25,8 @@ pub struct Inbox {
     /// The test for the kinds of message that wait here. `None` takes all kinds.
     pub takes: Option<fn(MessageKind) -> bool>,
     /// The slots, in the order in which they fill. A tip to the left or right lies inside its
-    /// slot, and a tip upwards or downwards sticks out by half the text size.
+    /// slot, and a tip upwards or downwards sticks out by half the text size. Inboxes with the
+    /// same slots share them, and fold their messages at the node of the first.
     pub slots: Vec<Area>,
     pub points: Direction,
     /// The point to which a line leads from each message that has no other slot in front of it.

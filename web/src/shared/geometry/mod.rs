@@ -12,6 +12,7 @@ pub mod flight;
 pub mod inbox;
 pub(crate) mod lab;
 pub(crate) mod lane;
+pub(crate) mod log_rows;
 pub(crate) mod log_table;
 pub(crate) mod placement;
 pub(crate) mod room;

@@ -119,7 +119,7 @@ impl<'a> Contents<'a> {
         let more = buttons.find(|it| it.node == node && it.purpose == Purpose::More);
         let mut hidden = 0;
         for (index, inbox) in places.inboxes.iter().enumerate() {
-            if inbox.node == node && !inbox.slots.is_empty() {
+            if inbox.node == node && !inbox.slots.is_empty() && owner(places, index) == index {
                 let own =
                     if inbox.from.is_none() { std::mem::take(&mut timers) } else { Vec::new() };
                 hidden += self.fill_inbox(index, own, more.is_some());
@@ -138,7 +138,9 @@ impl<'a> Contents<'a> {
         let (places, queue) = (self.places, self.queue);
         let inbox = &places.inboxes[index];
         let (count, folded_before) = (inbox.slots.len(), self.folded.len());
-        let takes = |id, kind| inbox_of(places, id, kind) == Some(index);
+        let takes = |id, kind| {
+            inbox_of(places, id, kind).is_some_and(|it| places.inboxes[it].slots == inbox.slots)
+        };
         let seats = match (has_more || count == 1, timers.is_empty()) {
             (true, _) => Seats::new(count, false),
             (false, true) => Seats::new(count, true),
@@ -150,7 +152,10 @@ impl<'a> Contents<'a> {
         {
             let item = Item::Message(waiting);
             match seated.iter().position(|id| *id == Some(waiting.message.id)) {
-                Some(slot) => self.put(item, inbox, slot),
+                Some(slot) => {
+                    let own = inbox_of(places, waiting.message.id, waiting.message.kind);
+                    self.put(item, &places.inboxes[own.unwrap_or(index)], slot);
+                }
                 None => self.folded.push((Some(inbox.node), item)),
             }
         }
@@ -200,6 +205,11 @@ impl<'a> Contents<'a> {
             self.placed.push(Placed { item, area, inbox: None });
         }
     }
+}
+
+/// Returns the index of the inbox that seats the messages of this one: the first with its slots.
+fn owner(places: &Inboxes, index: usize) -> usize {
+    places.inboxes.iter().position(|it| it.slots == places.inboxes[index].slots).unwrap_or(index)
 }
 
 /// Returns the index of the inbox that takes a message: that for its sender, or else its receiver's

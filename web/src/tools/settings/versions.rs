@@ -72,6 +72,16 @@ impl Versions {
         (Version { scenario, origin, change }, left_out)
     }
 
+    /// Records the open run, whose scenario is `present`. Returns the run of `session`, which keeps
+    /// none of its moves.
+    pub(crate) fn restart(&mut self, run: &Run, present: Scenario, session: Session) -> Version {
+        let scenario = Scenario { digest: None, ..Scenario::capture(&session, present.until_us) };
+        self.history.record(self.version(run, present));
+        let version = Version { scenario, origin: Origin::Own, change: None };
+        let (choices, source) = (session.choices().to_vec(), Rc::new((version.clone(), session)));
+        Version { change: Some(Rc::new(Change { source, pinned: Vec::new(), choices })), ..version }
+    }
+
     /// Returns the run before the last change.
     pub(crate) fn undo(&mut self, run: &Run, present: Scenario) -> Option<Version> {
         let present = self.version(run, present);

@@ -3,8 +3,10 @@
 //!
 //! This module decides when the table is shown, and [`view`] draws it. Both are in the viewer
 //! chunk: the first chunk lays a run out without the table, and [`arrange`] adds it afterwards.
+//! In the manual mode, the table replaces the ring: see [`rows`].
 
 mod asked;
+pub(crate) mod rows;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
@@ -26,13 +28,17 @@ pub(crate) fn is_offered(run: &Run) -> bool {
 }
 
 /// Adds the table to the run's layout or removes it, as the reader has chosen. Until the reader
-/// chooses, a story that is about logs has the table.
+/// chooses, a story that is about logs has the table, and so has a run in the laboratory that
+/// starts with entries.
 pub(crate) fn arrange(run: &mut Run) {
-    if !is_offered(run) {
+    if !is_offered(run) || run.scene.layout.log_rows().is_some() {
         return;
     }
     let is_story = run.is_told() && !run.captions.is_empty();
-    let is_wanted = run.focus.log_table.unwrap_or_else(|| is_story && is_about_logs(&run.session));
+    let is_wanted = run.focus.log_table.unwrap_or_else(|| match run.is_told() {
+        true => is_story && is_about_logs(&run.session),
+        false => longest_preset(run.session.config()) > 0,
+    });
     match (is_wanted, run.scene.layout.log_table().is_some()) {
         (true, false) => {
             let layout = run.scene.layout.with_log_table(run.window.room(), footnote_height(run));

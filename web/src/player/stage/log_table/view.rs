@@ -17,7 +17,7 @@ use crate::shared::words::number::{real, tenths, whole};
 use crate::shared::words::{Language, tr};
 
 /// The width of the column of names.
-const NAME_WIDTH: f64 = 42.0;
+pub(crate) const NAME_WIDTH: f64 = 42.0;
 /// The width of the last column, for five names or two values.
 const SUMMARY_WIDTH: f64 = 96.0;
 /// The least and the greatest width of a column whose entries show their commands.
@@ -26,12 +26,12 @@ const COMMAND_WIDTHS: [f64; 2] = [44.0, 58.0];
 const TERM_WIDTHS: [f64; 2] = [24.0, 40.0];
 
 /// The columns of the table at one moment.
-struct Columns {
+pub(super) struct Columns {
     /// The log indexes that are shown: the newest ones, or all of them and some empty columns.
-    indexes: RangeInclusive<u64>,
-    left: f64,
-    width: f64,
-    summary: Option<Summary>,
+    pub(super) indexes: RangeInclusive<u64>,
+    pub(super) left: f64,
+    pub(super) width: f64,
+    pub(super) summary: Option<Summary>,
 }
 
 impl Columns {
@@ -120,20 +120,25 @@ fn key(language: Language, area: Area) -> Html {
     }
 }
 
-/// Draws one server's name, snapshot, entries and summary.
-fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -> Html {
+/// Draws one server's snapshot and entries, in the line of `area`.
+pub(super) fn entries(
+    language: Language,
+    columns: &Columns,
+    server: &ServerView,
+    area: Area,
+) -> Html {
     let (first, baseline) = (*columns.indexes.start(), area.top + area.height / 2.0 + 4.3);
     let cells = |from: u64, count: u64| {
         let (left, width) = (columns.left_of(from), columns.width * real(count));
         Area::new(left + 1.0, area.top + 1.0, width - 2.0, area.height - 2.0)
     };
-    let shown = || server.log.iter().filter(|entry| entry.index >= first);
-    let entries = shown().map(|entry| {
+    let shown = server.log.iter().filter(|entry| columns.indexes.contains(&entry.index));
+    let entries = shown.map(|entry| {
         let command = columns.summary.and_then(|_| command(language, entry));
         cell(entry, command, cells(entry.index, 1), entry.index - first)
     });
     let snapshot = (server.first_index > first).then(|| {
-        let bar = cells(first, server.first_index - first);
+        let bar = cells(first, server.first_index.min(columns.indexes.end() + 1) - first);
         let name = tr!(language, "snapshot");
         let short = tr!(language, "snap.");
         let name = if bar.width < width(name) * 0.9 { short } else { name };
@@ -145,13 +150,20 @@ fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -
         let text = language.log_ends_at(server.last_index);
         word("title", Point::new(columns.left + 2.0, baseline), &text)
     });
+    html! { <><g>{ for snapshot.or(end) }</g><g>{ for entries }</g></> }
+}
+
+/// Draws one server's name, log and summary.
+fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -> Html {
+    let baseline = area.top + area.height / 2.0 + 4.3;
+    let shown = server.log.iter().filter(|entry| columns.indexes.contains(&entry.index));
     let lines = columns.summary.map_or_else(Vec::new, |summary| summary_lines(summary, server));
     let top_line = if lines.len() > 1 { baseline - 6.5 } else { baseline };
     let texts = (0_u8..).zip(&lines).map(|(nth, line)| {
         let at = Point::new(columns.summary_left(), top_line + 13.0 * f64::from(nth));
         html! { <g key={nth}>{ fitted("summary", at, line, SUMMARY_WIDTH - 7.0) }</g> }
     });
-    let said = shown().map(|entry| language.log_entry(entry));
+    let said = shown.map(|entry| language.log_entry(entry));
     let said = language.with_semicolons(said.chain(lines.iter().cloned()));
     let rule = format!("M{} {}h{}", tenths(area.left), tenths(area.top), tenths(area.width));
     html! {
@@ -163,8 +175,7 @@ fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -
         >
             <path class="rule" d={rule} />
             { word("owner", Point::new(area.left, baseline), &server.name.to_string()) }
-            <g>{ for snapshot.or(end) }</g>
-            <g>{ for entries }</g>
+            { entries(language, columns, server, area) }
             <g>{ for texts }</g>
         </g>
     }
@@ -208,7 +219,7 @@ fn cell(entry: &EntryView, command: Option<String>, area: Area, column: u64) -> 
     }
 }
 
-fn rectangle(area: Area) -> Html {
+pub(super) fn rectangle(area: Area) -> Html {
     let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
     html! { <rect {x} {y} {width} {height} rx="3" /> }
 }

@@ -4,6 +4,8 @@
 //! step without one is described by its cause, such as a delivery. A disk write is never described:
 //! it belongs to the step before it.
 
+mod repair;
+
 use std::borrow::Cow;
 use std::cmp::Reverse;
 
@@ -166,7 +168,8 @@ impl Run {
         let lab = self.scene.lab;
         let weighed = events.iter().enumerate().filter_map(|(index, event)| {
             let rank = (Weight::of(lab, event)?, event.id.step(), Reverse(index));
-            Some((rank, event, self.sentence(language, event)?))
+            let repair = self.repair(language, event, events);
+            Some((rank, event, repair.or_else(|| self.sentence(language, event))?))
         });
         let best = weighed.max_by_key(|(rank, ..)| *rank);
         let has_note = best.as_ref().is_some_and(|((weight, ..), ..)| *weight > Weight::Cause);

@@ -1,0 +1,113 @@
+//! The labels of Raft's waiting messages. "t8" is a term, and "9/t6" is entry 9, of term 6.
+
+use lockstep_core::lab::view::{MessageKind, MessageView};
+
+use crate::player::stage::log_table::rows::inboxes::is_reply;
+use crate::player::stage::log_table::rows::speaker;
+use crate::shared::geometry::inbox::Label;
+use crate::shared::run::Run;
+use crate::shared::words::{Language, say};
+
+/// The fields of a message, named as in figure 2 of the Raft paper.
+struct Fields(Vec<(&'static str, String)>);
+
+impl Fields {
+    fn of(run: &Run, message: &MessageView) -> Self {
+        Self(run.session.message_fields(message.id).unwrap_or_default())
+    }
+
+    fn get(&self, name: &str) -> Option<&str> {
+        self.0.iter().find(|(field, _)| *field == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Returns the index and the term of the entry that two fields name, unless the index is 0.
+    fn entry(&self, index: &str, term: &str) -> Option<(&str, &str)> {
+        self.get(index).filter(|index| *index != "0").zip(self.get(term))
+    }
+}
+
+/// Returns the label of a message between Raft's servers or of a client's request, in a run whose
+/// layout has rows.
+pub(crate) fn of(run: &Run, language: Language, message: &MessageView) -> Option<Label> {
+    let rows = run.scene.layout.log_rows()?;
+    let fields = Fields::of(run, message);
+    let mut label = match message.term {
+        Some(term) => between_servers(language, message, &fields, term)?,
+        None => {
+            let command = fields.get("command")?.to_owned();
+            Label { bold: command.clone(), plain: String::new(), short: command }
+        }
+    };
+    // A reply waits at its sender, so it names its receiver unless that is plain to see.
+    if is_reply(message.kind) && (rows.is_stacked || speaker(run) != Some(message.to)) {
+        label.bold = format!("→{} {}", message.to, label.bold);
+        label.short = format!("→{} {}", message.to, label.short);
+    }
+    Some(label)
+}
+
+fn between_servers(
+    language: Language,
+    message: &MessageView,
+    fields: &Fields,
+    term: u64,
+) -> Option<Label> {
+    let whole = |text: String| Label { bold: text.clone(), plain: String::new(), short: text };
+    let with = |bold: String, plain, short| Label { bold: bold + ",", plain, short };
+    Some(match message.kind {
+        MessageKind::Entries | MessageKind::Heartbeat => {
+            let bold = match message.kind {
+                MessageKind::Entries => say!(language, "append t{term}"),
+                // Translators: A heartbeat. Keep it short.
+                _ => say!(language, "beat t{term}"),
+            };
+            let Some((index, previous)) = fields.entry("prevLogIndex", "prevLogTerm") else {
+                let count = message.entries;
+                let short = if count > 0 { format!("t{term}, +{count}") } else { bold.clone() };
+                return Some(Label { short, ..whole(bold) });
+            };
+            let entry = format!("{index}/t{previous}");
+            // Translators: {entry} is such as "9/t6": entry 9, of term 6.
+            with(bold, say!(language, "after {entry}"), format!("t{term}, {entry}"))
+        }
+        MessageKind::Accepted => {
+            let bold = say!(language, "ok t{term}");
+            let Some(index) = fields.get("matchIndex").filter(|index| *index != "0") else {
+                return Some(whole(bold));
+            };
+            with(bold, say!(language, "up to {index}"), format!("t{term}, ≤{index}"))
+        }
+        MessageKind::Refused => {
+            let bold = say!(language, "no t{term}");
+            let Some(index) = fields.get("conflictIndex") else { return Some(whole(bold)) };
+            if let Some(conflict) = fields.get("conflictTerm") {
+                // Translators: The sender's entries of this term start at this index.
+                let plain = say!(language, "t{conflict} from {index}");
+                return Some(with(bold, plain, format!("t{term}, {index}/t{conflict}")));
+            }
+            // Translators: The sender's log has no entry at this index.
+            with(bold, say!(language, "lacks {index}"), format!("t{term}, <{index}"))
+        }
+        kind => {
+            let label = whole(format!("{} t{term}", language.message_word(kind)?));
+            match fields.entry("lastLogIndex", "lastLogTerm") {
+                Some((index, last)) => {
+                    let entry = format!("{index}/t{last}");
+                    // Translators: {entry} is the candidate's last entry, such as "9/t6".
+                    with(label.bold, say!(language, "last {entry}"), label.short)
+                }
+                None => label,
+            }
+        }
+    })
+}
+
+/// Explains the entry that the first waiting message names, if any names one.
+pub(super) fn legend(run: &Run, language: Language) -> Option<String> {
+    run.scene.view.messages.iter().filter(|it| !is_reply(it.kind)).take(8).find_map(|message| {
+        let fields = Fields::of(run, message);
+        let entry = fields.entry("prevLogIndex", "prevLogTerm");
+        let (index, term) = entry.or_else(|| fields.entry("lastLogIndex", "lastLogTerm"))?;
+        Some(say!(language, "{index}/t{term} is entry {index}, of term {term}"))
+    })
+}

@@ -1,0 +1,87 @@
+//! The facts of log repair (Raft §5.3) that the last move has brought about.
+
+use lockstep_core::lab::view::{RoleView, ServerView};
+use lockstep_core::lab::{LabView, Note, What};
+use lockstep_core::raft::message::{AppendResult, Message};
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::run::Run;
+
+/// A follower's consistency check of the entry that precedes a leader's new entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Comparison {
+    pub(super) leader: NodeId,
+    pub(super) follower: NodeId,
+    pub(super) index: u64,
+    pub(super) is_match: bool,
+}
+
+/// The entries that the last move has compared and stored.
+#[derive(Debug, Default)]
+pub(super) struct Repair {
+    /// The latest comparison of each follower.
+    pub(super) comparisons: Vec<Comparison>,
+    /// The entries that were appended, each with its server.
+    pub(super) stored: Vec<(NodeId, u64)>,
+    /// The index that the last message was about, which the table keeps in view.
+    pub(super) focus: Option<u64>,
+}
+
+impl Repair {
+    /// Reads the events of the last move.
+    pub(super) fn of(run: &Run) -> Self {
+        let (mut repair, view) = (Self::default(), &run.scene.view);
+        for event in &*run.last_events() {
+            let (node, server) = (event.node, view.servers.get(event.node.index()));
+            match &event.what {
+                What::Delivered {
+                    id,
+                    message: Message::AppendEntries { term, previous_index, previous_term, .. },
+                    ..
+                } => {
+                    // A message of an older term is refused unread, and index 0 has no entry.
+                    let is_read = server.is_some_and(|it| it.current_term == *term);
+                    if !is_read || *previous_index == 0 {
+                        continue;
+                    }
+                    repair.comparisons.retain(|other| other.follower != node);
+                    let (leader, index) = (id.from, *previous_index);
+                    // A planted bug may accept what does not match, so the log decides.
+                    let is_match = server.is_some_and(|it| may_hold(it, index, *previous_term));
+                    repair.comparisons.push(Comparison { leader, follower: node, index, is_match });
+                    repair.focus = Some(index);
+                }
+                What::Delivered {
+                    id,
+                    message: Message::Appended { result: AppendResult::Conflict { .. }, .. },
+                    ..
+                } => {
+                    let follower = run.session.names().name(id.from);
+                    let peer = server.and_then(|it| it.peers.iter().find(|it| it.name == follower));
+                    repair.focus = peer.map(|peer| peer.next_index).or(repair.focus);
+                }
+                What::Noted(Note::RefusedEntries { .. }) => {
+                    let last = repair.comparisons.last_mut().filter(|it| it.follower == node);
+                    last.into_iter().for_each(|comparison| comparison.is_match = false);
+                }
+                What::Noted(Note::Stored { index } | Note::Proposed { index }) => {
+                    repair.stored.push((node, *index));
+                }
+                _ => {}
+            }
+        }
+        repair
+    }
+}
+
+/// Tells whether a log may have this entry. The view omits the terms of old entries.
+fn may_hold(server: &ServerView, index: u64, term: u64) -> bool {
+    let differs = server.log.iter().any(|entry| entry.index == index && entry.term != term);
+    index <= server.last_index && !differs
+}
+
+/// Returns the running leader of the highest term.
+pub(super) fn leader(view: &LabView) -> Option<&ServerView> {
+    let leaders = view.servers.iter().filter(|it| it.up && it.role == RoleView::Leader);
+    leaders.max_by_key(|leader| leader.current_term)
+}
