@@ -8,6 +8,7 @@ use crate::screens::exercise::{Action, Note, Solving, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, columns, say, sentences, tr};
+use crate::tools::by_hand;
 
 /// The longest sentence in large type, in Latin letters.
 const MAX_SHORT_COLUMNS: usize = 76;
@@ -37,7 +38,12 @@ pub(super) fn line(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
+/// Describes the last step or tap. Before the first tap, it says how to begin.
 fn step(solving: &Solving, run: &Run, language: Language) -> String {
+    let is_first = solving.moves.is_empty() && solving.takes_taps(run.scene.moment);
+    if is_first && solving.may_drop() && !run.session.waiting().is_empty() {
+        return by_hand::words::hint(language).to_owned();
+    }
     let step = match solving.shown_tap(run.scene.moment) {
         Some(at) => run.step_of_tap(language, at),
         None => run.last_step(language),
