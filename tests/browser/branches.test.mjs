@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, shoot, showTab, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, compareWith, open, shoot, showTab, state, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 async function seek(page, seconds) {
@@ -133,8 +133,7 @@ test("a comparison names both runs, and gives its result in large text above the
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
     await page.waitForFunction(() => globalThis.lockstep.state().origin === "file");
     await seek(page, 2.6);
-    await page.keyboard.press("e");
-    await page.getByRole("button", { name: "PreVote: Compare with “on”", exact: true }).click();
+    await compareWith(page, "PreVote", "on");
     const terms = page.locator(".comparison tr", { hasText: "Term" }).locator("td");
     await terms.first().waitFor();
     const [withPreVote, without] = (await terms.allInnerTexts()).map(Number);

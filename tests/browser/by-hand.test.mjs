@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseLab, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, folded: true };
 const phone = { width: 390, height: 844, hasTouch: true, folded: true };
@@ -129,8 +129,7 @@ test("a move's mark leaves the name of a compared branch free", () =>
   withPage({ width: 1280, height: 900 }, async (page) => {
     await open(page);
     await seek(page, 0.5);
-    await choose(page, "run", /^Settings/);
-    await page.getByRole("button", { name: "PreVote: Compare with “on”", exact: true }).click();
+    await compareWith(page, "PreVote", "on");
     const name = await page.locator(".marked-line .branch-name").boundingBox();
     const mark = await page.locator(".move-marks .move").boundingBox();
     assert.ok(mark.y >= name.y + name.height - 1, `the mark at ${mark.y} is below the name at ${name.y}`);

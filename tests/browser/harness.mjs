@@ -153,6 +153,22 @@ export async function choose(page, menu, name) {
   await page.locator(".dropdown-panel").getByRole("button", { name }).click();
 }
 
+// Presses a button in the open panel of settings: that of a pane, or one below the form.
+export const pressInSettings = (page, name) =>
+  page.locator("dialog.settings").getByRole("button", { name, exact: true }).click();
+
+// Opens the panel of settings from the run's menu, at the form or at the pane of this name.
+export async function showSettings(page, pane) {
+  await choose(page, "run", /^Settings/);
+  if (pane) await pressInSettings(page, pane);
+}
+
+// Compares the run with one that has another value, by the names in the panel of settings.
+export async function compareWith(page, name, value) {
+  await showSettings(page, "Compare with…");
+  await pressInSettings(page, `${name}: Compare with “${value}”`);
+}
+
 // Opens the details at the tab of this name.
 export async function showTab(page, name) {
   await show(page, "details");

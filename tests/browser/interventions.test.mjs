@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseScenario, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseScenario, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const messages = async (page) => (await state(page)).state.messages;
 const middle = async (locator) => {
@@ -226,7 +226,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     await field(page, "servers").fill("12");
     await page.locator("#about-servers").getByText("Must be 1–9.").waitFor();
     assert.equal(await field(page, "servers").getAttribute("aria-invalid"), "true");
-    await page.locator("dialog").getByRole("button", { name: "Begin" }).click({ force: true });
+    await page.locator("dialog").getByRole("button", { name: "New run" }).click({ force: true });
     assert.equal((await state(page)).digest, digest, "nothing begins while something is wrong");
     await field(page, "servers").fill("4");
     await page.locator("#about-servers").getByText("tolerates only 1 down").waitFor();
@@ -242,7 +242,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     await field(page, "commit_old_term").check();
     await shoot(page, "new-run");
     await assertAccessible(page);
-    await page.locator("dialog").getByRole("button", { name: "Begin" }).click();
+    await pressInSettings(page, "New run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     const begun = await state(page);
     assert.deepEqual([begun.state.servers.length, begun.state.clients.length], [4, 3]);
@@ -257,18 +257,17 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     assert.equal(await field(page, "heartbeat").inputValue(), "50");
   }));
 
-test("a new run can keep the interventions of the one before, as far as they make sense", () =>
+test("other settings keep the seed, and the interventions that still apply", () =>
   withPage({}, async (page) => {
     await open(page);
     await seek(page, 0.6);
     await page.keyboard.press("5");
     await page.keyboard.press("k");
     const { seed } = await state(page);
-    await page.keyboard.press("n");
+    await page.keyboard.press("e");
     await field(page, "servers").fill("3");
-    const keep = page.getByLabel(/Keep this run's seed and the 2 of its 3 interventions/);
-    await keep.check();
-    await page.locator("dialog").getByRole("button", { name: "Begin" }).click();
+    await pressInSettings(page, "Apply");
+    await page.locator("dialog").getByText("Moves that no longer apply are left out: 1.").waitFor();
     await waitFor(page, () => globalThis.lockstep.state().state.servers.length === 3);
     assert.equal((await state(page)).seed, seed);
     await seek(page, 1.5);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -81,18 +81,19 @@ test("the policy is switched from now on, and compared from the beginning on", (
     await openFile(page, QUIET);
     await seek(page, 1);
     await page.keyboard.press("e");
-    assert.equal(await page.locator(".dialog > .switches li").first().locator("strong").textContent(), "Deadlock");
-    assert.equal(await page.locator(".switches").getByText("Client sessions").count(), 0, "these have sessions of their own");
+    assert.equal(await field(page, "sessions").count(), 0, "these have sessions of their own");
+    await field(page, "fencing").uncheck();
+    await pressInSettings(page, "From now on");
+    await waitFor(page, () => !globalThis.lockstep.state().state.locks.vault.fencing);
+    await pressInSettings(page, "Compare with…");
+    assert.equal(await page.locator(".switches strong").first().textContent(), "Deadlock");
     await shoot(page, "lock-settings");
     await assertAccessible(page);
-    await button(page, "Fencing: Now off").click();
-    await waitFor(page, () => !globalThis.lockstep.state().state.locks.vault.fencing);
-    await page.keyboard.press("e");
-    await button(page, "Deadlock: Compare with “wait-die”").click();
+    await pressInSettings(page, "Deadlock: Compare with “wait-die”");
     await waitFor(page, () => globalThis.lockstep.state().branch === 1);
     await seek(page, 1);
     await page.keyboard.press("e");
-    await page.locator(".dialog > .switches li").first().getByText("wait-die").first().waitFor();
+    assert.equal(await field(page, "policy").locator("option:checked").textContent(), "wait-die");
   }));
 
 test("a new run of two groups is set up, with what is wrong said where it is", () =>
@@ -119,7 +120,7 @@ test("a new run of two groups is set up, with what is wrong said where it is", (
     await field(page, "lost_wake_up").check();
     await shoot(page, "lock-new-run-bugs");
     await field(page, "lost_wake_up").uncheck();
-    await button(page, "Begin").click();
+    await pressInSettings(page, "New run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await seek(page, 3);
     const seen = await locks(page);

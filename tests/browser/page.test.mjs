@@ -4,7 +4,24 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseLanguage, chooseScenario, open, seek, settled, shoot, show, showTab, site, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import {
+  assertAccessible,
+  chooseLanguage,
+  chooseScenario,
+  open,
+  pressInSettings,
+  seek,
+  settled,
+  shoot,
+  show,
+  showSettings,
+  showTab,
+  site,
+  state,
+  waitFor,
+  withOwnPage,
+  withPage,
+} from "./harness.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -403,9 +420,9 @@ for (const theme of ["light", "dark"]) {
 test("a run is said to lose as many messages as it was set to", () =>
   withPage({}, async (page) => {
     await open(page);
-    await choose(page, "run", "New run");
+    await showSettings(page);
     await page.locator("input[name=loss]").fill("15");
-    await page.getByRole("button", { name: "Begin", exact: true }).click();
+    await pressInSettings(page, "New run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await settled(page);
     assert.match(await page.locator(".about .facts").innerText(), /messages lost\s+15 %/);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, pressInSettings, seek, shoot, showSettings, state, withPage } from "./harness.mjs";
 
 const load = async (page, scenario) => {
   await open(page);
@@ -40,13 +40,13 @@ test("a value that a user proposes is chosen without the crashed server @quick",
 test("switching to Multi-Paxos adds a client, whose write is chosen and linearizable", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page, {});
-    await choose(page, "run", "New run");
+    await showSettings(page);
     const clients = page.locator("[name=clients]");
     assert.equal(await clients.count(), 0);
     await page.locator(".new-run-form").getByText("Heartbeat", { exact: true }).waitFor();
     await page.locator("[name=log]").check();
     assert.equal(await clients.inputValue(), "1");
-    await page.locator(".new-run-form [type=submit]").click();
+    await pressInSettings(page, "New run");
     await seek(page, 1);
     await choose(page, "run", "Operation");
     await page.locator(".asking [type=submit]").click();

@@ -3,7 +3,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { animate } from "./animation.mjs";
-import { choose, open, seek, waitFor, withPage } from "./harness.mjs";
+import { compareWith, open, seek, show, waitFor, withPage } from "./harness.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
@@ -38,8 +38,7 @@ const PICTURES = {
       await open(page);
       await openFile(page, "disruptive-server");
       await seek(page, 2.6);
-      await choose(page, "run", /^Settings/);
-      await page.getByRole("button", { name: "PreVote: Compare with “on”", exact: true }).click();
+      await compareWith(page, "PreVote", "on");
       await page.locator(".difference").waitFor();
     },
     part: ".timeline",

@@ -2,7 +2,20 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, settled, shoot, site, state, waitFor, withPage } from "./harness.mjs";
+import {
+  assertAccessible,
+  choose,
+  open,
+  pressInSettings,
+  seek,
+  settled,
+  shoot,
+  showSettings,
+  site,
+  state,
+  waitFor,
+  withPage,
+} from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const trimmed = async (locator) => (await locator.allTextContents()).map((text) => text.trim());
@@ -17,7 +30,7 @@ async function openStory(page, fragment, url) {
 test("an engineer picks three regions and sees what a leader in each costs @quick", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    await choose(page, "run", "New run");
+    await showSettings(page);
     await page.locator(".places-form summary").click();
     for (const city of ["Jakarta", "Singapore", "Virginia"]) await button(page, city).click();
     assert.match(await page.locator(".places-form [role=status]").innerText(), /⚠/);
@@ -26,7 +39,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
     assert.equal(await page.locator(".new-run-form [type=submit]").getAttribute("aria-disabled"), "true");
     await page.locator("[name=trip-jakarta-singapore]").fill("40");
     await assertAccessible(page);
-    await page.locator(".new-run-form [type=submit]").click();
+    await pressInSettings(page, "New run");
 
     await page.locator(".stage .map").waitFor();
     assert.deepEqual(await trimmed(page.locator(".cost .bar-name")), ["Jakarta", "Singapore", "Virginia"]);
@@ -42,7 +55,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
 
     await choose(page, "view", "Map");
     await page.locator(".stage[data-lab=raft]").waitFor();
-    await choose(page, "run", "New run");
+    await showSettings(page);
     assert.equal(await page.locator("[name=place-n3]").inputValue(), "virginia");
     assert.equal(await page.locator("[name=trip-jakarta-singapore]").inputValue(), "40");
   }));
@@ -50,7 +63,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
 test("cloud regions stand on the land, and a drag from a dot cuts no link", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    await choose(page, "run", "New run");
+    await showSettings(page);
     await page.locator(".places-form summary").click();
     for (const name of ["Frankfurt", "Oregon"]) {
       await page.locator("[name=new-place]").fill(name);
@@ -59,7 +72,7 @@ test("cloud regions stand on the land, and a drag from a dot cuts no link", () =
     await button(page, "Singapore").click();
     const trips = { "frankfurt-oregon": "142", "frankfurt-singapore": "158", "oregon-singapore": "168" };
     for (const [pair, time] of Object.entries(trips)) await page.locator(`[name=trip-${pair}]`).fill(time);
-    await page.locator(".new-run-form [type=submit]").click();
+    await pressInSettings(page, "New run");
     await page.locator(".stage .land").waitFor();
     await settled(page);
     await shoot(page, "places-regions");

@@ -35,6 +35,20 @@ test("a user reads at a replica that a write has missed @quick", () =>
     await choose(page, "run", "Operation");
     const operations = page.locator(".asking select").first().locator("option");
     assert.deepEqual(await operations.allTextContents(), ["put", "get"]);
+    await page.keyboard.press("Escape");
+
+    // With R = 2 the same read meets the write. The stepper keeps the focus, and stops at N.
+    const more = page.getByRole("button", { name: "Read quorum (R): one more" });
+    const stale = page.locator(".stage .bad", { hasText: "stale" });
+    await more.click();
+    await seek(page, 0.8);
+    assert.match(await page.locator(".stage").textContent(), /at n3.*Returns A/s);
+    await page.keyboard.press("Enter");
+    await page.locator(".stepper[data-counts=read_replies] .count", { hasText: "3" }).waitFor();
+    assert.equal(await more.getAttribute("aria-disabled"), "true");
+    assert.equal(await stale.count(), 0);
+    for (let step = 0; step < 2; step += 1) await page.getByRole("button", { name: "Undo" }).click();
+    await stale.waitFor();
   }));
 
 test("a phone shows the read that goes back in time, and no write as committed", () =>

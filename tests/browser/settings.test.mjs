@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseScenario, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseScenario, compareWith, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -62,7 +62,7 @@ test("everything is switched on by one button, and a spare server stands apart",
     await field(page, "voters").fill("4");
     await assertAccessible(page);
     await shoot(page, "everything-on");
-    await button(page, "Begin").click();
+    await pressInSettings(page, "New run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await seek(page, 1);
     assert.equal(await page.locator(".server.outside").getAttribute("data-node"), "n5");
@@ -76,12 +76,11 @@ test("everything is switched on by one button, and a spare server stands apart",
     assert.equal(await field(page, "pre_vote").isChecked(), false);
   }));
 
-test("the same seed with one switch turned is two clicks away, and what differs is told", () =>
+test("the same seed with one switch turned is compared, and what differs is told", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     await seek(page, 2);
-    await choose(page, "run", /^Settings/);
-    await button(page, "No-op on election: Compare with “on”").click();
+    await compareWith(page, "No-op on election", "on");
     const words = page.locator(".difference");
     await words.waitFor();
     assert.match(await words.innerText(), /First difference at 0\.2\d\d s\./);
@@ -98,13 +97,13 @@ test("the same seed with one switch turned is two clicks away, and what differs 
     assert.deepEqual(await total("Failed checks").allInnerTexts(), ["0", "0"]);
     await assertAccessible(page);
     await shoot(page, "one-switch");
-    // By keys alone: the dialog opens on its first control; and a setting can be changed from now on, too.
+    // By keys alone, a setting is changed from now on. The panel stays open, and states the value in force.
     await page.keyboard.press("e");
-    await button(page, "PreVote: Now on").focus();
-    await page.keyboard.press("Enter");
+    await field(page, "pre_vote").press("Space");
+    await button(page, "From now on").press("Enter");
     // While two runs are compared, this line gives its room to the picture.
     await page.locator("#headline").getByText("PreVote is now: on.").waitFor({ state: "attached" });
-    await page.keyboard.press("e");
+    await pressInSettings(page, "Compare with…");
     await page.locator(".switches").getByText("PreVote: on").waitFor();
     await assertAccessible(page);
   }));
@@ -198,7 +197,8 @@ test("on a phone the tools of a full Raft have room", () =>
       });
       assert.ok(scrollWidth <= clientWidth, `nothing sticks out after ${key}`);
     }
-    const small = await page.locator(".switches button").evaluateAll((all) =>
+    await pressInSettings(page, "Compare with…");
+    const small = await page.locator(".switches button, .panes button").evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect()).filter(({ height }) => height < 43.5).length,
     );
     assert.equal(small, 0, "targets can be touched");

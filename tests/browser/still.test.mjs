@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, open, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, showSettings, waitFor, withPage } from "./harness.mjs";
 
 const BLOCKED = {
   lockstep: 1,
@@ -13,6 +13,8 @@ const BLOCKED = {
   cursor: { at: "3s" },
 };
 const TITLE = "Mine: <b>2PC</b> & others";
+
+const share = (page) => page.getByRole("button", { name: "Share" }).click();
 
 async function save(page, format) {
   const download = page.waitForEvent("download");
@@ -39,12 +41,12 @@ test("three commit protocols stand side by side, and are saved as SVG and PNG @q
     await open(page);
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(BLOCKED));
     await page.waitForSelector(".stage[data-lab=commit]");
-    await choose(page, "run", /^Settings/);
+    await showSettings(page, "Compare with…");
     await page.getByRole("button", { name: "Protocol: Compare with both" }).click();
     await waitFor(page, () => document.querySelectorAll(".runs-beside dd").length === 9);
     await page.waitForSelector(".runs-beside .room .stage.narrow");
     await assertAccessible(page);
-    await choose(page, "run", /^Save…/);
+    await share(page);
     const texts = await savedTexts(page);
     for (const text of ["Protocol: Two-phase commit", "Protocol: Three-phase commit", "T1 has aborted", "coordinator"]) {
       assert.ok(texts.includes(text), text);
@@ -53,7 +55,18 @@ test("three commit protocols stand side by side, and are saved as SVG and PNG @q
     assert.equal(png.toString("latin1", 1, 4), "PNG");
     assert.ok(png.readUInt32BE(16) >= 1920 && png.length > 50_000, "it is large, and not blank");
     await page.getByLabel("This run only").check();
-    assert.doesNotMatch((await save(page, "SVG")).toString(), /Three-phase/);
+    const alone = (await save(page, "SVG")).toString();
+    assert.doesNotMatch(alone, /Three-phase/);
+
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("1");
+    await share(page);
+    await page.getByRole("button", { name: "Save picture…" }).click();
+    await page.getByLabel("Title (optional)").fill(TITLE);
+    await page.getByLabel("This run only").check();
+    const strokes = (svg) => svg.match(/stroke(-width)?="[^"]*"/g);
+    assert.deepEqual(strokes((await save(page, "SVG")).toString()), strokes(alone), "the file has no selection ring");
+    assert.equal(await page.locator(".room .stage .selected").count(), 1, "the page keeps it");
   }));
 
 test("the comparison of protocols is saved under a title of one's own", () =>

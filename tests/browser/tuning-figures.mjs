@@ -51,7 +51,8 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     await page.locator(".file-button input").first().setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
     await page.waitForFunction(() => Number(globalThis.lockstep?.state().seed) === 77);
     await page.getByRole("button", { name: "Lab:" }).click();
-    rounds.push(await page.locator(".dropdown-panel").getByRole("button", { name: "Find better settings" }).evaluate(measure));
+    await page.locator(".dropdown-panel").getByRole("button", { name: /^Settings/ }).click();
+    rounds.push(await page.locator(".panes").getByRole("button", { name: "Find better settings" }).evaluate(measure));
     await page.close();
   }
   const median = (index) => rounds.map((times) => times[index]).sort((one, other) => one - other)[Math.floor(ROUNDS / 2)];

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseLab, open, shoot, show, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, shoot, show, showSettings, state, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] };
 const phone = { width: 390, height: 844, hasTouch: true, isMobile: true, theme: "dark" };
@@ -12,7 +12,7 @@ const rows = (page) => page.locator(".tuning-table tbody tr");
 const outage = async (row) => Number((await row.locator("td").first().innerText()).replace(/\D/g, ""));
 
 async function search(page) {
-  await choose(page, "run", "Find better settings");
+  await showSettings(page, "Find better settings");
 }
 
 test("a story's search recommends a setting, whose run opens and which can be taken over", () =>
@@ -91,7 +91,7 @@ test("a cluster like etcd gets etcd's flags", () =>
     assert.equal(await page.locator(".tuning-selected code").innerText(), flags);
   }));
 
-test("a file opens during a search, Stop keeps the points, and a lab without Raft says why not @quick", () =>
+test("a file opens during a search, Stop keeps the points, and a lab without Raft offers none @quick", () =>
   withPage(phone, async (page) => {
     await open(page);
     await search(page);
@@ -112,6 +112,6 @@ test("a file opens during a search, Stop keeps the points, and a lab without Raf
     await button(page, "Close").click();
     await chooseLab(page, "Paxos");
     await page.getByRole("button", { name: "Lab: Paxos" }).waitFor();
-    await search(page);
-    await page.getByText("this lab does not run Raft").waitFor();
+    await showSettings(page);
+    assert.deepEqual(await page.locator(".panes button").allInnerTexts(), ["Values", "Compare with…"]);
   }));

@@ -43,10 +43,11 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     effects
 }
 
-/// Opens the panel at a pane. If it is open already, the form keeps what has been typed.
+/// Opens the panel at a pane. The form keeps what has been typed while the user looks at the
+/// comparisons. The search takes long enough for another run to be opened.
 pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
     model.run.player.playing = false;
-    if !matches!(model.dialog, Some(Dialog::Settings(_))) {
+    if !matches!(model.dialog, Some(Dialog::Settings(open)) if open != Pane::Search) {
         (model.new_run, model.notice) = (form_of(&model.run.session, conceals(model)), None);
     }
     model.dialog = Some(Dialog::Settings(pane));

@@ -97,7 +97,6 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
         >
             <div class="dialog-head">
                 <h2 id="dialog-title">{ page.language.translate(props.title) }</h2>
-                { props.tools.clone() }
                 <button
                     class="icon-button"
                     aria-label={tr!(page.language, "Close")}
@@ -105,6 +104,7 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
                 >
                     { icon(paths::CLOSE) }
                 </button>
+                { props.tools.clone() }
             </div>
             { props.children.clone() }
         </dialog>

@@ -36,8 +36,8 @@ impl LabWords for CacheWords {
         let rule = language.cache_bug_rule(bug);
         let guide = tr!(
             language,
-            "Follow the captions, then open Checks to see which check fails, and when. Start a \
-             new run with the same interventions but without the bug: no check fails.",
+            "The captions explain what happens, and Checks shows which check fails and when. Then \
+             remove the bug under Settings, and press Apply: no check fails.",
         );
         [rule, rule, guide]
     }

@@ -6,7 +6,7 @@ use crate::shared::geometry::{Area, Form, Layout, Room};
 use crate::shared::run::Run;
 
 /// The height of the row in a wide picture, and in a narrow one.
-const HEIGHTS: [f64; 2] = [36.0, 64.0];
+const HEIGHTS: [f64; 2] = [36.0, 68.0];
 /// The height of the lowest wide room that can spare the row, in pixels.
 const LEAST_ROOM_PX: u32 = 285;
 /// The greatest width of a stepper with its label, in a wide picture.
@@ -42,7 +42,10 @@ pub(crate) fn row(run: &Run, counts: &[(Counted, &'static str)]) -> Vec<Stepper>
         let area = row.column(index, count);
         match layout.form {
             Form::Wide => Stepper::beside(*counted, label, inset(area, 2.0, 3.0), 14.0),
-            Form::Narrow => Stepper::below(*counted, label, inset(area, 2.0, 2.0), SMALL + 1.0),
+            Form::Narrow => {
+                let area = Area { top: area.top + 3.0, ..area };
+                Stepper::below(*counted, label, inset(area, 3.0, 4.0), SMALL + 1.0)
+            }
         }
     };
     (0..).zip(counts).map(place).collect()

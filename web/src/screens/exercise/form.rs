@@ -19,6 +19,7 @@ use lockstep_core::sim::process::{NodeId, TimerKind};
 use crate::player::interventions::condition;
 use crate::player::interventions::lie::default_sides;
 use crate::player::interventions::update::parted;
+use crate::tools::settings::edit::bounds;
 
 /// The number of groups that a partition can have.
 pub(super) const GROUPS: u8 = 3;
@@ -198,7 +199,9 @@ impl MoveForm {
                 Choice::Operate { node, operation: request(verb, &self.text, config)? }
             }
             (MoveKind::Set(setting), _) => {
-                Choice::Set { setting: setting.number(), value: parse_whole(self.text.trim())? }
+                let is_possible = |value: &u64| bounds(config, *setting).contains(*value);
+                let value = parse_whole(self.text.trim()).filter(is_possible)?;
+                Choice::Set { setting: setting.number(), value }
             }
             (MoveKind::AtPlace(action), _) => {
                 Choice::AtPlace { place: Place::named(&self.text)?, action: *action }

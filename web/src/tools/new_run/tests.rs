@@ -80,22 +80,6 @@ fn what_is_unwise_is_said_and_may_begin() {
 }
 
 #[test]
-fn interventions_are_kept_as_far_as_they_name_what_there_is() {
-    let scenario = Story::OldTermEntry.scenario();
-    let session = scenario.open();
-    let mut new_run = NewRun::of(session.config());
-    new_run.keeps = true;
-    let all = session.choices().len();
-    assert_eq!(new_run.can_keep(&session), (all, all));
-    let kept = new_run.scenario(&session, 7).expect("it is right");
-    assert_eq!((kept.seed, kept.until_us, kept.choices.len()), (scenario.seed, 7, all));
-    set(&mut new_run, Field::Servers, "4");
-    let (_, fewer) = new_run.can_keep(&session);
-    assert!(fewer < all, "the fifth server crashed");
-    let kept = new_run.scenario(&session, 7).expect("it is right");
-    assert_eq!((kept.check(), kept.choices.len()), (Ok(()), fewer));
-}
-#[test]
 fn a_lock_lab_comes_back_from_its_form_and_has_room_for_eight_clients() {
     let config = LabConfig::of_locks();
     let mut new_run = NewRun::of(&config);
@@ -152,11 +136,11 @@ fn another_lab_begins_as_it_usually_is_and_keeps_what_both_have() {
     let mut new_run = NewRun::of_lab(Lab::Locks, session.config());
     assert_eq!(new_run.config(), Some(form(Lab::Locks).usual()));
     set(&mut new_run, Field::Servers, "5");
-    new_run.keeps = true;
-    let (all, kept) = new_run.can_keep(&session);
+    let config = new_run.config().expect("it is right");
+    let choices = NewRun::kept(&config, &session);
+    let (all, kept) = (session.choices().len(), choices.len());
     assert!(0 < kept && kept < all, "operations of a store make no sense: {kept} of {all}");
-    let scenario = new_run.scenario(&session, 7).expect("it is right");
-    assert_eq!(scenario.check(), Ok(()));
+    assert_eq!(Scenario { config, choices, ..Scenario::default() }.check(), Ok(()));
     let back = NewRun::of_lab(Lab::Raft, session.config());
     assert_eq!(back.config().as_ref(), Some(session.config()));
 }
@@ -203,9 +187,9 @@ fn a_hidden_collector_interval_does_not_block_the_run() {
 fn a_section_draws_its_rows_in_the_order_in_which_it_names_them() {
     let page = rendered(NewRun::of(&LabConfig::usual(Lab::Cache)));
     let labels = page.texts(".number-row .name");
-    let first = labels.iter().position(|label| label == "caches").expect("it is drawn");
+    let first = labels.iter().position(|label| label == "Caches").expect("it is drawn");
     assert_eq!(
         labels[first..][..5],
-        ["caches", "homes", "lines", "words per line", "interconnect"]
+        ["Caches", "Homes", "Lines", "Words per line", "Interconnect"]
     );
 }

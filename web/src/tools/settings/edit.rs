@@ -7,7 +7,7 @@ use lockstep_core::sim::bounds::Bounds;
 use crate::tools::new_run::NewRun;
 
 /// Returns the values that a setting can have in a configuration.
-pub(super) fn bounds(config: &LabConfig, setting: AnySetting) -> Bounds {
+pub(crate) fn bounds(config: &LabConfig, setting: AnySetting) -> Bounds {
     let narrowed = config.lab().manifest().and_then(|it| it.narrowed(setting.name(), config));
     narrowed.unwrap_or_else(|| setting.bounds())
 }
