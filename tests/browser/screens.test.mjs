@@ -133,7 +133,7 @@ for (const [form, window] of Object.entries({ phone, laptop })) {
         await page.locator(".scrubber").click({ position: { x: width / 2, y: height - 4 } });
         await waitFor(page, () => Math.abs(globalThis.lockstep.state().time_us / globalThis.lockstep.state().until_us - 0.5) < 0.01);
         await inEachLab(page, () => assertLarge(".run-bar .button"));
-        await choose(page, "run", /^Pengaturan/);
+        await choose(page, "run", /^Setelan/);
         await assertLarge(".dialog h2");
       }));
   }

@@ -9,11 +9,12 @@ use yew::prelude::*;
 
 use crate::labs::declared::{DeclaredUi, manifest};
 use crate::shared::ui::form::{Blank, Measure};
-use crate::shared::words::{LabWords, Language, tr};
+use crate::shared::words::{LabWords, Language, say, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{self, LabForm, Parts};
 use crate::tools::quiz::LabQuiz;
+use crate::tools::settings::count::{MAJORITIES, majority};
 
 /// The index of the clients among the rows, which are the servers, the clients and the parameters.
 const CLIENTS: usize = 1;
@@ -144,6 +145,11 @@ impl LabForm for DeclaredUi {
             if !number.options.is_empty() {
                 let labels = number.options.iter().map(|name| self.term(language, name).to_owned());
                 Input { control: Control::Choice((0..).zip(labels).collect()), ..input }
+            } else if MAJORITIES.contains(&number.name) {
+                let size = majority(&typed_config(self.lab, texts));
+                let sizes = (1..=number.bounds.high).map(|size| (size, size.to_string()));
+                let options = [(0, say!(language, "majority ({size})"))].into_iter().chain(sizes);
+                Input { control: Control::Choice(options.collect()), ..input }
             } else if index > CLIENTS && declared.bounds == Bounds::SWITCH {
                 Input { control: Control::Switch, ..input }
             } else {

@@ -63,10 +63,10 @@ const TERMS: &[Entry] = &[
         "On: the servers choose a log of clients' commands. Off: they choose a single value."
     )),
     entry("phase1_quorum", text!("Phase 1 quorum"))
-        .about(text!("The promises that a proposer needs. 0 means a majority.")),
+        .about(text!("The promises that a proposer needs.")),
     entry("phase2_quorum", text!("Phase 2 quorum")).about(text!(
-        "The votes that choose a value. 0 means a majority. Paxos is safe only if the two quorums \
-         add up to more than the servers."
+        "The votes that choose a value. Paxos is safe only if the two quorums add up to more \
+         than the servers."
     )),
     entry("ballot_timeout", text!("Ballot timeout"))
         .about(text!("A server begins a new ballot after this time without progress.")),

@@ -14,7 +14,7 @@ use crate::tools::settings::edit::{bounds, in_force};
 /// or has counted them all.
 const REPLICAS: &str = "replicas";
 /// The parameters in which 0 means a majority of the servers.
-const MAJORITIES: [&str; 2] = ["phase1_quorum", "phase2_quorum"];
+pub(crate) const MAJORITIES: [&str; 2] = ["phase1_quorum", "phase2_quorum"];
 
 /// Returns the setting that a stepper changes, unless it changes a value that is fixed for a run.
 pub(crate) fn setting(config: &LabConfig, counted: Counted) -> Option<AnySetting> {
@@ -68,7 +68,8 @@ fn parameter(config: &LabConfig, name: &str) -> Option<usize> {
     config.lab().manifest()?.parameters.iter().position(|row| row.name == name)
 }
 
-fn majority(config: &LabConfig) -> u64 {
+/// Returns the size of a majority of the servers.
+pub(crate) fn majority(config: &LabConfig) -> u64 {
     u64::from(config.servers) / 2 + 1
 }
 

@@ -101,6 +101,8 @@ fn a_majority_follows_the_servers_and_a_chosen_quorum_stays() {
     step(&mut model, PROMISES, 3);
     step(&mut model, Counted::Servers, 6);
     assert_eq!(counts(&model), "6 4 4");
+    does(&mut model, Any::Page(Page::Dialog(Dialog::Settings(Pane::Values))));
+    assert_eq!(Rendered::of(&model).text("[name=phase1_quorum] [selected]"), "majority (4)");
 }
 
 #[test]
