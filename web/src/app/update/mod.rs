@@ -340,6 +340,8 @@ pub(crate) fn linkable(model: &Model) -> Result<Scenario, Notice> {
 
 /// Copies the link to this moment. A run can outgrow a link, for example with hundreds of branches.
 pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
+    // A node's menu could cover the notice.
+    model.per_run.interventions.node_menu = None;
     match linkable(model) {
         Ok(scenario) => {
             let scenario = features::story_editor::from_its_beginning(model, scenario);
