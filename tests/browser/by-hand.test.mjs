@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { findUnreadable } from "./overlaps.mjs";
+import { settled } from "./waiting.mjs";
 
 const laptop = { width: 1280, height: 720, folded: true };
 const phone = { width: 390, height: 844, hasTouch: true, folded: true };
@@ -49,7 +51,7 @@ for (const [name, options] of Object.entries({ laptop, phone })) {
       const link = await page.evaluate(() => globalThis.lockstep.link());
       await page.goto("about:blank");
       await open(page, { fragment: `#${link.split("#").at(-1)}` });
-      await page.locator(".tray .pill").first().waitFor();
+      await page.locator(".inboxes .waiting").first().waitFor();
       assert.equal((await state(page)).digest, digest);
       assert.equal(await page.locator(".move-strip li").count(), 12);
     }));
@@ -65,6 +67,8 @@ test("a refusal is told with its rule, and keys lead the run", () =>
     await button(page, "Deliver accept 1.1 X from n1 to n2").press("Enter");
     await headline(page).getByText("n2 refuses X in ballot 1.1, because it has promised").waitFor();
     assert.match(await page.locator(".rule").innerText(), /never votes/);
+    assert.match(await page.evaluate(() => document.activeElement.ariaLabel), /^Deliver /, "the next message has the focus");
+    await page.evaluate(() => document.activeElement.blur());
     const moves = page.locator(".move-strip li");
     for (const [key, count] of [["Space", 7], ["Control+z", 6], ["Control+z", 5], ["Control+y", 6]]) {
       await page.keyboard.press(key);
@@ -84,17 +88,38 @@ test("figure 8 is solved in 21 taps", () =>
     await page.getByText("The goal is met").waitFor();
   }));
 
-test("every lab can be led by hand without the page growing", () =>
+// The least size of the stage's text on a projector, in pixels, for the labs in which it is not 14.
+const LEAST_TEXT_PX = {};
+
+// Returns the size in pixels of the smallest text in the elements that `selector` names.
+const smallestText = (page, selector) =>
+  page.locator(selector).evaluateAll((all) => {
+    const shown = all.filter((text) => text.textContent.trim() && text.checkVisibility({ visibilityProperty: true }));
+    const scale = (matrix) => (matrix ? Math.hypot(matrix.a, matrix.b) : 1);
+    return Math.min(...shown.map((text) => parseFloat(getComputedStyle(text).fontSize) * scale(text.getScreenCTM?.())));
+  });
+
+test("on a projector, every lab can be led by hand with large, whole labels, and its picture stays in place", () =>
   withPage(laptop, async (page) => {
     await open(page);
     await inEachLab(page, async (lab) => {
       await handSwitch(page).click();
-      await page.locator(".tray .inbox").first().waitFor();
-      const timer = page.locator(".tray .alarm").first();
+      await page.keyboard.press("f");
+      await page.locator(".large .inboxes").waitFor({ state: "attached" });
+      await settled(page);
+      const room = await page.locator(".room").boundingBox();
+      const timer = page.locator(".timer-button").first();
       if (await timer.isVisible()) await timer.click();
+      await settled(page);
       await shoot(page, `by-hand-${lab}`);
+      assert.deepEqual(await page.locator(".room").boundingBox(), room, lab);
+      assert.deepEqual(await findUnreadable(page), [], lab);
+      const least = await smallestText(page, ".stage text");
+      assert.ok(least > (LEAST_TEXT_PX[lab] ?? 14) - 0.05, `${lab}: ${least} px`);
+      assert.ok((await smallestText(page, ".situation > *, .transport button")) >= 18, lab);
       const size = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
       assert.deepEqual(size, [laptop.width, laptop.height], lab);
+      await page.keyboard.press("f");
     });
   }));
 

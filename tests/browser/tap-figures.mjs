@@ -26,7 +26,7 @@ async function measure(selectors) {
       const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       await frame();
       const start_ms = performance.now();
-      selectors.map((it) => document.querySelector(it)).find(Boolean).click();
+      selectors.map((it) => document.querySelector(it)).find(Boolean).dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 1 }));
       do await frame();
       while (globalThis.lockstep.state().travelling);
       return performance.now() - start_ms;
@@ -45,7 +45,7 @@ for (const [name, [run, seconds]] of Object.entries(RUNS)) {
   await page.evaluate((seconds) => globalThis.lockstep.seek(seconds), seconds);
   await page.waitForFunction((seconds) => globalThis.lockstep.state().time_us === seconds * 1e6, seconds);
   await page.getByRole("switch", { name: "By hand" }).click();
-  console.log(`${name}\n  tap: ${await measure([".deliver-all[aria-disabled=false]", ".tray .alarm"])}`);
+  console.log(`${name}\n  tap: ${await measure([".deliver-all[aria-disabled=false]", ".timer-button"])}`);
   console.log(`  undo: ${await measure([".undo"])}`);
   await page.goto("about:blank");
 }

@@ -89,13 +89,13 @@ fn choose_margin(model: &mut Model) -> Option<Margin> {
     // A later margin has fewer slots, so it has to be better by this much.
     const WORTH: f64 = 0.02;
     let mut best: Option<(f64, Margin)> = None;
-    for margin in Circumstances::of(&model.run).margins() {
-        make_room(model, Some(*margin));
+    for margin in Margin::choices(&model.run) {
+        make_room(model, Some(margin));
         let scale = margin.scale(&model.run);
         if scale > 0.995 {
-            return Some(*margin);
+            return Some(margin);
         }
-        best = best.filter(|(other, _)| other + WORTH > scale).or(Some((scale, *margin)));
+        best = best.filter(|(other, _)| other + WORTH > scale).or(Some((scale, margin)));
     }
     best.map(|(_, margin)| margin)
 }

@@ -10,7 +10,10 @@ use crate::app::words::stated;
 use crate::player::interventions::lie;
 use crate::player::stage;
 use crate::shared::run::narration::Narrated;
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, columns, tr};
+
+/// The most characters of a headline that fit one line on a projector.
+const LONG_HEADLINE: usize = 74;
 
 /// The texts above and below the picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,7 +75,8 @@ impl Sentence {
         let rule_class = if caption.is_some() { "subline rule" } else { "second-line rule" };
         let has_room = caption.is_none() && self.rule.is_none();
         let lazy_ui = lazy_ui().filter(|_| has_room);
-        let class = classes!("headline", self.is_failure.then_some("failed"));
+        let long = (columns(&self.headline) > LONG_HEADLINE).then_some("long");
+        let class = classes!("headline", self.is_failure.then_some("failed"), long);
         html! {
             <div class="situation">
                 <h2 id="headline" {class}>{ &self.headline }</h2>

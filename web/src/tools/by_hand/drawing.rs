@@ -23,7 +23,7 @@ use crate::tools::by_hand::queue::{Queue, Waiting};
 use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag, pair, rectangle};
 use crate::tools::by_hand::timers::Alarm;
 use crate::tools::by_hand::unfolded::List;
-use crate::tools::by_hand::{Action, ByHand, Layers, margin, words};
+use crate::tools::by_hand::{Action, ByHand, Layers, label, margin, words};
 
 /// The inputs of the drawing.
 #[derive(Clone, Copy)]
@@ -129,7 +129,7 @@ impl Drawing<'_> {
     }
 
     fn item(self, placed: &Placed<'_>, is_next: bool) -> Html {
-        let (language, area) = (self.page.language, placed.area);
+        let (language, area) = (self.page.language, self.trimmed(placed));
         let face = |icon, text: &str| shapes::button(area, self.places.text_size, icon, text);
         let (class, control, face) = match &placed.item {
             Item::Message(waiting) => return self.message(placed, waiting, is_next),
@@ -138,7 +138,7 @@ impl Drawing<'_> {
                     words::alarm_name(language, self.run.session.names().name(alarm.node), *alarm);
                 let control = Control::new(name, self.making(vec![alarm.choice()], self.may_tap));
                 (
-                    "node-button timer",
+                    "node-button timer-button",
                     control,
                     face(Some(icon(*alarm)), &words::alarm(language, *alarm)),
                 )
@@ -168,6 +168,18 @@ impl Drawing<'_> {
         html! {
             <g key={at.clone()} transform={at}>{ Control { is_next, ..control }.draw(class, face) }</g>
         }
+    }
+
+    /// Returns an item's area. A timer in a slot takes only the width of its text.
+    fn trimmed(self, placed: &Placed<'_>) -> Area {
+        let (Item::Timer(alarm), Some(inbox)) = (&placed.item, placed.inbox) else {
+            return placed.area;
+        };
+        let (area, text) = (placed.area, words::alarm(self.page.language, *alarm));
+        let needed = (label::width(&text) + 2.8) * self.places.text_size;
+        let width = needed.max(2.1 * area.height).min(area.width);
+        let is_right = inbox.points == Direction::Right;
+        Area { left: area.left + if is_right { area.width - width } else { 0.0 }, width, ..area }
     }
 
     fn tag(self, placed: &Placed<'_>, waiting: &Waiting) -> Tag {

@@ -5,7 +5,7 @@ use lockstep_core::lab::view::{MessageKind, MessageView};
 
 use crate::player::stage::drawn::letter_width;
 use crate::shared::geometry::inbox::Label;
-use crate::shared::words::{Language, is_wide};
+use crate::shared::words::{Language, is_wide, tr};
 
 /// The width of the icon of a message's kind, with its gap, in text sizes.
 pub(super) const ICON: f64 = 1.3;
@@ -32,7 +32,11 @@ pub(crate) fn text(
 
 /// Returns the label of a message that has only this `text`.
 pub(crate) fn plain(language: Language, message: &MessageView, text: &str) -> Label {
-    let word = language.message_word(message.kind).filter(|_| message.kind != MessageKind::Entries);
+    let word = match message.kind {
+        MessageKind::Entries => None,
+        MessageKind::Accepted => Some(tr!(language, "ack", context = "message")),
+        kind => language.message_word(kind),
+    };
     let short = word.zip(message.term).map(|(word, term)| format!("{word} t{term}"));
     Label { bold: text.to_owned(), plain: String::new(), short: short.unwrap_or_default() }
 }

@@ -2,14 +2,27 @@
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
-use super::inbox::{Item, ROWS, inboxes};
-use super::{Action, awaits_tap};
-use crate::app::action::{Action as Any, Open};
+use super::contents::{Contents, Item};
+use super::label::fit;
+use super::timers::alarms;
+use super::unfolded::List;
+use super::{Action, Unfolded, awaits_tap};
+use crate::app::action::{Action as Any, Open, Page, Window};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::view::by_hand::reserved;
+use crate::app::view::rendered::Rendered;
+use crate::shared::geometry::area::assert_apart;
+use crate::shared::geometry::inbox::{Inboxes, Label};
+use crate::shared::geometry::{Area, Form};
 use crate::shared::run::{Play, Reason};
+use crate::tools::moves;
+
+/// The stage's room on a projector of 1280 × 720.
+const PROJECTOR_PX: [u32; 2] = [1_240, 490];
 
 fn send(model: &mut Model, action: Action) {
     act(model, [Any::ByHand(action)]);
@@ -22,8 +35,8 @@ fn by_hand(lab: Lab) -> Model {
     model
 }
 
-fn time_out(model: &mut Model, node: usize) {
-    let alarm = inboxes(&model.run)[node].alarm.expect("a timer runs");
+fn time_out(model: &mut Model, node: u8) {
+    let alarm = *alarms(&model.run, NodeId(node)).first().expect("a timer runs");
     send(model, Action::Tap(alarm.choice()));
 }
 
@@ -32,10 +45,7 @@ fn an_election_takes_three_taps_and_space_delivers_all() {
     let mut model = by_hand(Lab::Raft);
     send(&mut model, Action::DeliverAll);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::NothingWaits)));
-    act(
-        &mut model,
-        [crate::tools::moves::Action::Undo, crate::tools::moves::Action::Redo].map(Any::Moves),
-    );
+    act(&mut model, [moves::Action::Undo, moves::Action::Redo].map(Any::Moves));
     assert_eq!(model.notice, None);
     time_out(&mut model, 1);
     send(&mut model, Action::DeliverAll);
@@ -46,32 +56,162 @@ fn an_election_takes_three_taps_and_space_delivers_all() {
     assert!(model.run.player.playing && !model.run.scene.view.manual);
 }
 
-#[test]
-fn an_inbox_shows_its_newest_messages_and_folds_the_others() {
-    let mut model = by_hand(Lab::Raft);
-    (0..5).for_each(|_| time_out(&mut model, 0));
-    let all = inboxes(&model.run);
-    let term = |item: &Item<'_>| if let Item::Message(it) = item { it.term } else { None };
-    assert_eq!(all[1].items.iter().filter_map(term).collect::<Vec<_>>(), [5, 4, 3, 2, 1]);
-    assert_eq!(all[1].shown, ROWS);
-    let Item::Timer(repeat) = all[0].items[0] else { panic!("a candidate has a second timer") };
-    assert_eq!(super::words::alarm(crate::shared::words::Language::ENGLISH, repeat), "Ask again");
+fn resize(model: &mut Model, form: Form, size_px: [u32; 2]) {
+    act(model, [Window::Form(form), Window::Stage(size_px)].map(|it| Any::Page(Page::Window(it))));
+}
+
+/// Returns the places of the inboxes, and the frame round them and the picture.
+fn places(model: &Model) -> (Inboxes, Area) {
+    let layout = &model.run.scene.layout;
+    let picture = Area::new(0.0, 0.0, layout.width, layout.height);
+    match model.per_run.by_hand.margin {
+        Some((_, margin)) => margin.lay_out(&model.run, false),
+        None => (reserved(&model.shown()).expect("a picture without a margin has places"), picture),
+    }
+}
+
+fn filled<'a>(model: &'a Model, places: &'a Inboxes) -> Contents<'a> {
+    let queue = model.per_run.by_hand.queue.as_ref().expect("the queue has been read");
+    Contents::of(&model.run, places, queue, &|_, _| None)
+}
+
+/// Lists the messages that have a slot, with that slot.
+fn seated(model: &Model) -> Vec<(MessageId, Area)> {
+    let (places, _) = places(model);
+    let placed = filled(model, &places).placed.into_iter();
+    let seat =
+        |item, area| if let Item::Message(it) = item { Some((it.message.id, area)) } else { None };
+    placed.filter_map(|it| seat(it.item, it.area)).collect()
+}
+
+/// Delivers all messages, or else fires the first timer.
+fn go_on(model: &mut Model) {
+    let mut timers = model.run.session.names().nodes().flat_map(|it| alarms(&model.run, it.0));
+    let alarm = timers.next().filter(|_| model.run.session.waiting().is_empty());
+    drop(timers);
+    send(model, alarm.map_or(Action::DeliverAll, |it| Action::Tap(it.choice())));
 }
 
 #[test]
-fn every_lab_offers_all_that_waits_and_can_be_led_on() {
+fn a_message_keeps_its_slot_and_undo_restores_all_slots() {
+    let mut model = by_hand(Lab::Raft);
+    (0..2).for_each(|_| time_out(&mut model, 0));
+    let before = seated(&model);
+    let oldest = model.run.session.waiting()[0].id;
+    send(&mut model, Action::Tap(Choice::Lose(oldest)));
+    let others: Vec<_> = before.iter().copied().filter(|it| it.0 != oldest).collect();
+    assert_eq!((seated(&model), others.len()), (others, 7));
+
+    time_out(&mut model, 0);
+    let freed = before.iter().find(|it| it.0 == oldest).map(|it| it.1);
+    let newest = seated(&model).into_iter().filter(|it| it.0.to == oldest.to).max_by_key(|it| it.0);
+    assert_eq!(newest.map(|it| it.1), freed);
+
+    act(&mut model, [moves::Action::Undo; 2].map(Any::Moves));
+    settle(&mut model);
+    assert_eq!(seated(&model), before);
+}
+
+#[test]
+fn a_full_inbox_shows_its_newest_messages_and_unfolds_all_on_pages() {
+    let mut model = by_hand(Lab::Raft);
+    (0..100).for_each(|_| time_out(&mut model, 0));
+    let node = NodeId(1);
+    let shown: Vec<_> = seated(&model).into_iter().filter(|it| it.0.to == node).collect();
+    assert!(!shown.is_empty() && shown.iter().zip((0..=100).rev()).all(|(it, n)| it.0.count == n));
+    let more = format!("[aria-label='+{} at n2']", 100 - shown.len());
+    assert_eq!(Rendered::of(&model).texts(&more).len(), 1);
+
+    let (places, frame) = places(&model);
+    let mut listed = Vec::new();
+    for page in 0..10 {
+        let unfolded = Unfolded { node: Some(node), page };
+        let list = List::open(&mut filled(&model, &places), unfolded, frame, places.text_size);
+        let list = list.expect("messages are folded");
+        assert!(frame.contains(list.head) && list.cells.iter().all(|it| frame.contains(it.area)));
+        for cell in list.cells {
+            listed.extend(if let Item::Message(it) = cell.item {
+                Some(it.message.id.count)
+            } else {
+                None
+            });
+        }
+    }
+    assert!((1..=100).all(|count| listed.contains(&count)));
+}
+
+#[test]
+fn every_lab_offers_each_message_and_timer_once_and_nothing_overlaps() {
+    let rooms = [(Form::Wide, PROJECTOR_PX), (Form::Wide, [860, 330]), (Form::Narrow, [390, 470])];
     for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
         let mut model = by_hand(lab);
-        for _ in 0..6 {
-            let all = inboxes(&model.run);
-            let is_message = |item: &&Item<'_>| !matches!(item, Item::Timer(_));
-            let listed = all.iter().flat_map(|inbox| &inbox.items).filter(is_message).count();
-            assert_eq!(listed, model.run.session.waiting().len(), "{lab:?}");
-            let alarm = all.iter().find_map(|inbox| inbox.alarm).filter(|_| listed == 0);
-            send(&mut model, alarm.map_or(Action::DeliverAll, |it| Action::Tap(it.choice())));
+        for (form, size_px) in rooms.into_iter().cycle().take(6) {
+            resize(&mut model, form, size_px);
+            let (run, what) = (&model.run, format!("{lab:?} in {size_px:?}"));
+            let (places, frame) = places(&model);
+            let Contents { placed, folded, .. } = filled(&model, &places);
+            let items = || placed.iter().map(|it| &it.item).chain(folded.iter().map(|it| &it.1));
+            let messages = items().filter(|it| matches!(it, Item::Message(_))).count();
+            assert_eq!(messages, run.session.waiting().len(), "{what}");
+            let timers = run.session.names().nodes().flat_map(|it| alarms(run, it.0)).count();
+            assert_eq!(items().filter(|it| matches!(it, Item::Timer(_))).count(), timers, "{what}");
+            let counted = items().map(|it| if let Item::More(count, _) = it { *count } else { 0 });
+            assert_eq!(counted.sum::<usize>(), folded.len(), "{what}");
+
+            let picture = Area::new(0.0, 0.0, run.scene.layout.width, run.scene.layout.height);
+            let areas =
+                placed.iter().map(|it| it.area).chain((frame != picture).then_some(picture));
+            let inside =
+                |it: Area| Area { left: it.left - frame.left, top: it.top - frame.top, ..it };
+            assert_apart(
+                &areas.map(inside).collect::<Vec<_>>(),
+                (frame.width, frame.height),
+                &what,
+            );
+            go_on(&mut model);
         }
         assert!(model.run.session.ignored().is_empty(), "{lab:?}");
     }
+}
+
+#[test]
+fn the_margin_goes_with_the_manual_mode_and_the_stage_draws_no_message_twice() {
+    let mut model = page();
+    act(&mut model, [Any::Open(Open::Lab(Lab::Pbft))]);
+    resize(&mut model, Form::Wide, PROJECTOR_PX);
+    let height = model.run.scene.layout.height;
+    send(&mut model, Action::Switch);
+    assert!(model.run.scene.layout.height < height);
+    send(&mut model, Action::Switch);
+    assert!((model.run.scene.layout.height - height).abs() < 0.01);
+
+    let mut model = by_hand(Lab::Raft);
+    time_out(&mut model, 0);
+    let page = Rendered::of(&model);
+    assert_eq!(page.texts(".stage [data-message]").len(), 4);
+    assert_eq!(page.texts("[aria-label='Deliver vote request t1 from n1 to n2']").len(), 1);
+    assert_eq!(page.texts("[aria-label^='Ask again: n1']").len(), 1);
+}
+
+#[test]
+fn a_label_loses_its_icon_and_its_words_but_never_its_numbers() {
+    let label = |bold: &str, plain: &str, short: &str| Label {
+        bold: bold.to_owned(),
+        plain: plain.to_owned(),
+        short: short.to_owned(),
+    };
+    let shown = |label: &Label, room| {
+        let fitted = fit(label, "", room);
+        (fitted.bold + &fitted.plain, fitted.has_icon)
+    };
+    let append = label("append t8,", "after 9/t6", "t8, 9/t6");
+    assert_eq!(shown(&append, 13.0), ("append t8, after 9/t6".to_owned(), true));
+    assert_eq!(shown(&append, 10.5), ("append t8, after 9/t6".to_owned(), false));
+    assert_eq!(shown(&append, 7.0), ("t8, 9/t6".to_owned(), true));
+    assert_eq!(shown(&append, 1.0).0, "t8, 9/t6");
+    let grant = label("granted, token 3", "", "");
+    assert_eq!([6.0, 2.0].map(|room| shown(&grant, room).0), ["granted, 3", "3"]);
+    assert_eq!(shown(&label("accept 1.1 X", "", ""), 3.0).0, "1.1 X");
 }
 
 #[test]
