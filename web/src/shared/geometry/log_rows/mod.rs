@@ -20,6 +20,8 @@ const STACKED_WIDTH: f64 = 366.0;
 const LEGIBLE_SCALE: f64 = 1.2;
 /// The height of a message or a button for a pointer, and for a finger.
 const TARGETS: [f64; 2] = [23.0, 37.0];
+/// The least height of a message for a pointer, where that gains a line of slots.
+const LOW_SLOT: f64 = 19.0;
 /// The gap between two slots.
 const GAP: f64 = 2.0;
 /// The width that stays free at the left for the line on which replies wait.
@@ -105,7 +107,7 @@ impl LogRows {
         let usual_px = if room.form == Form::Wide { [1_248, 490] } else { [366, 470] };
         let [width_px, height_px] = room.size_px.unwrap_or(usual_px).map(|px| f64::from(px.max(1)));
         let is_stacked = width_px < LEAST_WIDTH * LEAST_SCALE;
-        // A story or an exercise has no stepper, and on a phone no room for a key.
+        // A story or an exercise has no stepper, and on a phone a key only if there is room.
         let is_bare = is_stacked && told;
         let mut rows = Self {
             is_stacked,
@@ -113,12 +115,12 @@ impl LogRows {
             head_height: if is_bare { 18.0 } else { TARGETS[usize::from(is_stacked)] + 3.0 },
             row_height: 0.0,
             foot_height: if is_bare { 0.0 } else { FOOT_HEIGHT },
-            widths: [0.0, 40.0, 74.0, 26.0, 41.0],
+            widths: [0.0, 40.0, 74.0, 28.0, 45.0],
             servers: names.servers,
             clients: names.clients,
         };
         let (servers, pitch) = (f64::from(rows.servers), rows.target() + GAP);
-        let fixed = rows.head_height + rows.clients_height() + rows.foot_height;
+        let mut fixed = rows.head_height + rows.clients_height() + rows.foot_height;
         let least_row = if is_stacked { 2.0 * pitch + 4.0 } else { pitch + 2.0 };
         let mut scale = width_px / STACKED_WIDTH;
         if !is_stacked {
@@ -126,8 +128,14 @@ impl LogRows {
             scale = by_width.min(height_px / (fixed + least_row * servers)).max(LEAST_SCALE);
             rows.width = width_px / scale;
             let has_words = longest_log <= MAX_SHORT_LOG && rows.width > FULL_WIDTH - 1.0;
-            let (timer, share) = if has_words { (88.0, 0.655) } else { (38.0, 0.51) };
+            let (timer, share) = if has_words { (94.0, 0.655) } else { (38.0, 0.51) };
             rows.widths = [(rows.width - 150.0 - timer) * share, 36.0, 82.0, 32.0, timer];
+        }
+        if is_bare
+            && rows.clients > 0
+            && height_px / scale >= fixed + least_row * servers + FOOT_HEIGHT
+        {
+            (rows.foot_height, fixed) = (FOOT_HEIGHT, fixed + FOOT_HEIGHT);
         }
         let share = (height_px / scale - fixed) / servers;
         rows.row_height = share.clamp(least_row, 3.0 * pitch + 12.0);
@@ -175,7 +183,7 @@ impl LogRows {
         let cells = (line.height - 14.0).clamp(19.0, 34.0);
         let rise = if line.height < 48.0 { 2.0 } else { 0.0 };
         let is_icon = timer.width < 2.0 * self.target();
-        let button = if is_icon { self.target().max(side - 4.0) } else { timer.width - 6.0 };
+        let button = if is_icon { self.target().max(side - 4.0) } else { timer.width - 9.0 };
         let button_height = if is_icon { button } else { self.target() };
         ServerRow {
             whole,
@@ -196,14 +204,17 @@ impl LogRows {
     /// Lists the slots of a server's row, from its node outwards. `waiting` is the number of its
     /// messages: a single one in a low row gets the room that its whole label needs.
     pub(crate) fn slots(&self, server: u8, waiting: usize) -> Vec<Area> {
-        let (inbox, pitch) = (self.server(server).inbox, self.target() + GAP);
-        let lines = (2..=3).rfind(|lines| f64::from(*lines) * pitch <= inbox.height + GAP);
+        let inbox = self.server(server).inbox;
+        let least = if self.is_stacked { self.target() } else { LOW_SLOT };
+        let lines = (2..=3).rfind(|lines| f64::from(*lines) * (least + GAP) <= inbox.height - GAP);
         let lines: u8 = lines.unwrap_or(1);
+        let height = ((inbox.height - GAP) / f64::from(lines) - GAP).clamp(least, self.target());
+        let pitch = height + GAP;
         let columns = if self.is_stacked { 3 } else { 2 };
         let top = inbox.centre().y - (f64::from(lines) * pitch - GAP) / 2.0;
         let slot = |column: u8, line: u8| {
             let Area { left, width, .. } = inbox.column(column, columns);
-            Area::new(left + GAP / 2.0, top + pitch * f64::from(line), width - GAP, self.target())
+            Area::new(left + GAP / 2.0, top + pitch * f64::from(line), width - GAP, height)
         };
         if self.is_stacked {
             return (0..lines * columns).map(|nth| slot(nth % columns, nth / columns)).collect();
@@ -275,6 +286,9 @@ impl LogRows {
 
     /// Returns the line of the key below the rows, if there is one.
     pub(crate) fn foot(&self) -> Option<Area> {
+        if self.is_stacked && self.clients == 0 && self.foot_height == 0.0 {
+            return Some(Area { left: 2.0, width: self.width - REST_WIDTH - 4.0, ..self.rest() });
+        }
         let top = self.bottom() + self.clients_height();
         (self.foot_height > 0.0).then(|| Area::new(2.0, top, self.width - 4.0, self.foot_height))
     }

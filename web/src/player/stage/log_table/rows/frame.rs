@@ -64,7 +64,7 @@ pub(super) fn wires(run: &Run, rows: &LogRows, language: Language) -> Html {
         let is_free = view.messages.iter().all(|it| inboxes::row_of(it) != server.node);
         let node = server.name;
         let text = say!(language, "replies to {node}");
-        let at = Point::new(inbox.column(1, 2).middle(), y - 4.0);
+        let at = Point::new(inbox.column(1, 2).middle(), y - 3.0);
         Some(html! {
             <g key={server.node.0}>
                 <path class="reply-line" d={path} />

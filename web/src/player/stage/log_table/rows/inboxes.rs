@@ -63,7 +63,7 @@ fn of_row(run: &Run, rows: &LogRows, server: &ServerView) -> Vec<Inbox> {
     let mut slots = rows.slots(node.0, incoming + outgoing);
     // The few slots of a narrow row are shared, so a reply takes the place of its request.
     if rows.is_stacked {
-        let replies = receivers.map(|to| replies(to, slots.clone(), Direction::Right));
+        let replies = receivers.map(|to| replies(to, slots.clone(), Direction::Left));
         return [own(slots.clone(), Direction::Up)].into_iter().chain(replies).collect();
     }
     // The two long slots for a single message overlap, so only one is offered.

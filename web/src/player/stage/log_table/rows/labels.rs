@@ -75,7 +75,8 @@ fn between_servers(
             let Some(index) = fields.get("matchIndex").filter(|index| *index != "0") else {
                 return Some(whole(bold));
             };
-            with(bold, say!(language, "up to {index}"), format!("t{term}, ≤{index}"))
+            let short = format!("{bold}, ≤{index}");
+            with(bold, say!(language, "up to {index}"), short)
         }
         MessageKind::Refused => {
             let bold = say!(language, "no t{term}");
@@ -83,10 +84,12 @@ fn between_servers(
             if let Some(conflict) = fields.get("conflictTerm") {
                 // Translators: The sender's entries of this term start at this index.
                 let plain = say!(language, "t{conflict} from {index}");
-                return Some(with(bold, plain, format!("t{term}, {index}/t{conflict}")));
+                let short = format!("{bold}, {index}/t{conflict}");
+                return Some(with(bold, plain, short));
             }
+            let short = format!("{bold}, <{index}");
             // Translators: The sender's log has no entry at this index.
-            with(bold, say!(language, "lacks {index}"), format!("t{term}, <{index}"))
+            with(bold, say!(language, "lacks {index}"), short)
         }
         kind => {
             let label = whole(format!("{} t{term}", language.message_word(kind)?));

@@ -124,7 +124,7 @@ impl<'a> Window<'a> {
     fn next_index(&self, server: &ServerView, index: u64) -> Html {
         let cell = self.cell(server.node, index);
         let is_vacant = index > server.last_index && server.last_index + 1 >= self.first();
-        let tip = Point::new(cell.middle(), cell.bottom() - 3.0);
+        let tip = Point::new(cell.middle(), cell.bottom() - 1.5);
         html! {
             <g key={server.node.0} class="next-index" data-index={index.to_string()}>
                 <g>{ for is_vacant.then(|| rectangle(cell)) }</g>
