@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { choose, open, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, withPage } from "./harness.mjs";
 import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
 
 // The fullest picture of each lab.
@@ -105,6 +105,38 @@ test("the laboratory shows the log table on request", () =>
       await choose(page, "view", "Log table");
       await page.locator(".log-row .committed").first().waitFor();
       assert.equal(await page.locator(".log-row").count(), 5);
+    });
+  }));
+
+test("a lecturer types three logs, and the leader backs up and overwrites in 18 px @quick", () =>
+  inStories(projector, async (page) => {
+    const button = (name) => page.getByRole("button", { name });
+    const logs = async () => (await page.locator(".log-row").allTextContents()).map((log) => log.trim());
+    await openStory(page, "leader-crash");
+    await eachMoment(page, [0.5], async () => {
+      await seek(page, 0);
+      await page.getByRole("switch", { name: "By hand" }).click();
+      await page.keyboard.press("f");
+      await button("Servers: one less").click();
+      await button("Servers: one less").click();
+      await button("Type terms into n1's log").press("Enter");
+      for (const [server, terms] of [[1, "3"], [2, "3 4 3"], [2, "3 3 4"], [3, "3, 3, 5"]]) {
+        const field = page.getByRole("textbox", { name: `Type terms into n${server}'s log` });
+        await field.and(page.locator(":focus")).fill(terms);
+        await field.press("Enter");
+        if (terms === "3 4 3") await page.getByRole("alert").getByText("3 cannot follow 4").waitFor();
+      }
+      await button("Time out: n3's election timer").click();
+      assert.deepEqual(await logs(), ["3", "3 3 4", "3 3 5"]);
+      for (let round = 0; round < 3; round += 1) await button("Deliver all").click();
+      await page.getByText("n2 refuses: its entry 3 has term 4, and n3's has term 5.").first().waitFor();
+      assert.ok((await measure(page)).smallest.px >= 18);
+      await assertAccessible(page);
+      await button("Deliver all").click();
+      await page.locator(".next-index[data-index='2']").waitFor();
+      await button("Deliver all").click();
+      await page.locator(".just-stored rect").first().waitFor();
+      assert.deepEqual(await logs(), ["3 3 5", "3 3 5", "3 3 5"]);
     });
   }));
 

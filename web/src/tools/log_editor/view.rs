@@ -110,6 +110,7 @@ fn field(typed: &TypedLog, run: &Run, page: &Page<Action>) -> Option<Html> {
         Action::Apply
     });
     let (node, cancel) = (run.session.names().name(typed.server), tr!(language, "Cancel"));
+    let onclick = page.click(|| Action::Cancel);
     let mistake = typed.mistake.as_ref().map(|mistake| words::mistake(language, mistake));
     Some(html! {
         <foreignObject {x} {y} {width} {height}>
@@ -133,7 +134,7 @@ fn field(typed: &TypedLog, run: &Run, page: &Page<Action>) -> Option<Html> {
                         {oninput}
                     />
                     <button type="submit">{ ENTER }</button>
-                    <button type="button" aria-label={cancel} onclick={page.click(|| Action::Cancel)}>
+                    <button type="button" aria-label={cancel} {onclick}>
                         { icon(paths::CLOSE) }
                     </button>
                 </div>

@@ -35,7 +35,8 @@ impl Run {
                 let own = server.log.iter().find(|entry| entry.index == index)?.term;
                 Some(say!(
                     language,
-                    "{node} refuses: its entry {index} has term {own}, and {peer}'s has term {term}."
+                    "{node} refuses: its entry {index} has term {own}, and {peer}'s has term \
+                     {term}.",
                 ))
             }
             Message::Appended { result: AppendResult::Conflict { previous_index, .. }, .. } => {

@@ -33,7 +33,8 @@ pub(super) fn bands(run: &Run, rows: &LogRows) -> Html {
         let class =
             if view.servers.get(index + 1).is_some_and(is_cut) { "divide-line" } else { "rule" };
         let y = rows.server(server.node.0).whole.bottom();
-        html! { <path key={index} {class} d={format!("M0 {}H{}", tenths(y), tenths(rows.width))} /> }
+        let path = format!("M0 {}H{}", tenths(y), tenths(rows.width));
+        html! { <path key={index} {class} d={path} /> }
     };
     html! {
         <>

@@ -85,11 +85,13 @@ impl<'a> Window<'a> {
             let class =
                 if repair.comparisons.iter().any(is_differing) { "index differs" } else { "index" };
             let at = Point::new(self.cell(NodeId(0), index).middle(), self.rows.head_height - 5.0);
-            html! { <g key={index + 1 - self.first()}>{ fitted(class, at, &text, self.columns.width - 1.0) }</g> }
+            let text = fitted(class, at, &text, self.columns.width - 1.0);
+            html! { <g key={index + 1 - self.first()}>{ text }</g> }
         };
-        let before = (self.first() > 1).then(|| title(self.first() - 1, "…".to_owned()));
+        let fold = |index: u64| title(index, "…".to_owned());
+        let before = (self.first() > 1).then(|| fold(self.first() - 1));
         let shown = self.columns.indexes.clone().map(|index| title(index, index.to_string()));
-        let after = (self.last() < self.last_index).then(|| title(self.last() + 1, "…".to_owned()));
+        let after = (self.last() < self.last_index).then(|| fold(self.last() + 1));
         html! { <g aria-hidden="true">{ for before.into_iter().chain(shown).chain(after) }</g> }
     }
 

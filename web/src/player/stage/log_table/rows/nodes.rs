@@ -53,10 +53,11 @@ impl Nodes<'_> {
         let Self { run, page, .. } = *self;
         let is_selected = run.selection == Some(Selection::Node(node));
         let is_armed = self.interventions.concerns(run, node);
+        let flags = classes!(is_selected.then_some("selected"), is_armed.then_some("armed"));
         let touch = run::Action::Touch(node);
         html! {
             <g
-                class={classes!(class, is_selected.then_some("selected"), is_armed.then_some("armed"))}
+                class={classes!(class, flags)}
                 transform={translate(run.scene.layout.place(node.index()))}
                 role="button"
                 tabindex="0"
@@ -94,12 +95,13 @@ impl Nodes<'_> {
         let flags = classes!("server", state, label.is_outside.then_some("outside"));
         let baseline = role.centre().y + BASELINE;
         let half = if note.is_empty() { 0.0 } else { LINE_HEIGHT / 2.0 };
+        let first = Point::new(role.left, baseline - half);
         let second = Area { top: baseline + half, ..role };
         html! {
             <g key={server.node.0} class={state}>
                 { self.button(server.node, flags, said.trim_end().to_owned(), shapes) }
                 <g aria-hidden="true">
-                    { fitted("row-role", Point::new(role.left, baseline - half), title, role.width) }
+                    { fitted("row-role", first, title, role.width) }
                     { second_line(server, class, &note, second) }
                     { fitted("row-term", Point::new(term.middle(), baseline), &number, term.width) }
                 </g>
@@ -157,6 +159,7 @@ impl Nodes<'_> {
             </>
         };
         let condition = if client.up { client.paused.then_some("paused") } else { Some("down") };
+        let class = classes!("client", condition);
         let text = |area: Area, drop: f64, text: &str| {
             let at = Point::new(area.left, area.centre().y + BASELINE + drop);
             fitted("row-note", at, text.trim_end(), area.width)
@@ -168,7 +171,7 @@ impl Nodes<'_> {
         });
         html! {
             <g key={nth}>
-                { self.button(client.node, classes!("client", condition), said.trim_end().to_owned(), shapes) }
+                { self.button(client.node, class, said.trim_end().to_owned(), shapes) }
                 <g aria-hidden="true">{ for state }</g>
             </g>
         }
