@@ -7,7 +7,7 @@ use crate::player::stage::drawn::word;
 use crate::player::stage::log_table::rows::inboxes;
 use crate::player::stage::log_table::rows::logs::ARROW;
 use crate::player::stage::log_table::rows::repair::leader;
-use crate::player::stage::log_table::rows::{BASELINE, fitted, labels, width};
+use crate::player::stage::log_table::rows::{BASELINE, labels, width};
 use crate::player::stage::log_table::view::rectangle;
 use crate::player::stage::message::translate;
 use crate::shared::geometry::log_rows::{GUTTER, LogRows, ServerRow};
@@ -80,8 +80,7 @@ pub(super) fn wires(run: &Run, rows: &LogRows, language: Language) -> Html {
 pub(super) fn titles(run: &Run, rows: &LogRows, language: Language) -> Html {
     let ServerRow { term, timer, .. } = rows.server(0);
     let (y, stepper) = (rows.head_height - 5.0, rows.stepper());
-    let title =
-        |area: Area, room: f64, text| fitted("index", Point::new(area.middle(), y), text, room);
+    let title = |area: Area, text| word("index", Point::new(area.middle(), y), text);
     let left = rows.rest().width + 4.0;
     let legend = stepper.filter(|_| !rows.is_stacked).and_then(|stepper| {
         let text = labels::legend(run, language)?;
@@ -94,8 +93,8 @@ pub(super) fn titles(run: &Run, rows: &LogRows, language: Language) -> Html {
         <g aria-hidden="true">
             <g>{ for legend.or(arrow) }</g>
             if !rows.is_stacked || stepper.is_none() {
-                { title(term, term.width + 2.0, tr!(language, "term")) }
-                { title(timer, timer.width.max(35.0), tr!(language, "timer")) }
+                { title(term, tr!(language, "term")) }
+                { title(timer, tr!(language, "timer")) }
             }
         </g>
     }

@@ -170,16 +170,17 @@ pub(super) fn logs(run: &Run, rows: &LogRows, repair: &Repair, language: Languag
     let logs = view.servers.iter().map(|server| window.log(server, peer(server), language));
     let arrows =
         view.servers.iter().filter_map(|it| Some(window.next_index(it, peer(it)?.next_index)));
-    let stored = repair.stored.iter().filter(|(_, index)| window.columns.indexes.contains(index));
+    let stored = view.servers.iter().filter_map(|server| {
+        let own = repair.stored.iter().filter(|(node, _)| *node == server.node);
+        own.map(|(node, index)| window.cell(*node, *index)).reduce(Area::union)
+    });
     let mismatch = repair.comparisons.iter().rfind(|it| !it.is_match && !rows.is_stacked);
     html! {
         <>
             <g class="stripe">{ for mismatch.map(|it| window.stripe(it.index)) }</g>
             { window.head(repair) }
             <g>{ for logs }</g>
-            <g class="just-stored">
-                { for stored.map(|(server, index)| rectangle(window.cell(*server, *index))) }
-            </g>
+            <g class="just-stored">{ for stored.map(rectangle) }</g>
             <g>{ for repair.comparisons.iter().map(|it| window.comparison(it)) }</g>
             <g>{ for arrows }</g>
         </>
