@@ -190,17 +190,16 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     if wiring.is_some_and(|it| !it.has_wires) {
         return None;
     }
+    let has_bar = wiring.is_some() && places(layout)?.choice.is_none();
     let is_upper = cards.map(|card| card.top < MARGIN + TOP_HEIGHT);
     let [start, end] = [0, 1].map(|index| {
         let (card, reach) = (cards[index], cards[index].width * 0.3);
         let apart = cards[1 - index].middle() - card.middle();
-        let lean = match wiring {
-            // A wire is upright wherever the upper card spans the lower one.
-            Some(_) if is_upper[index] => {
-                apart.clamp(8.0 - card.width / 2.0, card.width / 2.0 - 8.0)
-            }
-            Some(_) => 0.0,
-            None => (apart * 0.15).clamp(-reach, reach),
+        let lean = match (has_bar, is_upper[index]) {
+            // A wire from the coordinator's bar is upright.
+            (true, true) => apart.clamp(-card.width / 2.0, card.width / 2.0),
+            (true, false) => 0.0,
+            (false, _) => (apart * 0.15).clamp(-reach, reach),
         };
         Point::new(card.middle() + lean, if is_upper[index] { card.bottom() } else { card.top })
     });

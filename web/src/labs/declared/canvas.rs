@@ -7,11 +7,9 @@ use crate::shared::geometry::inbox::Direction;
 use crate::shared::geometry::{Area, Form, Room};
 
 /// The least size of a wide picture.
-const LEAST_WIDE: (f64, f64) = (808.0, 305.0);
-/// The width of a narrow picture, and the greatest height to which it is spread.
-const NARROW: (f64, f64) = (366.0, 560.0);
-/// The height of a narrow picture that needs no scrolling in an exercise.
-const LEAST_NARROW_HEIGHT: f64 = 470.0;
+const LEAST_WIDE: (f64, f64) = (808.0, 290.0);
+/// The least size of a narrow picture. It needs no scrolling in an exercise.
+const LEAST_NARROW: (f64, f64) = (366.0, 470.0);
 /// The least and the greatest height of a slot: in a wide picture, and in a narrow one.
 const SLOT_HEIGHTS: [(f64, f64); 2] = [(19.5, 26.0), (36.0, 44.0)];
 /// The space between two slots.
@@ -28,17 +26,15 @@ pub(crate) struct Canvas {
 }
 
 impl Canvas {
-    /// Fills a room with a picture that has at least the given size. A narrow picture has a fixed
-    /// width.
+    /// Fills a room with a picture that has at least the given size. A narrow picture does not
+    /// depend on its room, because a phone's room follows the picture.
     pub(crate) fn new(room: Room, (width, height): (f64, f64)) -> Self {
         if room.form == Form::Wide {
             let (width, height) =
                 room.filled_by_few(width.max(LEAST_WIDE.0), height.max(LEAST_WIDE.1));
             return Self { width, height, is_wide: true };
         }
-        let [across, down] = room.size_px.unwrap_or([1, 0]).map(f64::from);
-        let spread = (NARROW.0 * down / across.max(1.0)).clamp(LEAST_NARROW_HEIGHT, NARROW.1);
-        Self { width: NARROW.0, height: spread.max(height), is_wide: false }
+        Self { width: LEAST_NARROW.0, height: height.max(LEAST_NARROW.1), is_wide: false }
     }
 
     /// Returns the height of a button.
@@ -81,7 +77,7 @@ pub(crate) mod checks {
     use crate::shared::geometry::{Area, Form, Layout, Room};
 
     /// The rooms in projector mode at 1280 × 720, and in an exercise on a phone.
-    pub(crate) const PROJECTOR: Room = Room { form: Form::Wide, size_px: Some([1_248, 470]) };
+    pub(crate) const PROJECTOR: Room = Room { form: Form::Wide, size_px: Some([1_240, 439]) };
     pub(crate) const PHONE: Room = Room { form: Form::Narrow, size_px: Some([366, 470]) };
 
     /// Lists the rooms in which a picture is checked.

@@ -60,7 +60,7 @@ fn nothing_overlaps_at_any_size() {
             let mut areas =
                 [layout.drawn(), targets(&rows.inboxes), vec![rows.table.rows]].concat();
             areas.extend(rows.learners);
-            let steppers = rows.steppers(Language::ENGLISH, room.form);
+            let steppers = rows.steppers(Language::ENGLISH, &layout);
             areas.extend(steppers.iter().flat_map(|it| [it.pill, it.label_area]));
             let what = format!("{servers} + {clients}, {room:?}");
             assert_apart(&areas, (layout.width, layout.height), &what);

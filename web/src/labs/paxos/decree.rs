@@ -17,6 +17,8 @@ use crate::shared::words::{Language, say, tr};
 const ROW_HEIGHTS: (f64, f64) = (34.0, 64.0);
 /// The height of the line of text above each row of a narrow picture.
 const CAPTION: f64 = 20.0;
+/// The width up to which a cell has a word only if it need not be squeezed.
+const NARROW_CELL: f64 = 40.0;
 /// The space between the grid and the notes beside it.
 const GAP: f64 = 14.0;
 
@@ -249,9 +251,10 @@ pub(super) fn cell(language: Language, row: &BallotRow, server: NodeId, area: Ar
         None if row.promised.contains(server) => ("promised", tr!(language, "promise")),
         None => ("empty", tr!(language, "no vote", context = "a narrow cell of a ballot")),
     };
+    let squeeze = if area.width > NARROW_CELL { 1.15 } else { 1.0 };
     let label = match vote {
         Some(_) => centred("strong", area, words, (0.62 * area.height).min(26.0)),
-        None if width(words) < 1.15 * (area.width - 4.0) => centred("quiet", area, words, 13.0),
+        None if width(words) < squeeze * (area.width - 4.0) => centred("quiet", area, words, 13.0),
         // A narrow cell has a sign in place of its word.
         None if class == "promised" => centred("quiet", area, "◆", 13.0),
         None => Html::default(),

@@ -183,7 +183,7 @@ impl Drawing for PaxosDrawing {
     fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {
         let layout = &shown.run.scene.layout;
         match Rows::of(layout) {
-            Some(rows) => rows.steppers(shown.language, layout.form).into(),
+            Some(rows) => rows.steppers(shown.language, layout).into(),
             None => steppers::of(shown),
         }
     }

@@ -14,7 +14,7 @@ use crate::shared::table::Own;
 use crate::shared::words::{Language, tr};
 
 /// The height of a row with one line of slots, in a wide picture.
-const LOW_ROW: f64 = 26.0;
+const LOW_ROW: f64 = 25.0;
 /// The least height of a row whose button stands below its node.
 const STACKED_ROW: f64 = 68.0;
 /// The width of the lines from the messages to their node.
@@ -83,16 +83,17 @@ impl Rows {
     }
 
     /// Places the number of servers above the nodes, and the quorums below them.
-    pub(super) fn steppers(&self, language: Language, form: Form) -> [Stepper; 3] {
-        let is_wide = form == Form::Wide;
-        let line = |area: Area, height: f64| {
-            let width = self.table.rows.left - 6.0;
-            Area::new(0.0, area.centre().y - height / 2.0, width, height)
-        };
+    pub(super) fn steppers(&self, language: Language, layout: &Layout) -> [Stepper; 3] {
+        let is_wide = layout.form == Form::Wide;
+        // The logs have their captions above and below the nodes.
+        let has_log = layout.bodies() > self.table.servers.into();
+        let width = if has_log { layout.card(0).left } else { self.table.rows.left } - 6.0;
+        let line =
+            |area: Area, height: f64| Area::new(0.0, area.centre().y - height / 2.0, width, height);
         let quorum = |column, name, label| {
             let counted = Counted::Named(name);
             if is_wide {
-                Stepper::beside(counted, label, line(self.foot, 23.0).column(column, 2), SMALL)
+                Stepper::beside(counted, label, line(self.foot, 22.0).column(column, 2), SMALL)
             } else {
                 Stepper::below(counted, label, line(self.foot, 52.5).column(column, 2), SMALL)
             }
@@ -180,7 +181,7 @@ fn places(
     row: Area,
     is_stacked: bool,
 ) -> (Area, Inbox, Area) {
-    let row = inset(row, 0.0, if canvas.is_wide { 2.5 } else { SLOT_GAP / 2.0 });
+    let row = inset(row, 0.0, if canvas.is_wide { 1.9 } else { SLOT_GAP / 2.0 });
     let (right, button_height) = (row.left + row.width, canvas.button().min(row.height));
     let button = |y| {
         Area::around(Point::new(right - measures.button / 2.0, y), (measures.button, button_height))

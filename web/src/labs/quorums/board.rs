@@ -51,7 +51,7 @@ impl Scene<'_> {
         let holders = (0..).zip(&board.columns).filter(|(_, column)| column.has_last_write);
         let tints = holders.map(|(server, _)| rounded("tint", self.cell(band, server), 10.0));
         let mut heading = notes::copies(language, board);
-        if !self.layout.told {
+        if !self.layout.told || Parts::of(self.layout).is_some() {
             // The steppers state N, R and W.
             heading.remark.clear();
         }
@@ -154,6 +154,7 @@ impl Scene<'_> {
         let Self { language, board, .. } = self;
         let (above, below) = if area.height < LOW_CELL && area.width > 3.5 * area.height {
             // A low cell has its word beside its value.
+            let area = inset(area, (area.width / 2.0 - 66.0).max(0.0), 0.0);
             let value = Area { width: 0.42 * area.width, ..inset(area, 4.0, 3.5) };
             (value, Area { left: value.left + value.width, width: 0.58 * area.width - 6.0, ..area })
         } else {

@@ -32,7 +32,7 @@ pub(super) struct Parts {
     pub(super) has_sides: bool,
     /// The place of the steppers of N, R and W.
     quorums: Area,
-    /// The place of the number of servers, if there is room for it.
+    /// The place of the number of servers. A narrow picture has none, and letters above the rest.
     servers: Option<Area>,
     pub(super) inboxes: Inboxes,
 }
@@ -48,7 +48,8 @@ impl Parts {
         let servers =
             |area| Stepper::beside(Counted::Servers, tr!(language, "Servers"), area, SMALL);
         let quorum = |(index, (name, letter))| {
-            Stepper::beside(Counted::Named(name), letter, self.quorums.column(index, 3), SMALL)
+            let place = if self.servers.is_some() { Stepper::beside } else { Stepper::below };
+            place(Counted::Named(name), letter, self.quorums.column(index, 3), SMALL)
         };
         let quorums = (0..).zip([("replicas", "N"), ("read_replies", "R"), ("write_acks", "W")]);
         self.servers.map(servers).into_iter().chain(quorums.map(quorum)).collect()
@@ -70,15 +71,17 @@ pub(super) fn layout(names: Names, room: Room) -> Option<Layout> {
         let counter = Area { left: quorums.left - STEPPER - 32.0, width: STEPPER + 32.0, ..line };
         (quorums, Some(counter), Area { width: counter.left - 1.0, ..line })
     } else {
-        (line, None, Area { top: line.bottom() + 4.0, ..line })
+        let quorums = Area { height: line.height + 16.5, ..line };
+        (quorums, None, Area { top: quorums.bottom() + 4.0, ..line })
     };
 
     let between = canvas.width - SIDES.0 - SIDES.1;
     let has_sides = is_wide && between >= (COLUMN + 15.0) * count;
     let (left, width) = if has_sides { (SIDES.0, between) } else { (line.left, line.width) };
     let top = clients.top + (clients.height + 4.0) * f64::from(client_lines) + 2.0;
-    // A second line of clients takes the room of a slot.
-    let lines = if is_wide { 4 - client_lines } else { 3 };
+    // A second line of clients takes the room of a slot, and so do captions in a low picture.
+    let is_crowded = client_lines > 1 || !has_sides && canvas.height < 305.0;
+    let lines: u8 = if is_wide && is_crowded { 2 } else { 3 };
     let height = f64::from(lines) * (canvas.button() + SLOT_GAP) - SLOT_GAP;
     let slots = Area::new(left, top, width, height);
     let servers = Area { top: slots.bottom() + TIP, height: 60.0, ..slots };

@@ -20,6 +20,8 @@ use crate::shared::table::Own;
 const CLIENTS: f64 = 138.0;
 /// The least and the greatest width of a participant's column in a wide picture.
 const COLUMNS: (f64, f64) = (130.0, 230.0);
+/// The height of the wires that hold two messages at each end, in a wide picture.
+const LEAST_BAND: f64 = 98.5;
 /// The height of a row with two slots, and that of a row with one.
 const ROW: f64 = 79.0;
 const LOW_ROW: f64 = 40.0;
@@ -127,10 +129,11 @@ impl Plan {
         let Canvas { width, height, .. } = self.canvas;
         let left = CLIENTS + 3.0 * MARGIN;
         let area = Area::new(left, MARGIN, width - left - MARGIN, (height - 28.0).min(340.0));
-        self.wires(area, FACE + 27.0);
+        // In a low room the cards lose their last line, before the wires lose a slot.
+        self.wires(area, (area.height - TOP_HEIGHT - LEAST_BAND).min(FACE + 27.0));
         let line = Area { top: area.bottom() + 3.0, height: 22.0, ..area };
         self.wiring.stepper = Some(Area { left: MARGIN, width: CLIENTS, ..line });
-        let (rest, money) = split(line, 420.0);
+        let (rest, money) = split(line, 390.0);
         self.places.money = if self.idle(rest) { money } else { line };
 
         let (card, rows) = if self.names.clients == 1 { (44.0, 2.0) } else { (32.0, 1.0) };
@@ -282,12 +285,12 @@ impl Plan {
         let (mut free, rest) = split(line, REST);
         self.wiring.inboxes.rest = rest;
         let idle = NodeSet::first(self.names.servers).minus(self.wiring.involved);
-        let width = if self.canvas.is_wide { 32.0 } else { 40.0 };
+        let width = if self.canvas.is_wide { 30.0 } else { 40.0 };
         for node in idle.iter() {
             self.cards[node.index()] = Area { width, ..free };
             free = Area { left: free.left + width + 4.0, width: free.width - width - 4.0, ..free };
         }
-        self.wiring.idle = (!idle.is_empty() && free.width > 80.0).then_some(free);
+        self.wiring.idle = (!idle.is_empty() && free.width > 95.0).then_some(free);
         !idle.is_empty()
     }
 }
