@@ -132,7 +132,7 @@ impl Columns<'_> {
                 <>
                     if is_refusal {
                         <g class="late">
-                            { rounded("cell", area, 6.0) }{ centred("strong", area, refusal, 13.0) }
+                            { rounded("cell", area, 6.0) }{ centred("strong", area, refusal, SMALL) }
                         </g>
                     } else {
                         { cell(language, row, server, area) }

@@ -41,25 +41,34 @@ pub(in crate::labs::commit) fn card(
     let change = change.map(|it| format!("{it:+}").replace('-', "−")).unwrap_or_default();
     let id = id.filter(|_| area.width >= WIDE_CARD).map(|id| id.to_string()).unwrap_or_default();
     let [_, (label, disk)] = stores(language, account);
-    let remark = doubt.filter(|_| wiring.face >= FACE).and_then(|doubt| {
+    // A low card has its remark beside the disk, if there is room.
+    let disk = language.with_label(&label, &disk);
+    let (class, place, free) = match wiring.face >= FACE {
+        true => ("small tone", at(INSET, 80.0), room),
+        false => ("small tone end", at(right, 65.5), room - width(&disk)),
+    };
+    let remark = doubt.and_then(|doubt| {
         let refused = language.with_label(&tr!(language, "refused"), &doubt.refused.count);
         let (step, refused) =
             (step(situation, doubt), (doubt.refused.count > 0).then_some(refused));
-        refused.into_iter().chain([step]).find(|it| 0.85 * width(it) <= room)
+        refused.into_iter().chain([step]).find(|it| 0.9 * width(it) <= free)
     });
+    let state = state(language, node, account);
+    let is_tight = 1.45 * (width(state) + width("n1 ")) > room;
+    let style = if is_tight { "medium heading tone end" } else { "large heading tone end" };
     let content = html! {
         <g class="face">
             { head(area.width, at(0.0, HEAD).y) }
             { word("large heading", at(INSET, 17.0), &node.name.to_string()) }
-            { word("large heading tone end", at(right, 17.0), state(language, node, account)) }
+            { word(style, at(right, 17.0), state) }
             <g transform={format!("{}scale(0.9)", translate(at(INSET + 8.0, 38.5)))}>
                 { padlock(doubt.is_some()) }
             </g>
             { word("huge", at(INSET + 22.0, 48.0), &balance) }
             { word("large tone", at(INSET + 26.0 + 2.3 * width(&balance), 48.0), &change) }
             { word("small quiet end", at(right, 48.0), &id) }
-            { snug("small quiet", at(INSET, 65.5), &language.with_label(&label, &disk), room) }
-            <g>{ for remark.map(|it| snug("small tone", at(INSET, 80.0), &it, room)) }</g>
+            { snug("small quiet", at(INSET, 65.5), &disk, room) }
+            <g>{ for remark.map(|it| word(class, place, &it)) }</g>
         </g>
     };
     frame(account.memory, area, content)

@@ -276,7 +276,7 @@ impl Plan {
 
     /// Ends a narrow picture with the idle servers, if there are any, and the money.
     fn last_lines(&mut self, line: Area) {
-        let top = if self.idle(line) { line.bottom() } else { line.top - 4.0 };
+        let top = if self.idle(line) { line.bottom() } else { line.top - 2.0 };
         self.places.money = Area { top, height: LINE, ..line };
     }
 
