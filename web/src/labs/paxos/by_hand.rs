@@ -50,7 +50,8 @@ pub(super) fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
     let area = Area { left: 0.0, top: 0.0, ..shown.run.scene.layout.card(client.node.index()) };
     html! {
         <g class="paxos">
-            { rounded("body", area, 8.0) }{ centred("strong", area, &client.name.to_string(), 13.0) }
+            { rounded("body", area, 8.0) }
+            { centred("strong", area, &client.name.to_string(), 13.0) }
         </g>
     }
 }

@@ -4,11 +4,12 @@ use lockstep_core::lab::declared::{NodeView, TraceEvent};
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::{Names, Note, What};
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
+use lockstep_core::labs::paxos::protocol::Letter;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines, wrapped};
-use crate::labs::paxos::decree::{cell, hatch, learner, value_class};
+use crate::labs::paxos::cells::{cell, hatch, learner, value_class};
 use crate::labs::paxos::notes;
 use crate::labs::paxos::rows::Rows;
 use crate::player::stage::drawn::letters;
@@ -104,7 +105,10 @@ impl Columns<'_> {
     fn heading(&self, column: Area, title: &str, (class, detail): (&'static str, &str)) -> Html {
         let [first, second] = Self::lines(inset(column, -1.5, 0.0), self.rows.head);
         html! {
-            <g>{ centred("strong", first, title, 13.0) }{ centred(class, second, detail, SMALL) }</g>
+            <g>
+                { centred("strong", first, title, 13.0) }
+                { centred(class, second, detail, SMALL) }
+            </g>
         }
     }
 
@@ -117,7 +121,7 @@ impl Columns<'_> {
     /// Draws a ballot: its name, each server's promise or vote, and its tally.
     fn ballot(&self, row: &BallotRow, column: Area) -> Html {
         let (language, name) = (self.language, notes::name(self.language, row));
-        let wanted = row.wanted.map_or("", |it| it.name());
+        let wanted = row.wanted.map_or("", Letter::name);
         let (title, wish) = match self.is_wide {
             true => (name.title, name.detail),
             false => (row.ballot.to_string(), wanted.to_owned()),
@@ -132,7 +136,8 @@ impl Columns<'_> {
                 <>
                     if is_refusal {
                         <g class="late">
-                            { rounded("cell", area, 6.0) }{ centred("strong", area, refusal, SMALL) }
+                            { rounded("cell", area, 6.0) }
+                            { centred("strong", area, refusal, SMALL) }
                         </g>
                     } else {
                         { cell(language, row, server, area) }

@@ -5,6 +5,7 @@
 mod by_hand;
 #[cfg(test)]
 mod by_hand_tests;
+mod cells;
 mod checks;
 mod columns;
 mod decree;
