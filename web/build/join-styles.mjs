@@ -1,8 +1,8 @@
 // Joins the page's style sheets, in the order of index.html: a browser paints nothing until it has them all, and one comes
 // sooner than many. web/build/finish.sh calls this.
 //
-// What index.html marks as `data-later` is for what a first visit does not show. It becomes a sheet of its own, which
-// the loader of the program's parts (web/build/split.mjs) puts where it belongs: after the first sheet, before the last.
+// Two more sheets load later: the links marked `data-later`, which a first visit does not need, and then those marked
+// `data-screens`, which no story or run needs. web/runtime/parts.js puts both between the first sheet and the last.
 import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,10 +11,13 @@ import { minified } from "./minify.mjs";
 const folder = process.env.TRUNK_STAGING_DIR;
 const index = readFileSync(join(folder, "index.html")).toString();
 const links = [...index.matchAll(/[ \t]*<link rel="stylesheet" href="\.\/([^"]+)"([^>]*)>\n?/g)];
-const isLater = ([, , attributes]) => attributes.includes("data-later");
-const [from, to] = [links.findIndex(isLater), links.findLastIndex(isLater) + 1];
-if (from < 1 || to === links.length || !links.slice(from, to).every(isLater)) {
-  throw new Error("index.html has to name some style sheets for later, side by side, between others");
+const marked = (mark) => links.filter(([, , attributes]) => attributes.includes(mark));
+const [later, screens] = [marked("data-later"), marked("data-screens")];
+const between = [...later, ...screens];
+const from = links.indexOf(between[0]);
+const to = from + between.length;
+if (from < 1 || to === links.length || between.some((link, index) => link !== links[from + index])) {
+  throw new Error("index.html has to name the sheets for later, and then those of screens, side by side between others");
 }
 
 // Writes one sheet of several, and gives its hash.
@@ -25,12 +28,13 @@ const joined = (name, some) => {
   writeFileSync(join(folder, `${name}-${hash}.css`), sheet);
   return hash;
 };
-const [first, later, last] = [links.slice(0, from), links.slice(from, to), links.slice(to)];
+const [first, last] = [links.slice(0, from), links.slice(to)];
+const others = `data-labs="${joined("labs", later)}" data-screens="${joined("screens", screens)}"`;
 const sheets =
   `    <link rel="stylesheet" href="./style-${joined("style", first)}.css">\n` +
-  `    <link rel="stylesheet" href="./style-${joined("style", last)}.css" data-labs="${joined("labs", later)}">\n`;
+  `    <link rel="stylesheet" href="./style-${joined("style", last)}.css" ${others}>\n`;
 links.forEach(([, name]) => rmSync(join(folder, name)));
 
-const [place, ...others] = links.map(([link]) => link);
-const rest = others.reduce((page, link) => page.replace(link, ""), index);
+const [place, ...removed] = links.map(([link]) => link);
+const rest = removed.reduce((page, link) => page.replace(link, ""), index);
 writeFileSync(join(folder, "index.html"), rest.replace(place, sheets));

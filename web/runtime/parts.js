@@ -8,27 +8,29 @@ export const instantiate = async (coming, imports) => {
   return WebAssembly.instantiate(await file.arrayBuffer(), imports);
 };
 
-// The labs' styles (web/build/join-styles.mjs) come along with the small parts, so they are there before any lab is drawn.
-const fetchStyles = () => {
+// Loads one of the later style sheets (web/build/join-styles.mjs), and puts it before the last one.
+const fetchStyles = (name) => {
   const next = document.querySelector("[data-labs]");
   const link = document.createElement("link");
   link.rel = "stylesheet";
-  link.href = new URL(`./labs-${next.dataset.labs}.css`, import.meta.url);
-  next.before(link);
+  link.href = new URL(`./${name}-${next.dataset[name]}.css`, import.meta.url);
+  // The labs' sheet precedes that of the screens, also at a second try.
+  if (name === "labs") document.querySelector("[rel=stylesheet]").after(link);
+  else next.before(link);
   return new Promise((resolve, reject) => {
     link.onload = resolve;
     link.onerror = () => {
       link.remove();
-      reject(new Error("The styles of the labs did not come."));
+      reject(new Error("A style sheet did not come."));
     };
   });
 };
 
 // Fetches the file that holds all small parts. Its first line is an index in JSON: each part's length, and the names of the
-// chunks that need it.
+// chunks that need it. The labs' styles come along, so they are there before any lab is drawn.
 const fetchPack = async () => {
   const coming = fetch(import.meta.url.replace("_parts.js", "_pack.wasm"));
-  const [response] = await Promise.all([coming, fetchStyles()]);
+  const [response] = await Promise.all([coming, fetchStyles("labs")]);
   if (!response.ok) throw new Error(response.statusText);
   const file = new Uint8Array(await response.arrayBuffer());
   let end = file.indexOf("\n".charCodeAt(0)) + 1;
@@ -38,14 +40,23 @@ const fetchPack = async () => {
   });
 };
 
-let pack;
-// Loads the small parts that the chunk `user` needs, each only once. A file that did not come is fetched again the next time.
+let pack, screens;
+// Loads the small parts and the styles that the chunk `user` needs, each only once. A file that did not come is fetched again the
+// next time.
 export const loadPacked = async (user) => {
   pack ??= fetchPack().catch((error) => {
     pack = undefined;
     throw error;
   });
-  await Promise.all((await pack).filter(({ users }) => users.includes(user)).map(({ load }) => load()));
+  const hasScreens = /lazy_ui|classroom|comparison|practice|recordings|write/.test(user);
+  if (hasScreens) {
+    screens ??= fetchStyles("screens").catch((error) => {
+      screens = undefined;
+      throw error;
+    });
+  }
+  const [parts] = await Promise.all([pack, hasScreens && screens]);
+  await Promise.all(parts.filter(({ users }) => users.includes(user)).map(({ load }) => load()));
 };
 
 // Every link waits for the viewer, and the tour and the demo then for four labs and for the whole system. Requested one after the
