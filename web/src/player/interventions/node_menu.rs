@@ -130,7 +130,7 @@ mod tests {
     const ROOM_PX: [u32; 2] = [1_248, 490];
 
     #[test]
-    fn a_menu_stays_in_the_room_and_off_its_node_and_in_a_ring_off_all_nodes() {
+    fn a_menu_stays_in_the_room_and_beside_its_node_and_in_a_ring_off_all_nodes() {
         for lab in Lab::ALL {
             let mut model = page();
             act(&mut model, [Action::Open(Open::Lab(lab))]);
@@ -142,9 +142,8 @@ mod tests {
                 assert!(overlap(area, room) > area.width * area.height - 0.1, "{lab:?} {index}");
                 let covers = |body| overlap(area, layout.card(body)) > 0.1;
                 assert!(!covers(index), "{lab:?} {index}");
-                let across = (area.centre().x - layout.place(index).x).abs();
-                // The wide rows of a lab with layers do not push it to the far side.
-                assert!(lab.layers().is_empty() || across < 0.6 * layout.width, "{index}");
+                let gap = placement::gap(area, layout.card(index));
+                assert!(gap < 80.0 || !layout.shows(index), "{lab:?} {index}: {gap}");
                 assert!(lab != Lab::Raft || !(0..layout.bodies()).any(covers), "{index}");
             }
         }

@@ -1,4 +1,4 @@
-//! The place of a node's menu in the drawing: near its node, and over no node if there is room.
+//! The place of a node's menu in the drawing: beside its node, and over no node if possible.
 
 use crate::shared::geometry::{Area, Layout};
 use crate::shared::words::number::real;
@@ -9,9 +9,9 @@ const GAP: f64 = 8.0;
 const STEPS: (u64, u64) = (40, 8);
 /// The weight of covering the menu's own node. A second tap there would press a button.
 const OWN_WEIGHT: f64 = 20.0;
-/// The distance beyond which the menu would rather hide a part of the picture, and the cost of each
-/// further unit.
-const FAR: (f64, f64) = (560.0, 150.0);
+/// The gap to its node beyond which the menu would rather hide a part of the picture, and the cost
+/// of each further unit.
+const FAR: (f64, f64) = (60.0, 400.0);
 /// The extra cost of each size after the first.
 const LATER_SIZE_COST: f64 = 200.0;
 
@@ -44,7 +44,8 @@ pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64
         let outside = area.width * area.height - overlap(area, room);
         let across = (area.left + area.width / 2.0 - centre.x).abs();
         let down = (area.top + area.height / 2.0 - centre.y).abs();
-        hidden + OWN_WEIGHT * outside + across + down + FAR.1 * (across - FAR.0).max(0.0)
+        let far = (gap(area, layout.card(node)) - FAR.0).max(0.0);
+        hidden + OWN_WEIGHT * outside + across + down + FAR.1 * far
     };
     let mut best = (f64::INFINITY, room);
     for (rank, (width, height)) in (0..).zip(sizes) {
@@ -59,6 +60,12 @@ pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64
         }
     }
     best.1
+}
+
+/// Returns the distance between two areas, across or down, whichever is greater.
+pub(super) fn gap(one: Area, other: Area) -> f64 {
+    let across = (one.left - other.left - other.width).max(other.left - one.left - one.width);
+    across.max(one.top - other.bottom()).max(other.top - one.bottom())
 }
 
 /// Returns the surface that two areas share.
