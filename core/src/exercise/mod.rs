@@ -9,7 +9,7 @@
 //! - [`proposal`]: rules and goal lines that follow from a lecturer's solution.
 //! - [`recipe`]: a solution that is passed on as counts of steps or milliseconds.
 //! - `review`: the comparison of a hand-in with the lecturer's exercise.
-//! - `taps`: exercises that are played by hand.
+//! - [`taps`]: exercises that are played by hand.
 //! - [`trial`]: the test of a new exercise on variants and random moves.
 //! - `variant`: a student's own roles, times, value and seed.
 //!
@@ -22,7 +22,7 @@ mod number;
 pub mod proposal;
 pub mod recipe;
 mod review;
-mod taps;
+pub mod taps;
 pub mod trial;
 pub(crate) mod variant;
 

@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
-use super::Attempt;
+use super::{Attempt, taps};
 use crate::analysis::goal::{Finding, GoalLine, evaluate};
 use crate::lab::query::{CHECK, NOTHING, Values, topic};
 use crate::lab::session::{Excess, watched};
 use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
 use crate::scenario::Scenario;
-use crate::scenario::exercise::{Allowed, MAX_MOVES, MoveKind, Permission, limited_nodes};
+use crate::scenario::exercise::{
+    Allowed, MAX_MOVES, MAX_TAPS, MoveKind, Permission, limited_nodes,
+};
 use crate::sim::place::PlaceAction;
 use crate::sim::process::NodeId;
 use crate::sim::run::Goal;
@@ -27,6 +29,10 @@ const MAX_WATCHED: usize = 40;
 const SAMPLES: u64 = 48;
 /// The number of other seeds that show whether a line is met by luck.
 const OTHER_SEEDS: u64 = 3;
+/// The fewest spare taps of an exercise by hand, and the taps of its solution for each spare one.
+/// A student may deliver one by one what the author has delivered at once.
+const MIN_SPARE_TAPS: usize = 2;
+const TAPS_PER_SPARE: usize = 3;
 /// The greatest count that says more about a solution than about its timing.
 const SMALL_COUNT: u64 = 3;
 
@@ -39,9 +45,30 @@ fn script(solved: &Scenario) -> Vec<Timed> {
 
 /// Proposes rules under which the choices made by hand are allowed. They hide the solution: each
 /// fault comes with its repair, nodes of one kind are treated alike, and there is a spare move.
+/// If the first of them is made in the manual mode, students go on where the set-up ends.
 #[must_use]
 pub fn propose_rules(solved: &Scenario) -> Allowed {
-    let (config, moves) = (&solved.config, Attempt::claimed(solved).moves);
+    let (config, mut moves) = (&solved.config, Attempt::claimed(solved).moves);
+    let first_us = moves.first().map_or(0, |(at, _)| at.time_us);
+    let before = &solved.choices[..solved.by_hand.first().copied().unwrap_or(0)];
+    let set_up_us = before.last().map_or(0, |(at, _)| at.time_us);
+    if !before.is_empty() && solved.is_manual_from(set_up_us) {
+        let count = taps::group(solved, &solved.by_hand).map_or(moves.len(), |taps| taps.len());
+        let count = count + MIN_SPARE_TAPS.max(count / TAPS_PER_SPARE);
+        let max_moves = u8::try_from(count).map_or(MAX_TAPS, |count| count.min(MAX_TAPS));
+        moves.retain(|(_, choice)| !taps::is_always_allowed(choice));
+        return Allowed { moves: permissions(config, &moves), max_moves, from_us: set_up_us };
+    }
+    // Students start after the faults that set the scene. That time is in the script anyway.
+    let faults = script(solved).into_iter().filter(|it| !matches!(it.1, Choice::Operate { .. }));
+    let ends_us = faults.map(|(at, _)| (at.time_us / MILLISECOND_US + 1) * MILLISECOND_US);
+    let from_us = ends_us.filter(|time_us| *time_us <= first_us).max().unwrap_or(0);
+    let max_moves = u8::try_from(moves.len() + 1).map_or(MAX_MOVES, |count| count.min(MAX_MOVES));
+    Allowed { moves: permissions(config, &moves), max_moves, from_us }
+}
+
+/// Lists the kinds of these moves and of their repairs, each for all nodes like those named.
+fn permissions(config: &LabConfig, moves: &[Timed]) -> Vec<Permission> {
     let mut permissions: Vec<Permission> = Vec::new();
     let kinds = || moves.iter().filter_map(|(_, choice)| MoveKind::of(choice, config));
     for kind in MoveKind::all(config) {
@@ -54,13 +81,7 @@ pub fn propose_rules(solved: &Scenario) -> Allowed {
             permissions.push(Permission { kind, nodes });
         }
     }
-    // Students start after the faults that set the scene. That time is in the script anyway.
-    let first_us = moves.first().map_or(0, |(at, _)| at.time_us);
-    let faults = script(solved).into_iter().filter(|it| !matches!(it.1, Choice::Operate { .. }));
-    let ends_us = faults.map(|(at, _)| (at.time_us / MILLISECOND_US + 1) * MILLISECOND_US);
-    let from_us = ends_us.filter(|time_us| *time_us <= first_us).max().unwrap_or(0);
-    let max_moves = u8::try_from(moves.len() + 1).map_or(MAX_MOVES, |count| count.min(MAX_MOVES));
-    Allowed { moves: permissions, max_moves, from_us }
+    permissions
 }
 
 const fn repair(fault: &MoveKind) -> Option<MoveKind> {
@@ -118,7 +139,9 @@ impl Observed {
         };
         let samples =
             (1..=SAMPLES).map(|it| (Moment::after(solved.until_us * it / SAMPLES), false));
-        let moves = Attempt::claimed(solved).moves.into_iter().map(|(at, _)| (at, true));
+        // The effect of a delivery is the protocol's own work.
+        let stop = |(at, choice): Timed| (at, !matches!(choice, Choice::Deliver(_)));
+        let moves = Attempt::claimed(solved).moves.into_iter().map(stop);
         let mut stops: Vec<_> = samples.chain(moves).collect();
         stops.retain(|(at, _)| at.time_us <= solved.until_us);
         stops.sort_unstable();

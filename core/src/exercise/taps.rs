@@ -12,14 +12,17 @@ use std::ops::Range;
 use super::{Assignment, Breach, merge};
 use crate::analysis::goal::MAX_JUDGED_STEPS;
 use crate::lab::machine::Ask;
+use crate::lab::session::Move;
 use crate::lab::{Choice, Session, Timed};
 use crate::raft::participant::Timer;
+use crate::scenario::Scenario;
 use crate::sim::process::TimerKind;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
 /// Tells whether every exercise that is played by hand allows this choice.
-pub(super) const fn is_always_allowed(choice: &Choice) -> bool {
+#[must_use]
+pub const fn is_always_allowed(choice: &Choice) -> bool {
     matches!(
         choice,
         Choice::Deliver(_)
@@ -45,6 +48,64 @@ fn operation_length(moves: &[Timed]) -> Option<usize> {
     Some(moves.len() - rest.len())
 }
 
+/// Groups the choices of a run that have these ascending `indexes` into taps. Each tap is a range
+/// of `indexes`.
+///
+/// # Errors
+/// If one of them makes a timer expire or a message arrive before it is due, or the run is too
+/// large.
+pub fn group(played: &Scenario, indexes: &[usize]) -> Result<Vec<Range<usize>>, Breach> {
+    let choices = &played.choices;
+    let moves: Vec<Timed> = indexes.iter().map(|index| choices[*index].clone()).collect();
+    let mut run = played.config.begin(played.seed, false);
+    let mut taps: Vec<Range<usize>> = Vec::new();
+    for (index, (at, choice)) in moves.iter().enumerate() {
+        while run.step(choices, Goal::Moment(*at)).is_some() {
+            if run.world.steps() > MAX_JUDGED_STEPS {
+                return Err(Breach::TooMany);
+            }
+        }
+        if run.world.earliest_us(choice) > at.time_us {
+            return Err(Breach::TooEarly(index));
+        }
+        if taps.last().is_none_or(|tap| tap.end == index) {
+            let (waiting, rest) = (run.world.waiting(), &moves[index..]);
+            let round = waiting.iter().map(|flight| Choice::Deliver(flight.id));
+            let is_round = round.eq(rest.iter().take(waiting.len()).map(|it| it.1.clone()));
+            let length = if is_round { waiting.len() } else { 0 };
+            taps.push(index..index + operation_length(rest).unwrap_or(length).max(1));
+        }
+    }
+    Ok(taps)
+}
+
+/// Opens the run of `start` with other choices, and plays it to where the next tap is made: past
+/// `time_us`, and the steps that then follow by themselves.
+#[must_use]
+pub fn resume(start: &Scenario, choices: Vec<Timed>, time_us: u64) -> Session {
+    let mut session = Session::open(&start.config, start.seed, choices);
+    session.go(Goal::Moment(Moment::after(time_us)));
+    session.history.finish_move();
+    session
+}
+
+/// Makes a tap of another run at the end of this one, as soon as it is due. The delivery of all
+/// messages delivers those that wait here. A tap on a message that does not wait is left out.
+pub fn repeat(session: &mut Session, tap: &[Timed]) {
+    let mut choices: Vec<Choice> = tap.iter().map(|(_, choice)| choice.clone()).collect();
+    let waiting = session.round();
+    if let [choice] = &choices[..] {
+        if choice.message().is_some_and(|id| !waiting.contains(&Choice::Deliver(id))) {
+            return;
+        }
+    } else if choices.iter().all(|choice| matches!(choice, Choice::Deliver(_))) {
+        choices = waiting;
+    }
+    if !choices.is_empty() {
+        session.redo(&Move { at: session.moment(), choices });
+    }
+}
+
 impl Assignment {
     /// Tells whether the exercise is played by hand.
     #[must_use]
@@ -67,27 +128,28 @@ impl Assignment {
             return Ok((0..moves.len()).map(|index| index..index + 1).collect());
         }
         let (choices, by_hand) = merge(&self.start.choices, moves);
-        let mut run = self.config().begin(self.start.seed, false);
-        let mut taps: Vec<Range<usize>> = Vec::new();
-        for (index, merged) in by_hand.into_iter().enumerate() {
-            let (at, choice) = &choices[merged];
-            while run.step(&choices, Goal::Moment(*at)).is_some() {
-                if run.world.steps() > MAX_JUDGED_STEPS {
-                    return Err(Breach::TooMany);
-                }
-            }
-            if run.world.earliest_us(choice) > at.time_us {
-                return Err(Breach::TooEarly(index));
-            }
-            if taps.last().is_none_or(|tap| tap.end == index) {
-                let (waiting, rest) = (run.world.waiting(), &moves[index..]);
-                let round = waiting.iter().map(|flight| Choice::Deliver(flight.id));
-                let is_round = round.eq(rest.iter().take(waiting.len()).map(|it| it.1.clone()));
-                let length = if is_round { waiting.len() } else { 0 };
-                taps.push(index..index + operation_length(rest).unwrap_or(length).max(1));
-            }
+        group(&Scenario { choices, ..self.start.clone() }, &by_hand)
+    }
+
+    /// Splits moves into the choices of each tap. Moves that break a rule are one tap each.
+    pub(super) fn split(&self, moves: &[Timed]) -> Vec<Vec<Timed>> {
+        match self.taps(moves) {
+            Ok(taps) => taps.into_iter().map(|tap| moves[tap].to_vec()).collect(),
+            Err(_) => moves.iter().map(|timed| vec![timed.clone()]).collect(),
         }
-        Ok(taps)
+    }
+
+    /// Returns the moves of these taps. By hand, each is [repeated](repeat), and gets a new time.
+    pub(super) fn joined(&self, taps: &[Vec<Timed>]) -> Vec<Timed> {
+        if !self.is_manual() {
+            return taps.concat();
+        }
+        let mut session = self.played_by_hand(&[]);
+        let before = session.choices().len();
+        for tap in taps {
+            repeat(&mut session, tap);
+        }
+        session.choices()[before..].to_vec()
     }
 
     /// Returns the moves that a tap with these choices adds to `moves`. See
@@ -105,10 +167,7 @@ impl Assignment {
         // A tap would overrule a later choice of the script, such as the end of the manual mode.
         let mut script = self.start.choices.clone();
         script.retain(|(at, _)| at.time_us <= self.exercise.allow.from_us);
-        let mut session = Session::open(self.config(), self.start.seed, merge(&script, moves).0);
         let last_us = moves.last().map_or(self.exercise.allow.from_us, |(at, _)| at.time_us);
-        session.go(Goal::Moment(Moment::after(last_us)));
-        session.history.finish_move();
-        session
+        resume(&self.start, merge(&script, moves).0, last_us)
     }
 }

@@ -25,7 +25,8 @@ const MAX_WAITED_STEPS: u64 = 200;
 /// The author's moves, and what she saw when she made them.
 pub(super) struct Adapter<'a> {
     assignment: &'a Assignment,
-    moves: &'a [Timed],
+    /// The moves, grouped into taps.
+    taps: Vec<Vec<Timed>>,
     situations: Vec<Situation>,
 }
 
@@ -86,7 +87,7 @@ fn next_message(session: &mut Session, like: MessageId, kind: &str) -> Option<Me
 
 impl<'a> Adapter<'a> {
     /// Replays the author's run, and records the situation of each move.
-    pub(super) fn new(assignment: &'a Assignment, moves: &'a [Timed], runner: &mut Runner) -> Self {
+    pub(super) fn new(assignment: &'a Assignment, moves: &[Timed], runner: &mut Runner) -> Self {
         let mut session = played(assignment, moves, Moment::START, runner);
         let situation = |(at, choice): &Timed| {
             session.go(Goal::Moment(*at));
@@ -94,12 +95,14 @@ impl<'a> Adapter<'a> {
         };
         let situations = moves.iter().map(situation).collect();
         runner.steps += session.steps();
-        Self { assignment, moves, situations }
+        Self { assignment, taps: assignment.split(moves), situations }
     }
 
-    /// Returns the moves with a variant's roles, times and value.
-    pub(super) fn translated(&self, variant: &Variant) -> Vec<Timed> {
-        self.moves.iter().map(|timed| variant.choice(timed, self.assignment.config())).collect()
+    /// Returns the moves with the roles, times and value of `variant`, whose exercise is `own`.
+    pub(super) fn translated(&self, own: &Assignment, variant: &Variant) -> Vec<Timed> {
+        let translate = |timed: &Timed| variant.choice(timed, self.assignment.config());
+        let taps = self.taps.iter().map(|tap| tap.iter().map(translate).collect());
+        own.joined(&taps.collect::<Vec<_>>())
     }
 
     /// Looks for moves like the author's that solve `own`, the exercise of `variant`.
@@ -109,8 +112,12 @@ impl<'a> Adapter<'a> {
         variant: &Variant,
         runner: &mut Runner,
     ) -> Option<Vec<Timed>> {
+        // By hand, the taps decide every role and every order, so the seed leaves nothing to adapt.
+        if own.is_manual() {
+            return None;
+        }
         let followed = self.followed(own, variant, runner);
-        let mut tried = vec![self.translated(variant)];
+        let mut tried = vec![self.translated(own, variant)];
         let nearby = SHIFTS_MS.iter().map(|by_ms| shifted(&followed, *by_ms));
         let others = swaps(own, &followed).into_iter().chain(nearby);
         for moves in std::iter::once(followed.clone()).chain(others) {
@@ -134,7 +141,8 @@ impl<'a> Adapter<'a> {
         // A node that a move has named keeps its stand-in, so that a restart follows its crash.
         let mut fixed: Vec<NodeId> = Vec::new();
         let mut moves: Vec<Timed> = Vec::new();
-        for ((at, choice), situation) in self.translated(variant).iter().zip(&self.situations) {
+        for ((at, choice), situation) in self.translated(own, variant).iter().zip(&self.situations)
+        {
             let mut at = moves.last().map_or(*at, |(last, _)| *last.max(at));
             let mut session = played(own, &moves, at, runner);
             let mut settled = fixed.clone();

@@ -154,6 +154,10 @@ impl Runner {
 
     /// Tells whether the moves that solve `giver` solve `own` when counted in steps or in time.
     fn passes_as_recipe(&mut self, giver: &Assignment, moves: &[Timed], own: &Assignment) -> bool {
+        // Taps are told without times.
+        if own.is_manual() {
+            return self.passes(own, &own.joined(&giver.split(moves)));
+        }
         let recipe = Recipe::new(giver, moves, &mut self.steps);
         Count::ALL.into_iter().any(|count| {
             let moves = recipe.follow(own, count, &mut self.steps);
@@ -161,14 +165,19 @@ impl Runner {
         })
     }
 
-    /// Drops moves one by one, as long as the rest passes and `percent` of the steps are not used.
+    /// Drops moves or taps one by one, as long as the rest passes and `percent` of the steps are
+    /// not used.
     fn shorten(&mut self, assignment: &Assignment, moves: &[Timed], percent: u64) -> Vec<Timed> {
-        let mut moves = moves.to_vec();
+        let (mut moves, mut taps) = (moves.to_vec(), assignment.split(moves));
         // From the end: a repair often becomes needless before its fault does.
-        for index in (0..moves.len()).rev() {
-            let rest = [&moves[..index], &moves[index + 1..]].concat();
-            if !rest.is_empty() && self.is_below(percent) && self.passes(assignment, &rest) {
-                moves = rest;
+        for index in (0..taps.len()).rev() {
+            if !self.is_below(percent) {
+                break;
+            }
+            let others = [&taps[..index], &taps[index + 1..]].concat();
+            let rest = assignment.joined(&others);
+            if !rest.is_empty() && self.passes(assignment, &rest) {
+                (moves, taps) = (rest, others);
             }
         }
         moves
@@ -212,7 +221,7 @@ impl Assignment {
         let mut assignment = self.most_varied(moves, &mut runner, &mut report, &mut advance);
         self.try_random(moves, &mut runner, &mut report, &mut advance);
         report.is_cut_short |= report.students < STUDENTS || report.random.of < RANDOM_ATTEMPTS;
-        assignment.exercise.fewest_moves = report.shortest.len().try_into().ok();
+        assignment.exercise.fewest_moves = self.count(&report.shortest).try_into().ok();
         advance(100);
         Ok(Trial { assignment, report })
     }
@@ -262,7 +271,7 @@ impl Assignment {
             if !runner.is_below(AFTER_VARIANTS) || runner.passes(&own, &[]) {
                 return None;
             }
-            let mut moves = adapter.translated(&variant);
+            let mut moves = adapter.translated(&own, &variant);
             if !runner.passes(&own, &moves) {
                 moves = adapter.search(&own, &variant, runner)?;
                 adapted += 1;
@@ -289,7 +298,7 @@ impl Assignment {
                 report.random.hits += 1;
                 if report.shortest.len() > 1 {
                     let short = runner.shorten(self, &attempt, 100);
-                    if short.len() < report.shortest.len() {
+                    if self.count(&short) < self.count(&report.shortest) {
                         report.shortest = short;
                     }
                 }

@@ -5,7 +5,7 @@ use crate::analysis::goal::MAX_JUDGED_STEPS;
 use crate::exercise::Assignment;
 use crate::lab::config::bounds::check_choice;
 use crate::lab::machine::Ask;
-use crate::lab::{Choice, Timed};
+use crate::lab::{Choice, Session, Timed};
 use crate::raft::participant::Timer;
 use crate::scenario::exercise::{MoveKind, Permission};
 use crate::sim::disk::DiskSpeed;
@@ -88,17 +88,53 @@ impl<'a> RandomMoves<'a> {
         let allow = &self.assignment.exercise.allow;
         let rng = Luck::new(self.assignment.start.seed).stream(number);
         let draws = &mut Draws { rng, count: 0 };
-        let mut moves: Vec<Timed> = Vec::new();
-        for _ in 0..draws.between(1, allow.max_moves.into()) {
-            if let Some(permission) = draws.pick(&allow.moves) {
-                let is_valid = |(_, choice): &Timed| self.is_valid(choice, permission);
-                moves.extend(
-                    (0..MAX_DRAWS).filter_map(|_| self.draw(permission, draws)).find(is_valid),
-                );
-            }
+        let count = draws.between(1, allow.max_moves.into());
+        if self.assignment.is_manual() {
+            return self.taps(count, draws);
         }
+        let mut moves: Vec<Timed> =
+            (0..count).filter_map(|_| self.allowed(&self.messages, draws)).collect();
         moves.sort_by_key(|(at, _)| *at);
         moves
+    }
+
+    /// Draws a move of an allowed kind, which may name one of these messages.
+    fn allowed(&self, messages: &[(Moment, MessageId)], draws: &mut Draws) -> Option<Timed> {
+        let permission = draws.pick(&self.assignment.exercise.allow.moves)?;
+        let is_valid = |(_, choice): &Timed| self.is_valid(choice, permission);
+        (0..MAX_DRAWS).filter_map(|_| self.draw(permission, messages, draws)).find(is_valid)
+    }
+
+    /// Makes up to `count` random taps, and returns their moves.
+    fn taps(&self, count: u64, draws: &mut Draws) -> Vec<Timed> {
+        let mut session = self.assignment.played_by_hand(&[]);
+        let before = session.choices().len();
+        for _ in 0..count {
+            if let Some(choices) = (0..MAX_DRAWS).find_map(|_| self.tap(&session, draws)) {
+                session.make_move(&choices);
+            }
+        }
+        session.choices()[before..].to_vec()
+    }
+
+    /// Draws one of four kinds of taps: all messages, one message, a timer, or an allowed move.
+    fn tap(&self, session: &Session, draws: &mut Draws) -> Option<Vec<Choice>> {
+        let waiting = session.waiting().into_iter().filter(|it| !it.is_behind);
+        let messages: Vec<_> = waiting.map(|it| (session.moment(), it.id)).collect();
+        let choice = match draws.between(0, 3) {
+            0 => return Some(session.round()).filter(|round| !round.is_empty()),
+            1 => Choice::Deliver(draws.pick(&messages)?.1),
+            2 => {
+                let timers = session.names().nodes().flat_map(|(node, _)| {
+                    Timer::ALL.iter().map(move |it| Choice::Fire { node, timer: it.number() })
+                });
+                let world = &session.history.run().world;
+                let running: Vec<_> = timers.filter(|it| world.fired_by(it).is_some()).collect();
+                draws.pick(&running)?.clone()
+            }
+            _ => self.allowed(&messages, draws)?.1,
+        };
+        Some(vec![choice])
     }
 
     fn is_valid(&self, choice: &Choice, permission: &Permission) -> bool {
@@ -109,13 +145,18 @@ impl<'a> RandomMoves<'a> {
             && MoveKind::of(choice, config).as_ref() == Some(&permission.kind)
     }
 
-    fn draw(&self, permission: &Permission, draws: &mut Draws) -> Option<Timed> {
+    fn draw(
+        &self,
+        permission: &Permission,
+        messages: &[(Moment, MessageId)],
+        draws: &mut Draws,
+    ) -> Option<Timed> {
         let (start, allow) = (&self.assignment.start, &self.assignment.exercise.allow);
         let mut at = Moment::before(draws.between(allow.from_us, start.until_us));
         let nodes = self.assignment.nodes(permission);
         let node = *draws.pick(&nodes)?;
         let mut message = |draws: &mut Draws| {
-            let (sent_at, id) = *draws.pick(&self.messages)?;
+            let (sent_at, id) = *draws.pick(messages)?;
             at = sent_at;
             Some(id)
         };

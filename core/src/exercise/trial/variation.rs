@@ -42,7 +42,9 @@ pub(super) fn none() -> Variation {
 pub(super) fn candidates(assignment: &Assignment, moves: &[Timed]) -> Vec<Variation> {
     let (roles, value) = (roles(assignment), value(assignment, moves));
     let (start, from_us) = (&assignment.start, assignment.exercise.allow.from_us);
-    let has_script = start.choices.iter().any(|(at, _)| at.time_us >= from_us);
+    // Taps have no times that a delay could change.
+    let has_script =
+        !assignment.is_manual() && start.choices.iter().any(|(at, _)| at.time_us >= from_us);
     let max_delay_us = SECOND_US.min(start.until_us / 2).min(MAX_EXERCISE_US - start.until_us);
     let mut candidates = Vec::new();
     for combination in COMBINATIONS {

@@ -186,11 +186,14 @@ impl Scenario {
         task.check("exercise.task", LONGEST_CAPTION)?;
         lasts("until", self.until_us, MAX_EXERCISE_US)?;
         lasts("exercise.from", allow.from_us, self.until_us)?;
-        let max_moves = if self.is_manual_from(allow.from_us) { MAX_TAPS } else { MAX_MOVES };
+        let is_manual = self.is_manual_from(allow.from_us);
+        let max_moves = if is_manual { MAX_TAPS } else { MAX_MOVES };
         within("exercise.max_moves", allow.max_moves.into(), (1, max_moves.into()))?;
         let fewest = fewest_moves.unwrap_or(1).into();
         within("exercise.fewest_moves", fewest, (1, allow.max_moves.into()))?;
-        counts("exercise.allow", allow.moves.len(), MAX_PERMISSIONS, Unit::Choices)?;
+        // By hand, delivering messages and firing timers is always allowed.
+        let kinds = allow.moves.len().max(is_manual.into());
+        counts("exercise.allow", kinds, MAX_PERMISSIONS, Unit::Choices)?;
         for (index, Permission { kind, nodes }) in allow.moves.iter().enumerate() {
             let place = format!("exercise.allow[{index}]");
             if allow.moves[..index].iter().any(|earlier| earlier.kind == *kind) {

@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use crate::app::action::Action as Any;
 use crate::app::effect::Effect;
-use crate::app::features::{map, script, story};
+use crate::app::features::{exercise_editor, map, script, story};
 use crate::app::model::{Model, Notice};
 use crate::app::update::{playing, say};
 use crate::app::view;
 use crate::labs;
 use crate::player::interventions::Action as Intervention;
 use crate::player::stage::log_table;
+use crate::screens::exercise_editor::Action::SwitchByHand;
 use crate::shared::run::Play;
 use crate::tools::by_hand::control::NEXT;
 use crate::tools::by_hand::margin::{Circumstances, Margin};
@@ -21,6 +22,10 @@ use crate::tools::by_hand::{self, Action};
 /// Applies an input to an inbox or the switch.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let is_switch = action == Action::Switch;
+    if is_switch && exercise_editor::shown(model).is_some() {
+        model.run.player.playing = false;
+        return exercise_editor::update(model, SwitchByHand(model.run.session.moment()));
+    }
     if is_switch && script::is_owned(model) {
         return Vec::new();
     }

@@ -28,6 +28,11 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             let set_up = model.run.session.choices().to_vec();
             begin(model, &set_up)
         }
+        (Action::MakeOwn, None)
+            if model.per_run.exercise.is_none() && !model.run.session.moves().is_empty() =>
+        {
+            update(model, Action::Begin)
+        }
         (Action::MakeOwn, _) => begin_in(model, model.run.scene.lab),
         (Action::Close, Some(open)) => {
             let run = open.draft.run(model.run.session.moment());
@@ -80,14 +85,11 @@ pub(crate) fn restore(model: &mut Model, scenario: &Scenario) {
     }
 }
 
-/// Adds a choice at the cursor to the solution. Unlike in the laboratory, no branch grows.
-/// The choice that `is_first` in its gesture begins a step of undo.
-pub(crate) fn add_move(model: &mut Model, choice: Choice, is_first: bool) -> Vec<Effect> {
-    let at = model.run.session.moment();
-    if let Some(open) = &mut model.per_run.exercise_editor {
-        editor::add_move(open, at, choice, is_first);
-    }
-    replay(model, Moment { taken: at.taken.saturating_add(1), ..at })
+/// Adds a move at the cursor to the solution. Unlike in the laboratory, no branch grows.
+pub(crate) fn add_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
+    let Some(open) = &mut model.per_run.exercise_editor else { return Vec::new() };
+    let after = editor::add_move(open, model.run.session.moment(), choices);
+    replay(model, after)
 }
 
 /// Requests the result that the editor's open step lacks.
@@ -99,7 +101,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let language = model.preferences.language;
     vec![match request {
-        Request::Replay => return replay(model, model.run.session.moment()),
+        Request::Replay(at) => return replay(model, at.unwrap_or(model.run.session.moment())),
         Request::Open(link) => return decoded(model, &link, Origin::Link),
         Request::Mark(link) => return super::marking::update(model, marking::Action::Open(link)),
         Request::Focus(id) => Effect::Focus(id),

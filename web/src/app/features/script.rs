@@ -37,14 +37,16 @@ pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> 
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
-    let add = match model.screen {
-        Screen::Exercise => return features::exercise::send(model, exercise::Action::Tap(choices)),
-        Screen::ExerciseEditor => features::exercise_editor::add_move,
-        Screen::StoryEditor => features::story_editor::inject,
-        _ => return make_in_session(model, &choices),
-    };
-    let choices = choices.into_iter().enumerate();
-    choices.flat_map(|(index, choice)| add(model, choice, index == 0)).collect()
+    match model.screen {
+        Screen::Exercise => features::exercise::send(model, exercise::Action::Tap(choices)),
+        Screen::ExerciseEditor => features::exercise_editor::add_move(model, choices),
+        Screen::StoryEditor => {
+            let inject =
+                |(index, choice)| features::story_editor::inject(model, choice, index == 0);
+            choices.into_iter().enumerate().flat_map(inject).collect()
+        }
+        _ => make_in_session(model, &choices),
+    }
 }
 
 /// Adds a move to the session. A story stays as it is: a branch grows, and is followed.
@@ -78,6 +80,14 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         (Screen::ExerciseEditor, Action::Redo) => {
             Any::ExerciseEditor(exercise_editor::Action::Redo)
+        }
+        (Screen::ExerciseEditor, Action::Select(_)) => return update_session(model, action),
+        (Screen::ExerciseEditor, Action::Remove(index)) => {
+            let editor = model.per_run.exercise_editor.as_ref();
+            let Some(row) = editor.and_then(|it| it.draft.solution().nth(index)) else {
+                return Vec::new();
+            };
+            Any::ExerciseEditor(exercise_editor::Action::Remove(row.start))
         }
         (Screen::StoryEditor, Action::Undo) => Any::Author(story_editor::Action::Undo),
         (Screen::StoryEditor, Action::Redo) => Any::Author(story_editor::Action::Redo),

@@ -1,11 +1,14 @@
 //! An exercise in the making, with its author's solution.
 
+use std::ops::Range;
+
 use lockstep_core::analysis::goal::GoalLine;
 use lockstep_core::exercise::proposal::{NO_FAILURE, propose_rules};
-use lockstep_core::exercise::{Assignment, Attempt};
+use lockstep_core::exercise::{Assignment, Attempt, taps};
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::scenario::exercise::{
-    Exercise, MAX_EXERCISE_US, MAX_MOVES, MoveKind, Permission, Requirement, limited_nodes,
+    Exercise, MAX_EXERCISE_US, MAX_MOVES, MAX_TAPS, MoveKind, Permission, Requirement,
+    limited_nodes,
 };
 use lockstep_core::scenario::{Cursor, Problem, Scenario, Wording};
 use lockstep_core::sim::history::keep_ascending;
@@ -26,6 +29,8 @@ pub struct Draft {
     pub(super) solved: Scenario,
     /// The task, rules and goal. The trial supplies the variation and the fewest moves.
     pub(super) exercise: Exercise,
+    /// The choices of each tap, or else each choice alone, as ranges of the run's choices.
+    pub(super) rows: Vec<Range<usize>>,
     edited: Edited,
 }
 
@@ -45,13 +50,21 @@ impl Draft {
         let Scenario { config, seed, .. } = Scenario::capture(session, until_us);
         let until_us = until_us.max(session.moment().time_us.next_multiple_of(END_UNIT_US));
         let solved = Scenario { config, seed, until_us, ..Scenario::default() };
-        let mut draft = Self { solved, exercise: Exercise::default(), edited: Edited::default() };
+        let (exercise, edited) = Default::default();
+        let mut draft = Self { solved, exercise, rows: Vec::new(), edited };
         let is_move = |(at, choice): &Timed| {
             session.has_acted(*at, Moment { taken: at.taken.saturating_add(1), ..*at })
                 || !set_up.iter().any(|it| (it.0.time_us, &it.1) == (at.time_us, choice))
         };
         draft.set_choices(session.choices().iter().map(|it| (it.clone(), is_move(it))).collect());
-        draft.leave_time();
+        if draft.is_by_hand() {
+            draft.set_going_on(draft.goes_on());
+        } else {
+            // Students cannot act in a part that was led by hand.
+            let earliest = draft.earliest_move();
+            draft.solved.by_hand.retain(|index| *index >= earliest);
+            draft.leave_time();
+        }
         draft
     }
 
@@ -72,7 +85,7 @@ impl Draft {
             from: allow.from_us != proposed.from_us,
         };
         let exercise = Exercise { task, allow, goal, ..Exercise::default() };
-        let mut draft = Self { solved, exercise, edited };
+        let mut draft = Self { solved, exercise, rows: Vec::new(), edited };
         draft.set_choices(draft.choices());
         draft
     }
@@ -80,7 +93,11 @@ impl Draft {
     /// Returns the run with the solution and without the exercise, at a moment.
     #[must_use]
     pub fn run(&self, at: Moment) -> Scenario {
-        Scenario { cursor: Some(Cursor { branch: 0, at }), ..self.solved.clone() }
+        let cursor = |at| Cursor { branch: 0, at };
+        let later = self.rows.iter().flat_map(|row| row.clone().skip(1));
+        let later = later.filter(|index| self.is_move(*index));
+        let joined = later.map(|index| cursor(self.solved.choices[index].0)).collect();
+        Scenario { cursor: Some(cursor(at)), joined, ..self.solved.clone() }
     }
 
     /// Returns the draft as a scenario that opens the editor again. Without a move it is a plain
@@ -102,24 +119,67 @@ impl Draft {
     /// Lists the choices, each with whether it is a move of the solution.
     pub(super) fn choices(&self) -> Vec<(Timed, bool)> {
         let marked = self.solved.choices.iter().enumerate();
-        marked.map(|(index, it)| (it.clone(), self.solved.by_hand.contains(&index))).collect()
+        marked.map(|(index, it)| (it.clone(), self.is_move(index))).collect()
+    }
+
+    /// Tells whether the choice with this index belongs to the solution.
+    pub(super) fn is_move(&self, index: usize) -> bool {
+        self.solved.by_hand.contains(&index)
+    }
+
+    /// Lists the rows of the solution. Each counts as one move.
+    pub(crate) fn solution(&self) -> impl Iterator<Item = &Range<usize>> {
+        self.rows.iter().filter(|row| self.is_move(row.start))
+    }
+
+    /// Makes the row that begins with the choice `index` a move, or a part of the set-up. By hand,
+    /// the earlier taps become set-up with it, and the later ones moves.
+    pub(super) fn classify(&mut self, index: usize, is_move: bool) {
+        let Some(row) = self.row(index).filter(|_| self.is_move(index) != is_move) else { return };
+        if self.is_by_hand() {
+            return self.split_at(if is_move { row.start } else { row.end });
+        }
+        let mut choices = self.choices();
+        choices[index].1 = is_move;
+        self.set_choices(choices);
+    }
+
+    /// Returns the row that begins with the choice `index`.
+    pub(super) fn row(&self, index: usize) -> Option<Range<usize>> {
+        self.rows.iter().find(|row| row.start == index).cloned()
     }
 
     /// Replaces the choices. One that no exercise can allow becomes a part of the set-up.
     pub(super) fn set_choices(&mut self, marked: Vec<(Timed, bool)>) {
-        let is_move = |index: &usize| marked[*index].1 && self.kind(&marked[*index].0.1).is_some();
-        self.solved.by_hand = (0..marked.len()).filter(is_move).collect();
-        self.solved.choices = marked.into_iter().map(|(timed, _)| timed).collect();
+        let marks: Vec<bool>;
+        (self.solved.choices, marks) = marked.into_iter().unzip();
         keep_ascending(&mut self.solved.choices);
+        let is_move = |index: &usize| marks[*index] && self.can_be_move(*index);
+        self.solved.by_hand = (0..marks.len()).filter(is_move).collect();
+        self.rows = self.group();
         self.fit_rules();
     }
 
-    /// Adds a move to the solution. Later choices stay.
-    pub(super) fn add_move(&mut self, at: Moment, choice: Choice) {
-        let mut marked = self.choices();
-        marked.insert(marked.partition_point(|((other, _), _)| *other < at), ((at, choice), true));
+    /// Adds the choices of one gesture to the solution, and returns the moment after them. Later
+    /// choices stay, unless this is a tap. Before the manual mode, the choices are set-up.
+    pub(super) fn add_move(&mut self, mut at: Moment, choices: Vec<Choice>) -> Moment {
+        if self.takes_tap(at) {
+            return self.tap(at, &choices);
+        }
+        let (mut marked, is_move) = (self.choices(), !self.is_by_hand());
+        for choice in choices {
+            let index = marked.partition_point(|((other, _), _)| *other < at);
+            marked.insert(index, ((at, choice), is_move));
+            at.taken = at.taken.saturating_add(1);
+        }
         self.set_choices(marked);
         self.leave_time();
+        at
+    }
+
+    /// Lets the earliest move follow the set-up again, whatever the author has typed.
+    pub(super) const fn follow_set_up(&mut self) {
+        self.edited.from = false;
     }
 
     /// Extends the run, if need be, so that the last move has time to take effect.
@@ -145,6 +205,7 @@ impl Draft {
     pub(super) fn needs(&self, kind: &MoveKind) -> Option<Vec<NodeId>> {
         let mut moves = self.moves();
         moves.retain(|(_, choice)| self.kind(choice).as_ref() == Some(kind));
+        moves.retain(|(_, choice)| !(self.is_by_hand() && taps::is_always_allowed(choice)));
         (!moves.is_empty())
             .then(|| moves.iter().flat_map(|(_, choice)| limited_nodes(choice)).collect())
     }
@@ -166,14 +227,19 @@ impl Draft {
             }
         }
         let max_moves = if self.edited.max_moves { allow.max_moves } else { proposed.max_moves };
-        allow.max_moves = max_moves.max(self.fewest_allowed());
+        allow.max_moves = max_moves.clamp(self.fewest_allowed(), self.most_allowed());
         let from_us = if self.edited.from { allow.from_us } else { proposed.from_us };
         allow.from_us = from_us.min(self.latest_start_us());
         self.exercise.allow = allow;
     }
 
     fn fewest_allowed(&self) -> u8 {
-        u8::try_from(self.solved.by_hand.len()).map_or(MAX_MOVES, |count| count.clamp(1, MAX_MOVES))
+        u8::try_from(self.solution().count()).unwrap_or(u8::MAX).clamp(1, self.most_allowed())
+    }
+
+    /// Returns the greatest limit on moves that the exercise can have.
+    pub(super) fn most_allowed(&self) -> u8 {
+        if self.is_by_hand() { MAX_TAPS } else { MAX_MOVES }
     }
 
     fn latest_start_us(&self) -> u64 {
@@ -217,7 +283,7 @@ impl Draft {
     /// Returns the least and the greatest value of a number that leave the solution allowed.
     pub(super) fn bounds(&self, number: Number) -> (u64, u64) {
         match number {
-            Number::MaxMoves => (self.fewest_allowed().into(), MAX_MOVES.into()),
+            Number::MaxMoves => (self.fewest_allowed().into(), self.most_allowed().into()),
             Number::From => (0, self.latest_start_us() / MILLISECOND_US),
             Number::End => {
                 let last_ms = self.moves().last().map_or(0, |(at, _)| at.time_us / MILLISECOND_US);
@@ -258,7 +324,7 @@ impl Draft {
     /// Tells whether a step has all that an exercise needs from it. The trial is not a draft's.
     pub(super) fn has_finished(&self, step: Step) -> bool {
         match step {
-            Step::Solution => (1..=MAX_MOVES.into()).contains(&self.solved.by_hand.len()),
+            Step::Solution => (1..=self.most_allowed().into()).contains(&self.solution().count()),
             Step::Goal => !self.exercise.goal.is_empty(),
             Step::Task => !self.exercise.task.english.trim().is_empty(),
             Step::Trial => true,

@@ -5,10 +5,12 @@
 //! the [trial](lockstep_core::exercise::trial).
 //!
 //! - `draft`: the exercise with its solution.
+//! - `by_hand`: a draft whose solution is taps.
 //! - `update`: the effect of each action.
 //! - `view`: the four steps.
 //! - `words`: the texts.
 
+mod by_hand;
 mod draft;
 #[cfg(test)]
 mod tests;
@@ -21,6 +23,7 @@ use lockstep_core::exercise::trial::{Flaw, Report};
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::{Problem, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
 
 pub use draft::Draft;
 
@@ -117,7 +120,8 @@ enum Field {
 pub enum Action {
     /// Opens the editor on the run that is shown.
     Begin,
-    /// Opens the editor on a fresh run, in the lab of the run that is shown.
+    /// Opens the editor on the run that is shown if the user has made a move in it, and else on a
+    /// fresh run of its lab.
     MakeOwn,
     /// Closes the editor, and keeps the run in the laboratory.
     Close,
@@ -126,10 +130,14 @@ pub enum Action {
     Redo,
     /// Opens a step.
     Show(Step),
-    /// Makes the choice with this index a move of the solution, or a part of the set-up.
+    /// Makes the row that begins with this choice a move of the solution, or a part of the set-up.
     Classify(usize, bool),
-    /// Removes the choice with this index.
+    /// Removes the row that begins with this choice.
     Remove(usize),
+    /// Switches the manual mode at this moment.
+    SwitchByHand(Moment),
+    /// Lets the run go on by itself after the last tap, or stand still.
+    GoOn(bool),
     /// Adds a line to the goal, or removes it.
     ToggleLine(String),
     /// Replaces the goal line that is being typed.
@@ -167,8 +175,8 @@ pub enum Action {
 /// Work that the editor needs from the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Show the draft's run again, since it has changed.
-    Replay,
+    /// Show the draft's run again, since it has changed: at this moment, or else at the cursor.
+    Replay(Option<Moment>),
     /// Move the focus to the element with this id.
     Focus(&'static str),
     /// Give the web worker a job for the link with this fragment.

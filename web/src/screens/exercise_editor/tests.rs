@@ -3,19 +3,21 @@
 use lockstep_core::exercise::Attempt;
 use lockstep_core::exercise::trial::Flaw;
 use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::{Choice, Lab, NodeName};
+use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::MoveKind;
-use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use super::{Action, Draft, Editor, Number, Step, Text, Work};
+use super::{Action, Draft, Editor, Number, Passed, Step, Text, Work};
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::features::{interventions, trail};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
-use crate::screens::story_editor;
+use crate::screens::{exercise, story_editor};
 use crate::shared::worker::{Answer, Errand, carry_out};
+use crate::tools::by_hand;
 
 const RUN: &str = r#"{ lockstep: 1, lab: "raft", until: "900ms", config: { servers: 3 },
     choices: [{ at: "20ms", timeout: "n1" }, { at: "300ms", say: "Now crash n1." }],
@@ -215,4 +217,112 @@ fn a_goal_can_be_about_a_key_that_only_the_solution_writes() {
     edit(&mut model, [Action::Show(Step::Trial)]);
     let Work::Done(Ok(passed)) = &editor(&model).trial else { panic!("{:?}", editor(&model)) };
     assert_eq!(passed.assignment.exercise().vary.value, Some(7));
+}
+
+fn tap(model: &mut Model, action: by_hand::Action) {
+    act(model, [PageAction::ByHand(action)]);
+}
+
+/// Plays a transfer by hand until both participants have voted, and crashes the coordinator.
+fn block(model: &mut Model) {
+    let names = model.run.session.names();
+    let operation = Ask::parse(Lab::Commit, "pay", "n1 n2 30").expect("a request");
+    tap(model, by_hand::Action::Switch);
+    let node = names.id(NodeName::Client(1)).expect("the lab has a client");
+    interventions::make(model, Choice::Operate { node, operation });
+    while model.run.session.answer("state n2") != "prepared" {
+        assert!(!model.run.session.round().is_empty(), "nothing waits");
+        tap(model, by_hand::Action::DeliverAll);
+    }
+    let coordinator = names.id(NodeName::Coordinator).expect("the lab has one");
+    interventions::make(model, Choice::Crash(coordinator));
+}
+
+/// Finishes the draft with one goal line, and returns the result of its trial.
+fn tried(model: &mut Model, line: &str) -> Passed {
+    let task = Action::Write(Text::Task, "Do it.".to_owned());
+    edit(model, [Action::ToggleLine(line.to_owned()), task, Action::Show(Step::Trial)]);
+    let Work::Done(Ok(passed)) = &editor(model).trial else { panic!("{:?}", editor(model)) };
+    passed.clone()
+}
+
+#[test]
+fn a_blocked_commit_becomes_an_exercise_whether_it_is_played_in_the_editor_or_before() {
+    let drafts = [true, false].map(|is_in_editor| {
+        let mut model = page();
+        open_file(&mut model, r#"{ lockstep: 1, lab: "commit" }"#);
+        edit(&mut model, is_in_editor.then_some(Action::Begin));
+        block(&mut model);
+        edit(&mut model, (!is_in_editor).then_some(Action::MakeOwn));
+        // The payment sets the scene.
+        edit(&mut model, [Action::Classify(1, false)]);
+        tap(&mut model, by_hand::Action::Switch);
+        assert!(draft(&model).goes_on() && !model.run.session.is_manual());
+        let Passed { assignment, report, .. } = tried(&mut model, "state n2 is prepared");
+        assert!(assignment.is_manual() && !assignment.exercise().vary.roles.is_empty());
+        assert!(matches!(solution(&model)[..], [Choice::Deliver(_), .., Choice::Crash(_)]));
+        let fewest = usize::from(assignment.exercise().fewest_moves.expect("one was found"));
+        assert_eq!(fewest, assignment.count(&report.shortest));
+        assert!(fewest <= draft(&model).solution().count() && report.random.of == 200);
+        draft(&model).clone()
+    });
+    assert_eq!(drafts[0], drafts[1]);
+}
+
+/// Returns a page whose editor has an election as its solution: n1 and n2 stand, and n2 wins.
+fn elected() -> Model {
+    let mut model = page();
+    open_file(&mut model, r#"{ lockstep: 1, lab: "raft", config: { servers: 3, clients: 0 } }"#);
+    edit(&mut model, [Action::Begin]);
+    tap(&mut model, by_hand::Action::Switch);
+    for node in [N1, NodeId(1)] {
+        let timer = Timer::Election.number();
+        tap(&mut model, by_hand::Action::Tap(Choice::Fire { node, timer }));
+    }
+    let last = model.run.session.round().pop().expect("n2 asks n3");
+    tap(&mut model, by_hand::Action::Tap(last));
+    tap(&mut model, by_hand::Action::DeliverAll);
+    assert_eq!(model.run.session.answer("leader"), "n2");
+    model
+}
+
+#[test]
+fn deliveries_alone_can_be_the_solution_and_a_student_can_repeat_them() {
+    let mut model = elected();
+    edit(&mut model, [Action::Classify(2, false)]);
+    assert_eq!((draft(&model).solution().count(), model.run.session.moves().len()), (2, 2));
+    let Passed { assignment, .. } = tried(&mut model, "leader is n2");
+    assert!(assignment.exercise().allow.moves.is_empty());
+    assert_eq!(Scenario::from_json(&assignment.handout().to_json()), Ok(assignment.handout()));
+    let taps: Vec<Vec<Choice>> =
+        model.run.session.moves().into_iter().map(|it| it.choices).collect();
+    edit(&mut model, [Action::TryAsStudent]);
+    let student = |action| [PageAction::Exercise(action)];
+    act(&mut model, student(exercise::Action::StartWithoutNumber));
+    for choices in taps {
+        settle(&mut model);
+        act(&mut model, student(exercise::Action::Tap(choices)));
+    }
+    let attempt = Attempt::claimed(&Scenario::capture(&model.run.session, model.run.until_us));
+    assert_eq!((assignment.check(&attempt), assignment.count(&attempt.moves)), (Ok(()), 2));
+    assert!(assignment.judge(&attempt).is_ok_and(|verdict| verdict.is_reached()));
+}
+
+#[test]
+fn taps_are_removed_undone_and_restored_whole() {
+    let mut model = elected();
+    let whole = draft(&model).clone();
+    let state = trail::here(&model).expect("a link can hold the draft").text();
+    let mut reloaded = page();
+    act(&mut reloaded, [PageAction::Open(Open::Visit(Some(state), String::new()))]);
+    assert_eq!(draft(&reloaded), &whole);
+
+    // Without n2's timeout, its request cannot be delivered.
+    edit(&mut model, [Action::Remove(2)]);
+    assert_eq!(draft(&model).solution().count(), 2);
+    edit(&mut model, [Action::Undo]);
+    assert_eq!((draft(&model), &*model.run.session.answer("leader")), (&whole, "n2"));
+
+    edit(&mut model, [Action::Remove(0)]);
+    assert!(model.run.session.choices().is_empty() && !draft(&model).is_by_hand());
 }

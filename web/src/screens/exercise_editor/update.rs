@@ -32,7 +32,9 @@ pub(crate) fn update(editor: &mut Editor, language: Language, action: Action) ->
     let run = |solved: &Scenario| Scenario { title: Wording::default(), ..solved.clone() };
     if run(&editor.draft.solved) != run(&before.solved) {
         (editor.proposals, editor.trial) = (Work::Stale, Work::Stale);
-        return Some(Request::Replay);
+        let after_taps = || editor.draft.is_by_hand().then(|| editor.draft.after_taps());
+        let is_replay = |request: &Request| matches!(request, Request::Replay(_));
+        return request.filter(is_replay).or_else(|| Some(Request::Replay(after_taps())));
     }
     if editor.draft != before {
         editor.trial = Work::Stale;
@@ -40,15 +42,12 @@ pub(crate) fn update(editor: &mut Editor, language: Language, action: Action) ->
     request
 }
 
-/// Adds a move that the lecturer has made in the picture. The choice that `is_first` in its
-/// gesture begins a step of undo.
-pub(crate) fn add_move(editor: &mut Editor, at: Moment, choice: Choice, is_first: bool) {
-    if is_first {
-        editor.history.record(editor.draft.clone());
-    }
+/// Adds a move that the lecturer has made in the picture, and returns the moment after it.
+pub(crate) fn add_move(editor: &mut Editor, at: Moment, choices: Vec<Choice>) -> Moment {
+    editor.history.record(editor.draft.clone());
     editor.typing = None;
-    editor.draft.add_move(at, choice);
     (editor.proposals, editor.trial) = (Work::Stale, Work::Stale);
+    editor.draft.add_move(at, choices)
 }
 
 fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Request> {
@@ -65,15 +64,10 @@ fn apply(editor: &mut Editor, language: Language, action: Action) -> Option<Requ
             editor.step = step;
             return Some(Request::Focus(step.id()));
         }
-        Action::Classify(index, is_move) => {
-            let mut choices = draft.choices();
-            choices.get_mut(index)?.1 = is_move;
-            draft.set_choices(choices);
-        }
-        Action::Remove(index) => {
-            let others = draft.choices().into_iter().enumerate().filter(|(it, _)| *it != index);
-            draft.set_choices(others.map(|(_, choice)| choice).collect());
-        }
+        Action::Classify(index, is_move) => draft.classify(index, is_move),
+        Action::Remove(index) => draft.remove(&draft.row(index)?),
+        Action::SwitchByHand(at) => return Some(Request::Replay(Some(draft.toggle_by_hand(at)))),
+        Action::GoOn(goes_on) => draft.set_going_on(goes_on),
         Action::ToggleLine(condition) => {
             let goal = &mut draft.exercise.goal;
             match goal.iter().position(|line| line.condition == condition) {

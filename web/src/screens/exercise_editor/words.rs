@@ -2,12 +2,13 @@
 
 use lockstep_core::analysis::futures::Share;
 use lockstep_core::exercise::trial::Report;
-use lockstep_core::lab::Names;
-use lockstep_core::scenario::exercise::{MAX_MOVES, Variation};
+use lockstep_core::lab::{Choice, Names, Timed};
+use lockstep_core::scenario::exercise::Variation;
 use lockstep_core::sim::process::NodeId;
 
-use super::{Number, Step};
-use crate::screens::exercise::words::moves;
+use super::by_hand::GOING_ON_US;
+use super::{Draft, Number, Step};
+use crate::screens::exercise::words::{a_move, moves};
 use crate::shared::words::{Language, Text, say, sentences, text, tr};
 
 pub(crate) const MAKE: Text = text!("Make an exercise");
@@ -26,6 +27,12 @@ pub(super) const HOW_TO_PLAY: Text = text!(
      link or send a request. You can choose another lab at the top.",
 );
 pub(super) const WHO_SEES: Text = text!("Students get the set-up, and must find the solution.");
+pub(super) const HOW_TO_TAP: Text =
+    text!("Act in the picture, and tap the messages and timers that wait there.");
+pub(super) const WHO_TAPS: Text = text!(
+    "Students start where the set-up ends, and must find the solution. To let them start later, \
+     make a tap part of the set-up.",
+);
 pub(super) const SET_UP: Text = text!("Set-up");
 pub(super) const SOLUTION: Text = text!("Solution");
 pub(super) const NO_MOVE: Text =
@@ -56,6 +63,8 @@ pub(super) const TASK: Text = text!("Task for the students");
 pub(super) const TASK_HINT: Text = text!("Say what to achieve, not how.");
 pub(super) const TITLE: Text = text!("Title (optional)");
 pub(super) const ALLOWED: Text = text!("Allowed moves");
+pub(super) const ALWAYS_ALLOWED: Text =
+    text!("By hand, students may always deliver messages and fire timers.");
 pub(super) const ALL_NODES: Text = text!("all nodes");
 pub(super) const NEEDED: Text = text!("Your solution needs this.");
 pub(super) const FORBID: Text = text!("Forbid this move");
@@ -87,6 +96,8 @@ pub(super) const IDEA_IS_FREE: Text = text!(
 );
 pub(super) const EASY_TO_GUESS: Text =
     text!("Guessing works: add a condition, or allow fewer moves.");
+pub(super) const STANDS_STILL: Text =
+    text!("If the goal must last without taps, let the run go on by itself in step 1.");
 pub(super) const CUT_SHORT: Text =
     text!("The run is long, so the trial tried fewer cases. An earlier end allows more.");
 pub(super) const LINK: Text = text!("Link for the students");
@@ -115,12 +126,31 @@ pub(super) const fn step(step: Step) -> Text {
 }
 
 /// Says what a step still lacks.
-pub(super) fn missing(language: Language, step: Step) -> String {
+pub(super) fn missing(language: Language, step: Step, max_moves: u8) -> String {
     match step {
-        Step::Solution => say!(language, "First play a solution of 1 to {MAX_MOVES} moves."),
+        Step::Solution => say!(language, "First play a solution of 1 to {max_moves} moves."),
         Step::Goal => say!(language, "First choose a goal."),
         Step::Task | Step::Trial => say!(language, "First write the task."),
     }
+}
+
+/// Describes the choices of a row. A tap is told without its time.
+pub(super) fn tap(language: Language, draft: &Draft, choices: &[Timed]) -> String {
+    let (names, count) = (draft.solved.config.names(), choices.len());
+    let operation = choices.iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
+    match operation.or(choices.first()) {
+        None => String::new(),
+        Some(timed) if !draft.takes_tap(timed.0) => a_move(language, names, timed),
+        Some((_, Choice::Deliver(_))) if count > 1 => {
+            say!(language, "All {count} waiting messages are delivered.")
+        }
+        Some((_, choice)) => language.choice(names, choice),
+    }
+}
+
+pub(super) fn going_on(language: Language) -> String {
+    let duration = language.duration(GOING_ON_US);
+    say!(language, "After the last tap, the run goes on by itself for {duration}")
 }
 
 pub(super) const fn number(number: Number) -> Text {

@@ -14,7 +14,9 @@ use crate::shared::words::{Language, say};
 pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     let (language, goal) = (page.language, &editor.draft.exercise.goal);
     let (status, proposed) = match &editor.proposals {
-        _ if !editor.draft.has_finished(Step::Solution) => (missing(Step::Solution, page), &[][..]),
+        _ if !editor.draft.has_finished(Step::Solution) => {
+            (missing(&editor.draft, Step::Solution, page), &[][..])
+        }
         Work::Stale | Work::Running(_) => (hint(language.translate(words::PROPOSING)), &[][..]),
         Work::Failed => (worker_failed(page), &[][..]),
         Work::Done(None) => (problem(language.translate(words::TOO_LARGE)), &[][..]),

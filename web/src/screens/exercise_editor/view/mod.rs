@@ -8,7 +8,7 @@ mod trial;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Action, Editor, Number, Step, Work, words};
+use super::{Action, Draft, Editor, Number, Step, Work, words};
 use crate::shared::ui::Page;
 use crate::shared::words::Text;
 
@@ -107,10 +107,10 @@ fn button(label: Text, action: Action, page: &Page<Action>) -> Html {
 }
 
 /// Says what an earlier step lacks, with a button that opens it.
-fn missing(step: Step, page: &Page<Action>) -> Html {
+fn missing(draft: &Draft, step: Step, page: &Page<Action>) -> Html {
     html! {
         <>
-            { hint(&words::missing(page.language, step)) }
+            { hint(&words::missing(page.language, step, draft.most_allowed())) }
             { button(words::step(step), Action::Show(step), page) }
         </>
     }

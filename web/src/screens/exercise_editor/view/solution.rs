@@ -1,33 +1,49 @@
 //! The first step: the run's choices, each a part of the set-up or of the solution.
 
-use lockstep_core::lab::Timed;
+use std::ops::Range;
+
 use yew::prelude::*;
 
 use super::{hint, number_field};
-use crate::screens::exercise::words::a_move;
-use crate::screens::exercise_editor::{Action, Editor, Number, words};
+use crate::screens::exercise_editor::{Action, Draft, Editor, Number, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Text, say};
 
 pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
-    let choices = editor.draft.choices();
-    let has_moves = choices.iter().any(|(_, is_move)| *is_move);
-    let advice = if has_moves { words::WHO_SEES } else { words::HOW_TO_PLAY };
-    let rows = choices.iter().enumerate();
-    let rows = rows.map(|(index, (timed, is_move))| row(editor, index, timed, *is_move, page));
+    let draft = &editor.draft;
+    let advice = match (draft.solved.by_hand.is_empty(), draft.is_by_hand()) {
+        (true, false) => words::HOW_TO_PLAY,
+        (true, true) => words::HOW_TO_TAP,
+        (false, false) => words::WHO_SEES,
+        (false, true) => words::WHO_TAPS,
+    };
+    let earliest = draft.earliest_move();
+    let rows = draft.rows.iter().map(|it| row(draft, it, earliest, page));
     html! {
         <>
             { hint(page.language.translate(advice)) }
             <ul class="editor-choices">{ for rows }</ul>
-            { number_field(editor, Number::End, page) }
+            if draft.is_by_hand() {
+                <label class="editor-going-on">
+                    <input
+                        type="checkbox"
+                        checked={draft.goes_on()}
+                        onchange={page.on::<Event>(Action::GoOn(!draft.goes_on()))}
+                    />
+                    { words::going_on(page.language) }
+                </label>
+            } else {
+                { number_field(editor, Number::End, page) }
+            }
         </>
     }
 }
 
-fn row(editor: &Editor, index: usize, timed: &Timed, is_move: bool, page: &Page<Action>) -> Html {
-    let language = page.language;
-    let text = a_move(language, editor.draft.solved.config.names(), timed);
+/// Draws a choice or a tap. No choice before the one with the index `earliest` can become a move.
+fn row(draft: &Draft, row: &Range<usize>, earliest: usize, page: &Page<Action>) -> Html {
+    let (language, index, is_move) = (page.language, row.start, draft.is_move(row.start));
+    let text = words::tap(language, draft, &draft.solved.choices[row.clone()]);
     let side = |label: Text, as_move: bool| {
         html! {
             <button
@@ -41,11 +57,13 @@ fn row(editor: &Editor, index: usize, timed: &Timed, is_move: bool, page: &Page<
     html! {
         <li key={index} class={classes!(is_move.then_some("chosen"))}>
             <p>{ &text }</p>
-            if editor.draft.kind(&timed.1).is_some() {
+            if is_move || index >= earliest && draft.can_be_move(index) {
                 <div class="editor-switch" role="group" aria-label={text.clone()}>
                     { side(words::SET_UP, false) }
                     { side(words::SOLUTION, true) }
                 </div>
+            } else if draft.is_by_hand() {
+                { hint(language.translate(words::SET_UP)) }
             } else {
                 { hint(language.translate(words::NO_MOVE)) }
             }

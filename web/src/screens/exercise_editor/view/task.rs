@@ -22,6 +22,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     });
     let mut others = MoveKind::all(&draft.solved.config);
     others.retain(|kind| permissions.iter().all(|it| it.kind != *kind));
+    others.retain(|kind| *kind != MoveKind::Timeout || !draft.is_by_hand());
     let other = |kind: MoveKind| {
         let (key, name) = (kind.name(), move_kind(language, draft.solved.config.lab(), &kind));
         let onclick = page.on::<MouseEvent>(Action::ToggleKind(kind));
@@ -51,6 +52,9 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
             </label>
             <div>
                 <h3>{ language.translate(words::ALLOWED) }</h3>
+                if draft.is_by_hand() {
+                    { hint(language.translate(words::ALWAYS_ALLOWED)) }
+                }
                 <ul>{ for permissions.iter().map(|it| permission(draft, it, page)) }</ul>
                 <details class="editor-hint">
                     <summary>{ language.translate(words::ALLOW_MORE) }</summary>
@@ -58,7 +62,9 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
                 </details>
             </div>
             { number_field(editor, Number::MaxMoves, page) }
-            { number_field(editor, Number::From, page) }
+            if !draft.is_by_hand() {
+                { number_field(editor, Number::From, page) }
+            }
         </>
     }
 }

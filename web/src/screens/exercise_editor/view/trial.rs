@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::goal::refusal;
 use super::{button, hint, missing, problem, worker_failed};
-use crate::screens::exercise::words::{a_move, goal_line, setting};
+use crate::screens::exercise::words::{goal_line, setting};
 use crate::screens::exercise_editor::{Action, Draft, Editor, Passed, Step, Work, words};
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, Text, append_sentence, is_wide, sentences};
@@ -32,7 +32,7 @@ pub(super) fn body(editor: &Editor, address: &str, page: &Page<Action>) -> Html 
     };
     let status = match &editor.trial {
         Work::Stale => match (draft.unfinished(), draft.assignment()) {
-            (Some(step), _) => missing(step, page),
+            (Some(step), _) => missing(draft, step, page),
             (None, Err(refused)) => to_goal(problem(&refusal(language, &refused)), page),
             (None, Ok(_)) => running(0),
         },
@@ -101,9 +101,13 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
     let is_easy = report.random.hits * 100 > report.random.of * EASY_GUESS_PERCENT;
     let advice = is_easy.then(|| label(words::EASY_TO_GUESS));
     found.push((!is_easy, words::random(language, report.random), Vec::from_iter(advice)));
-    let (fewest, own) = (report.shortest.len(), draft.moves().len());
-    let shorter = report.shortest.iter().filter(|_| fewest < own);
-    let shorter = shorter.map(|timed| a_move(language, names, timed)).collect();
+    let taps = assignment.taps(&report.shortest).unwrap_or_default();
+    let (fewest, own) = (taps.len(), draft.solution().count());
+    let shorter = taps.into_iter().filter(|_| fewest < own);
+    let mut shorter: Vec<_> =
+        shorter.map(|tap| words::tap(language, draft, &report.shortest[tap])).collect();
+    let stands_still = draft.is_by_hand() && !draft.goes_on();
+    shorter.extend((fewest < own && stands_still).then(|| label(words::STANDS_STILL)));
     found.push((fewest == own, words::shortest(language, fewest, own), shorter));
     found.extend(report.is_cut_short.then(|| (false, label(words::CUT_SHORT), Vec::new())));
     let item = |(index, (is_good, text, details)): (usize, (bool, String, Vec<String>))| {
