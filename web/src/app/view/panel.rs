@@ -11,7 +11,6 @@ use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, lab_page};
 use crate::player::interventions::lie;
 use crate::shared::run::Selection;
-use crate::shared::run::history::Judged;
 use crate::shared::ui::icons::{icon_button, paths};
 use crate::shared::words::liars::failure_by_liars;
 use crate::shared::words::tr;
@@ -124,11 +123,10 @@ pub(crate) fn alarms(model: &Model) -> Vec<Tab> {
         matches!(verdict, Verdict::Fails(_)) || failure_by_liars(verdict).is_some()
     };
     let checks = model.run.scene.checks.iter().any(fails).then_some(Tab::Checks);
-    let judged = model.run.watch.last_judged(&model.run.session);
     // Only the store's clients have their history drawn.
     let has_store = model.run.session.config().lab().has_store_clients();
     let shown = if has_store { Tab::Clients } else { Tab::Checks };
-    let clients = judged.and_then(Judged::violation).map(|_| shown);
+    let clients = model.run.violation().map(|_| shown);
     checks.into_iter().chain(clients).collect()
 }
 

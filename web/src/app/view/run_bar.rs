@@ -142,8 +142,12 @@ fn Run(props: &RunProps) -> Html {
 
 /// Draws the button that says whether a check fails, and opens the checks.
 fn checks(model: &Model, page: &Context) -> Html {
-    let (class, label) = if panel::alarms(model).is_empty() {
+    let alarms = panel::alarms(model);
+    let is_excused = model.run.violation().is_some_and(|judged| judged.excuse().is_some());
+    let (class, label) = if alarms.is_empty() {
         ("holds", tr!(page.language, "✓ No check fails"))
+    } else if is_excused && alarms.len() == 1 {
+        ("unpromised", tr!(page.language, "⚠ Not linearizable"))
     } else {
         ("fails", tr!(page.language, "✕ A check fails"))
     };

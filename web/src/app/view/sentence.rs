@@ -1,6 +1,7 @@
-//! The laboratory's sentence: a failed check, else the lab's latest outcome, else the step at which
-//! the run rests, else the situation.
+//! The laboratory's sentence: a failed check or a wrong read, else the lab's latest outcome, else
+//! the step at which the run rests, else the situation.
 
+use lockstep_core::check::Assumption;
 use yew::prelude::*;
 
 use crate::app::model::Model;
@@ -9,6 +10,7 @@ use crate::app::view::lab_page;
 use crate::app::words::stated;
 use crate::player::interventions::lie;
 use crate::player::stage;
+use crate::shared::run::history::Judged;
 use crate::shared::run::narration::Narrated;
 use crate::shared::words::{Language, columns, tr};
 
@@ -20,7 +22,7 @@ const LONG_HEADLINE: usize = 74;
 pub struct Sentence {
     /// The sentence in large type.
     pub(crate) headline: String,
-    /// Whether it reports a failed check.
+    /// Whether it reports a failed check or a wrong read.
     pub(crate) is_failure: bool,
     /// The remark after it.
     pub(crate) remark: String,
@@ -46,13 +48,23 @@ impl Sentence {
         let step = run.last_step(language);
         let below = step.as_ref().map(|step| step.sentence.clone()).unwrap_or_default();
         // A failed check matters more than what is going on, and stays failed.
+        let excuse = run.violation().and_then(Judged::excuse);
+        // Where wrong reads are to be expected, the lab tells the latest one as its outcome.
+        let is_expected = excuse.is_some_and(|reason| reason != Assumption::LocalReads);
+        let wrong = || run.wrong_history(language).filter(|_| !is_expected);
+        let verdict = excuse.map(|reason| language.unpromised(reason).to_owned());
         if let Some(failure) = run.first_failure(language).or(harm) {
             let remark = stated(language, &headline, &lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
         }
+        if let Some(wrong) = wrong() {
+            let remark = verdict.unwrap_or_else(|| stated(language, &headline, &remark));
+            return Self { headline: wrong, is_failure: true, remark, rule: None, below };
+        }
         if has_outcome {
             let headline = stated(language, &headline, "");
-            return Self { headline, remark, below, ..Self::default() };
+            let (is_failure, remark) = (is_expected, verdict.unwrap_or(remark));
+            return Self { headline, is_failure, remark, rule: None, below };
         }
         // By hand, the situation is the result of a round that has left nothing to deliver.
         let is_settled = view.manual && view.messages.is_empty();
@@ -102,16 +114,19 @@ impl Sentence {
 mod tests {
     use lockstep_core::lab::{Choice, Lab};
     use lockstep_core::raft::participant::Timer;
+    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::{NodeId, TimerKind};
 
     use super::*;
-    use crate::app::action::{Action, Open};
+    use crate::app::action::{Action, Open, Page};
     use crate::app::features::interventions::verbs;
     use crate::app::update::tests::{act, open_file, page, seek};
     use crate::app::view::node_menu::invitation;
+    use crate::app::view::rendered::Rendered;
     use crate::player::interventions;
     use crate::tools::by_hand;
     use crate::tools::by_hand::Action::{DeliverAll, Tap};
+    use crate::tools::inspect::Tab;
 
     fn by_hand(file: &str, taps: &[by_hand::Action]) -> Sentence {
         let mut model = page();
@@ -147,6 +162,42 @@ mod tests {
         }
         let headline = Sentence::of(&model, language).headline;
         assert!(headline.starts_with("n2"), "{headline}");
+    }
+
+    /// Shows a story in the laboratory at a time or its end, once its history has been checked.
+    fn judged(story: &str, time_us: Option<u64>) -> Model {
+        let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+        let (mut model, mut scenario) = (page(), story.scenario());
+        scenario.captions = Vec::new();
+        open_file(&mut model, &scenario.to_json());
+        seek(&mut model, time_us.unwrap_or(scenario.until_us));
+        while model.run.watch.judged(&model.run.session).is_none() {
+            model.run.watch.work(&model.run.session);
+        }
+        model
+    }
+
+    #[test]
+    fn a_wrong_read_outranks_the_event_and_the_checks_give_the_same_verdict() {
+        let verdict = "Not linearizable, which these settings do not promise.";
+        let mut model = judged("quorums-back-in-time", Some(580_000));
+        let sentence = Sentence::of(&model, Language::ENGLISH);
+        assert_eq!(sentence.headline, "c2 reads A, although an earlier read returned B.");
+        assert_eq!((&*sentence.remark, sentence.is_failure), (verdict, true));
+        act(&mut model, [Action::Page(Page::Tab(Tab::Checks))]);
+        let shown = Rendered::of(&model);
+        assert_eq!(shown.texts(".check-state"), ["⚠ Not linearizable"]);
+        assert!(shown.texts(".check-count")[0].starts_with(verdict));
+
+        seek(&mut model, 0);
+        assert_eq!(Rendered::of(&model).texts(".check-state"), ["✓ No check fails"]);
+    }
+
+    #[test]
+    fn a_stale_local_read_is_the_headline() {
+        let sentence = Sentence::of(&judged("local-read", None), Language::ENGLISH);
+        assert!(sentence.headline.contains(", although "), "{}", sentence.headline);
+        assert!(sentence.remark.ends_with("do not promise."), "{}", sentence.remark);
     }
 
     #[test]

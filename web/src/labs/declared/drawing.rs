@@ -48,6 +48,12 @@ pub trait Drawing: Debug + Sync {
         (language.lab_subject(lab).to_owned(), states)
     }
 
+    /// Returns a headline and a remark that tell the latest result, if it matters more than the
+    /// last step.
+    fn outcome(&self, _: Language, _: &LabView) -> Option<(String, String)> {
+        None
+    }
+
     /// Draws the parts that lie below links, nodes and messages.
     fn backdrop(&self, _: &Shown<'_>, _: &Page<Action>) -> Html {
         Html::default()

@@ -36,7 +36,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::run::{Reason, Run};
+use crate::shared::run::{Reason, Run, Scene};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::message_icon;
@@ -78,6 +78,10 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
 impl<D: Drawing> LabPage for DeclaredPage<D> {
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         self.1.head(language, self.0, view)
+    }
+
+    fn outcome(&self, language: Language, scene: &Scene) -> Option<(String, String)> {
+        self.1.outcome(language, &scene.view)
     }
 
     fn legend(&self, run: &Run, page: &Page<Action>) -> Html {

@@ -1,6 +1,7 @@
 //! The page of the quorums lab. Servers are columns and operations are rows, so a quorum is an
 //! outline in a row, and an overlap is a column that two outlines share.
 
+mod anomaly;
 mod board;
 mod by_hand;
 mod checks;
@@ -75,6 +76,11 @@ impl Drawing for Replicas {
             format!("{} · {}", asked.title, result.title)
         });
         (last.unwrap_or_else(|| language.lab_subject(lab).to_owned()), notes::quorums(board))
+    }
+
+    fn outcome(&self, language: Language, view: &LabView) -> Option<(String, String)> {
+        let board = view.picture::<Board>()?;
+        Some((anomaly::sentence(language, board)?, notes::quorums(board)))
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {

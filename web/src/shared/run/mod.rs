@@ -15,6 +15,7 @@ pub mod stories;
 pub mod truth;
 pub mod window;
 pub(crate) mod words;
+pub(crate) mod wrong_read;
 
 use std::rc::Rc;
 

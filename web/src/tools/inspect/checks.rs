@@ -15,7 +15,7 @@ use crate::shared::run::history::Judged;
 use crate::shared::run::{Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::liars::failure_by_liars;
-use crate::shared::words::{Language, Text, text, tr, words};
+use crate::shared::words::{Language, Text, sentences, text, tr, words};
 use crate::tools::futures::form::from_when;
 use crate::tools::inspect::{Action, Tab};
 use crate::tools::search::Search;
@@ -25,8 +25,8 @@ const FAILS: &str = "fails";
 /// The CSS class of a check that too many liars have broken. It is void, but listed with the
 /// failures.
 const BROKEN_BY_LIARS: &str = "void by-liars";
-/// The CSS class of a history with a stale local read. It too is void, but listed with the
-/// failures.
+/// The CSS class of a history that is not linearizable and need not be. It is listed with the
+/// failures, and its verdict stands before the tally.
 const STALE_READ: &str = "void stale";
 
 fn verdict_class(verdict: &Verdict) -> &'static str {
@@ -82,12 +82,16 @@ fn entries(
     language: Language,
     reports: &[CheckReport],
     entry: impl Fn(&CheckReport) -> Html,
-    history: History,
+    (history, excuse): (History, Option<Assumption>),
 ) -> Entries {
     let all = reports.iter().map(|report| (verdict_class(&report.verdict), entry(report)));
     let all: Vec<_> = all.chain(history).collect();
-    let count = |class| all.iter().filter(|(other, _)| other.starts_with(class)).count();
-    let tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
+    let counted = || all.iter().filter(|(class, _)| *class != STALE_READ);
+    let count = |class| counted().filter(|(other, _)| other.starts_with(class)).count();
+    let mut tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
+    if let Some(reason) = excuse {
+        tally = sentences([language.unpromised(reason), &tally]);
+    }
     let (failed, others) = all
         .into_iter()
         .partition(|(class, _)| [FAILS, BROKEN_BY_LIARS, STALE_READ].contains(class));
@@ -97,7 +101,7 @@ fn entries(
 
 /// Draws a line for each check that fails, and counts the others.
 pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
-    let history = linearizability_line(run, page);
+    let history = (linearizability_line(run, page), excuse(run));
     html! { <Summary page={page.clone()} reports={Rc::clone(&run.scene.checks)} {history} /> }
 }
 
@@ -105,7 +109,7 @@ pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
 struct SummaryProps {
     page: Page<Action>,
     reports: Rc<[CheckReport]>,
-    history: History,
+    history: (History, Option<Assumption>),
 }
 
 /// Draws the summary. It is a component because verdicts rarely change, so Yew skips most frames.
@@ -166,13 +170,17 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
 
 /// Returns the stale local read that makes the history not linearizable, if there is one.
 fn stale_read(run: &Run) -> Option<&OperationView> {
-    run.watch.last_judged(&run.session)?.stale_read()
+    run.violation()?.stale_read()
+}
+
+/// Returns the reason why a history that is not linearizable need not be.
+fn excuse(run: &Run) -> Option<Assumption> {
+    run.violation()?.excuse()
 }
 
 /// Returns the broken assumption that excuses a history that is not linearizable, if any.
 fn unpromised(run: &Run) -> Option<Assumption> {
-    let judged = run.watch.last_judged(&run.session)?;
-    judged.violation().and(judged.unpromised)
+    run.violation()?.unpromised
 }
 
 fn linearizability_line(run: &Run, page: &Page<Action>) -> History {
@@ -248,7 +256,7 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
         }
     };
     let Entries { failed, others, tally } =
-        entries(page.language, reports, report, linearizability_report(run, page));
+        entries(page.language, reports, report, (linearizability_report(run, page), excuse(run)));
     html! {
         <div class="check-reports">
             <p class="nothing">
