@@ -10,7 +10,7 @@ use crate::tools::by_hand::timers::Alarm;
 /// Says what a tap on a message does.
 #[must_use]
 pub fn hint(language: Language) -> &'static str {
-    tr!(language, "Tap a message to deliver it, or × to lose it.")
+    tr!(language, "Tap a message to deliver it, or × to drop it.")
 }
 
 /// Returns the text on a timer's button.
