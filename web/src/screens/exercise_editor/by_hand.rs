@@ -156,10 +156,8 @@ impl Draft {
     /// run go on by itself.
     pub(super) fn toggle_by_hand(&mut self, at: Moment) -> Moment {
         let Some(switch) = self.switch() else {
-            let mut marked = self.choices();
-            marked.retain(|((other, _), _)| *other < at);
-            marked.push(((at, Choice::Manual(true)), false));
-            self.solved.choices = marked.into_iter().map(|(timed, _)| timed).collect();
+            self.solved.choices.retain(|(other, _)| *other < at);
+            self.solved.choices.push((at, Choice::Manual(true)));
             self.split_at(usize::MAX);
             return self.after_taps();
         };
