@@ -1,6 +1,6 @@
 //! The screens, their keys and their undo, through the whole page.
 
-use lockstep_core::lab::Lab;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::list::{List, Target};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
