@@ -22,14 +22,14 @@ async function play(page, words) {
     clicks += 1;
   };
   for (const [kind, node, to] of words.split(" ")) {
-    const moves = await page.locator(".move-strip li, .made-taps li").count();
+    const moves = await page.locator(".move-strip li").count();
     if (kind === "A") await click(page.locator(".deliver-all"));
     else if (kind === "T") await click(button(page, `Time out: n${node}'s election timer`));
     else if (kind === "V") {
       await click(button(page, `n${node}: menu`));
       await click(page.locator(".node-menu button"));
     } else await click(button(page, new RegExp(`^Drop .* from n${kind} to n${to}`)));
-    await page.locator(".move-strip li, .made-taps li").nth(moves).waitFor({ state: "attached" });
+    await page.locator(".move-strip li").nth(moves).waitFor({ state: "attached" });
   }
   return clicks;
 }
@@ -84,12 +84,12 @@ test("figure 8 is solved in 21 taps", () =>
     assert.equal(await play(page, "T1 A A T5 V1 A A T1 V5 A A 1x5 A A A A T5 A A"), 21);
     await page.getByText("n5 becomes the leader").first().waitFor();
     await shoot(page, "by-hand-figure-8");
-    await button(page, "Check my moves").click();
+    await button(page, /^Check$/).click();
     await page.getByText("The goal is met").waitFor();
   }));
 
 // The least size of the stage's text on a projector, in pixels, for the labs in which it is not 14.
-const LEAST_TEXT_PX = {};
+const LEAST_TEXT_PX = { Raft: 18, Paxos: 18, Commit: 18, Quorums: 18 };
 
 // Returns the size in pixels of the smallest text in the elements that `selector` names.
 const smallestText = (page, selector) =>

@@ -193,7 +193,7 @@ fn the_menu_extends_a_script_that_works_and_play_stops_at_a_cycle() {
 }
 
 #[test]
-fn the_tray_and_the_sentence_call_the_vault_the_store() {
+fn the_inbox_and_the_sentence_call_the_vault_the_store() {
     let mut model = new_run(true);
     let vault = model.run.session.names().id(NodeName::Vault).map(Selection::Node);
     act(&mut model, [Action::Select(vault), Action::from(Command::Crash)]);
@@ -202,7 +202,7 @@ fn the_tray_and_the_sentence_call_the_vault_the_store() {
     let write = Order::Extend("write orders".parse().expect("it is a script"));
     let call = Call { node: NodeId(3), server: None, ask: write.into() };
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
-    let inboxes = Rendered::of(&model).texts(".inbox-name");
+    let inboxes = Rendered::of(&model).texts(".inbox-name text");
     assert!(inboxes.iter().any(|name| name == "store"), "{inboxes:?}");
 }
 

@@ -97,7 +97,7 @@ fn a_refusal_is_outlined_in_the_column_of_its_ballot() {
 fn a_chosen_value_stays_in_the_column_of_old_ballots() {
     // n1 does not hear the vote that chooses X, and begins more ballots than the picture lists.
     let model = played("12 21 12 1 1 1 1 1 1 1");
-    assert_eq!(texts(&model, ".folded"), ["Earlier ≤ 5.1 X 1.1 X 1.1 – chosen"]);
+    assert_eq!(texts(&model, ".earlier"), ["Earlier ≤ 5.1 X 1.1 X 1.1 – chosen"]);
     assert_eq!(texts(&model, "[data-ballot]").len(), 3);
     assert_eq!(texts(&model, ".paxos .unaware").len(), 3);
 }

@@ -187,7 +187,7 @@ impl Columns<'_> {
         let (title, detail) = if self.is_wide { (earlier, &*last) } else { (&*last, "") };
         let chosen = ballots.iter().find(|row| row.is_chosen);
         html! {
-            <g class="folded">
+            <g class="earlier">
                 { self.heading(column, title, ("quiet", detail)) }
                 { self.cells(column, &cell) }
                 <g>{ for chosen.map(|row| self.tally(row, column)) }</g>

@@ -3,7 +3,6 @@
 use lockstep_core::lab::Choice;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
-use lockstep_core::sim::time::Moment;
 
 use super::tests::{send, solving};
 use super::{Action, menu};
@@ -85,7 +84,7 @@ fn a_tick_follows_the_cursor_of_a_timed_exercise() {
 fn check_shows_the_end_of_a_goal_that_must_last() {
     let mut model = blocked();
     send(&mut model, Action::Check);
-    assert_eq!(model.run.scene.moment, Moment::after(35_000_000));
+    assert_eq!(model.run.scene.moment.time_us, 35_000_000);
     assert!(!condition(&model.run.scene.view, node(&model, "n1")).0, "the last move is shown");
     let shown = Rendered::of(&model);
     assert_eq!(shown.text(".exercise-verdict button"), "✓ The goal is met at 35.000 s");

@@ -9,6 +9,7 @@ use lockstep_core::sim::process::NodeId;
 use super::by_hand::GOING_ON_US;
 use super::{Draft, Number, Step};
 use crate::screens::exercise::words::{a_move, moves};
+use crate::shared::words::events::called;
 use crate::shared::words::{Language, Text, say, sentences, text, tr};
 
 pub(crate) const MAKE: Text = text!("Make an exercise");
@@ -143,6 +144,13 @@ pub(super) fn tap(language: Language, draft: &Draft, choices: &[Timed]) -> Strin
         Some(timed) if !draft.takes_tap(timed.0) => a_move(language, names, timed),
         Some((_, Choice::Deliver(_))) if count > 1 => {
             say!(language, "All {count} waiting messages are delivered.")
+        }
+        Some((_, choice @ (Choice::Deliver(id) | Choice::Lose(id)))) => {
+            let (from, to) = (called(names.name(id.from)), called(names.name(id.to)));
+            match choice {
+                Choice::Deliver(_) => say!(language, "A message from {from} reaches {to}."),
+                _ => say!(language, "A message from {from} to {to} is dropped."),
+            }
         }
         Some((_, choice)) => language.choice(names, choice),
     }

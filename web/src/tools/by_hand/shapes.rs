@@ -167,8 +167,8 @@ pub(super) fn button(size: Area, em: f64, path: Option<&'static str>, text: &str
     let (needed, room) = (label::width(text) * em, size.width - 0.7 * em);
     let has_text = path.is_none() || size.width >= 2.0 * size.height && needed <= 1.2 * room;
     let path = path.filter(|_| !has_text || needed + 1.6 * em <= room);
-    let shift = if has_text && path.is_some() { 0.65 * em } else { 0.0 };
-    let icon_x = if has_text { centre.x - needed / 2.0 - 0.1 * em } else { centre.x };
+    let shift = if has_text && path.is_some() { 0.75 * em } else { 0.0 };
+    let icon_x = if has_text { centre.x - needed / 2.0 - 0.2 * em } else { centre.x };
     let length = (needed > room).then(|| tenths(room));
     html! {
         <>

@@ -141,7 +141,8 @@ pub(super) fn key(run: &Run, rows: &LogRows, language: Language, hint: &str) -> 
     };
     while start(&samples) < 0.0 && samples.pop().is_some() {}
     let mut left = start(&samples);
-    let has_hint = !view.messages.is_empty() && width(hint) + 8.0 < left;
+    // An exercise has the hint in its sentence.
+    let has_hint = !run.is_told() && !view.messages.is_empty() && width(hint) + 8.0 < left;
     let hint = has_hint.then(|| word("title", Point::new(foot.left, y + BASELINE), hint));
     let drawn = samples.iter().map(|(mark, text)| {
         left += length(text);
