@@ -14,7 +14,8 @@ use crate::player::playback::update as playback;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
 use crate::screens::screen::Screen;
-use crate::tools::{moves, quiz};
+use crate::tools::moves;
+use crate::tools::quiz;
 
 /// Opens the student's page if the scenario is an exercise. `before` is the last run's exercise.
 pub(crate) fn open(model: &mut Model, scenario: &Scenario, before: Option<&Solving>) {

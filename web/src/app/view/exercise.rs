@@ -9,10 +9,11 @@ use crate::app::view::{
     Context, dialogs, header, language_menu, notice, page_menu, spoken, stage_card, timeline_card,
 };
 use crate::player::timeline::view::{self as timeline, Over};
+use crate::screens::catalogue;
 use crate::screens::exercise::view::{self, Additions, Controls};
 use crate::screens::exercise::{Solving, list};
 use crate::screens::screen::Screen;
-use crate::screens::{catalogue, story};
+use crate::screens::story;
 use crate::shared::words::tr;
 
 /// Draws the whole page.

@@ -10,9 +10,10 @@ use crate::app::view::{Context, notice};
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
 use crate::shared::words::{text, tr};
+use crate::tools::new_run;
 use crate::tools::settings::foot::Foot;
 use crate::tools::settings::{self, Pane, compare};
-use crate::tools::{new_run, tuning};
+use crate::tools::tuning;
 
 /// Draws the panel at one of its panes.
 pub(crate) fn panel(model: &Model, page: &Context, pane: Pane) -> Html {

@@ -91,13 +91,14 @@ fn room(model: &Model, page: &Context) -> Html {
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
+    let over = [marked(model, page), menu];
     let fit = if is_whole { text!("Larger") } else { text!("Whole picture") };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
         <>
             <div {class}>
                 <div class="pane">
-                    { drawn(Some(model), &model.shown(), page, [marked(model, page), menu], scrolls) }
+                    { drawn(Some(model), &model.shown(), page, over, scrolls) }
                 </div>
                 if is_cramped {
                     <button class="button fit" onclick={other}>

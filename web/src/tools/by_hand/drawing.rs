@@ -165,9 +165,8 @@ impl Drawing<'_> {
             }
         };
         let at = translate(origin(area));
-        html! {
-            <g key={at.clone()} transform={at}>{ Control { is_next, ..control }.draw(class, face) }</g>
-        }
+        let button = Control { is_next, ..control }.draw(class, face);
+        html! { <g key={at.clone()} transform={at}>{ button }</g> }
     }
 
     /// Returns an item's area. A timer in a slot takes only the width of its text.

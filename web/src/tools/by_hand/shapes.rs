@@ -170,9 +170,10 @@ pub(super) fn button(size: Area, em: f64, path: Option<&'static str>, text: &str
     let shift = if has_text && path.is_some() { 0.75 * em } else { 0.0 };
     let icon_x = if has_text { centre.x - needed / 2.0 - 0.2 * em } else { centre.x };
     let length = (needed > room).then(|| tenths(room));
+    let radius = (size.height / 2.0).min(if has_text { em } else { size.width });
     html! {
         <>
-            { rectangle("button-face", area, (size.height / 2.0).min(if has_text { em } else { size.width })) }
+            { rectangle("button-face", area, radius) }
             { for path.map(|path| icon(path, Point::new(icon_x, centre.y), 1.1 * em)) }
             if has_text {
                 <text

@@ -43,12 +43,13 @@ impl Foot<'_> {
         };
         let (class, status) = self.status(language);
         let begin = self.begin.clone();
+        let is_move: fn(&Edit) -> bool = |edit| edit.choices().is_some();
         html! {
             <div class="dialog-foot">
                 <p {class} role="status">{ status }</p>
                 { button(tr!(language, "New run"), edit.is_some(), pane == Pane::NewRun, begin) }
                 { of_edit(tr!(language, "Compare"), Action::Compare, Edit::changes_config) }
-                { of_edit(tr!(language, "From now on"), Action::FromNowOn, |it| it.choices().is_some()) }
+                { of_edit(tr!(language, "From now on"), Action::FromNowOn, is_move) }
                 { of_edit(tr!(language, "Apply"), Action::Apply, Edit::changes_run) }
             </div>
         }

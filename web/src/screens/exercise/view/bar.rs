@@ -13,7 +13,8 @@ use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon_button, paths};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr};
-use crate::tools::{by_hand, moves};
+use crate::tools::by_hand;
+use crate::tools::moves;
 
 /// A step in time that is finer than a finger, and coarser than one event.
 const NUDGE_MS: i64 = 10;
