@@ -98,7 +98,12 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await button(page, "Hand in").click();
     await page.getByText("You hand in as student A11.2021.13456.").waitFor();
     assert.ok((await button(page, "Copy my link").boundingBox()).y < 800, "the whole form is in view");
-    await page.getByLabel("Explain your moves").fill("<i>The old leader</i> has not heard of the new term.");
+    // On a slow device, keys come faster than they are drawn.
+    const [device, explanation] = [await page.context().newCDPSession(page), "<i>The old leader</i> has not heard of the new term."];
+    await device.send("Emulation.setCPUThrottlingRate", { rate: 8 });
+    await page.getByLabel("Explain your moves").pressSequentially(explanation);
+    await device.send("Emulation.setCPUThrottlingRate", { rate: 1 });
+    assert.equal(await page.getByLabel("Explain your moves").inputValue(), explanation);
     await page.reload();
     await started(page);
     await page.getByText("Goal reached with 1 move.").waitFor();

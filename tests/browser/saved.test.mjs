@@ -160,6 +160,14 @@ test("the share dialog counts, says what is inside, and gives the code for anoth
     await shoot(page, "share-dialog");
   }));
 
+test("the notice of a copied link stays small in a story", () =>
+  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    await open(page, { fragment: "#story=split-vote", told: true });
+    await page.getByRole("button", { name: "Share this moment" }).click();
+    await page.getByRole("button", { name: "Save picture" }).waitFor();
+    assert.ok((await page.locator(".notice").boundingBox()).height < 130);
+  }));
+
 test("a link that is too long for some programs is not handed out in silence", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page);

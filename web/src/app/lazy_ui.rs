@@ -116,6 +116,9 @@ pub trait LazyUi: Debug + Sync {
     /// Tells a reader who has acted in a story what they did, and what has followed.
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String>;
 
+    /// Returns a headline and a remark for initial logs that Raft cannot produce.
+    fn impossible_start(&self, run: &Run, language: Language) -> Option<(String, String)>;
+
     /// Says how to begin, in a run in which nothing has been asked for yet.
     fn invitation(&self, model: &Model, language: Language) -> Option<String>;
 
@@ -333,8 +336,11 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn invitation(&self, model: &Model, language: Language) -> Option<String> {
-        let of_logs = log_editor::words::impossible_start(&model.run, language);
-        of_logs.or_else(|| view::node_menu::invitation(model, language))
+        view::node_menu::invitation(model, language)
+    }
+
+    fn impossible_start(&self, run: &Run, language: Language) -> Option<(String, String)> {
+        log_editor::words::impossible_start(run, language)
     }
 
     fn tool(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -139,7 +139,7 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         model.notice = None;
     } else if model.shows_details && model.has_sheet() {
         model.shows_details = false;
-    } else if model.run.window.projector {
+    } else if model.run.window.projector && model.per_run.interventions.node_menu.take().is_none() {
         return project(model, false);
     } else {
         model.run.selection = None;

@@ -17,6 +17,7 @@ use crate::player::playback::view as playback;
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::embed::{Control, shows};
+use crate::shared::run::small_quorums::failure_by_quorums;
 use crate::shared::run::{Origin, Reason};
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::icon;
@@ -144,7 +145,11 @@ fn Run(props: &RunProps) -> Html {
 fn checks(model: &Model, page: &Context) -> Html {
     let alarms = panel::alarms(model);
     let is_excused = model.run.violation().is_some_and(|judged| judged.excuse().is_some());
-    let (class, label) = if alarms.is_empty() {
+    let is_forked =
+        model.run.scene.checks.iter().any(|it| failure_by_quorums(&it.verdict).is_some());
+    let (class, label) = if is_forked && !alarms.contains(&Tab::Checks) {
+        ("unpromised", tr!(page.language, "⚠ Quorums too small"))
+    } else if alarms.is_empty() {
         ("holds", tr!(page.language, "✓ No check fails"))
     } else if is_excused && alarms.len() == 1 {
         ("unpromised", tr!(page.language, "⚠ Not linearizable"))

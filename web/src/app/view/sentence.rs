@@ -2,6 +2,7 @@
 //! the step at which the run rests, else the situation.
 
 use lockstep_core::check::Assumption;
+use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
 use crate::app::model::Model;
@@ -12,7 +13,8 @@ use crate::player::interventions::lie;
 use crate::player::stage;
 use crate::shared::run::history::Judged;
 use crate::shared::run::narration::Narrated;
-use crate::shared::words::{Language, columns, tr};
+use crate::shared::words::joining::without_reason;
+use crate::shared::words::{Language, columns, sentences, tr};
 
 /// The most characters of a headline that fit one line on a projector.
 const LONG_HEADLINE: usize = 74;
@@ -54,8 +56,18 @@ impl Sentence {
         let wrong = || run.wrong_history(language).filter(|_| !is_expected);
         let verdict = excuse.map(|reason| language.unpromised(reason).to_owned());
         if let Some(failure) = run.first_failure(language).or(harm) {
+            // Raft's rules promise nothing once a check has failed, as with impossible logs.
+            let remark = if run.scene.lab == Lab::Raft { without_reason(remark) } else { remark };
             let remark = stated(language, &headline, &lies.unwrap_or(remark));
             return Self { headline: failure, is_failure: true, remark, rule: None, below };
+        }
+        let of_quorums = run.harm_by_quorums(language).map(|harm| {
+            let why = language.assumption(Assumption::QuorumsDisjoint).to_owned();
+            (harm, sentences([stated(language, &headline, ""), why]))
+        });
+        let of_logs = || lazy_ui()?.impossible_start(run, language);
+        if let Some((headline, remark)) = of_quorums.or_else(of_logs) {
+            return Self { headline, is_failure: true, remark, rule: None, below };
         }
         if let Some(wrong) = wrong() {
             let remark = verdict.unwrap_or_else(|| stated(language, &headline, &remark));
@@ -112,7 +124,7 @@ impl Sentence {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::{Choice, Lab};
+    use lockstep_core::lab::Choice;
     use lockstep_core::raft::participant::Timer;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -191,6 +203,18 @@ mod tests {
 
         seek(&mut model, 0);
         assert_eq!(Rendered::of(&model).texts(".check-state"), ["✓ No check fails"]);
+    }
+
+    #[test]
+    fn two_chosen_values_outrank_the_event_and_the_checks_give_the_reason() {
+        let mut model = judged("paxos-disjoint-quorums", None);
+        let Sentence { headline, remark, is_failure, .. } = Sentence::of(&model, Language::ENGLISH);
+        assert!(is_failure && headline.contains("” is violated"), "{headline}");
+        assert!(remark.starts_with("X and Y are chosen. The quorums"), "{remark}");
+        act(&mut model, [Action::Page(Page::Tab(Tab::Checks))]);
+        let shown = Rendered::of(&model);
+        assert_eq!(shown.texts(".check-state"), ["⚠ Quorums too small"]);
+        assert!(shown.text(".check-count").starts_with("The quorums of the two phases"));
     }
 
     #[test]

@@ -21,6 +21,7 @@ mod situation;
 mod tests;
 mod verbs;
 
+use lockstep_core::lab::Choice;
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, NodeName, Session};
@@ -66,8 +67,10 @@ fn decision(language: Language, outcome: Outcome) -> &'static str {
 }
 
 impl Drawing for Accounts {
-    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
-        if session.is_manual() {
+    fn layout(&self, session: &Session, room: Room, is_told: bool) -> Layout {
+        // An exercise by hand keeps its picture while the run goes on by itself.
+        let was_manual = || session.choices().iter().any(|(_, it)| *it == Choice::Manual(true));
+        if session.is_manual() || is_told && was_manual() {
             by_hand::layout(session.names(), by_hand::involved(session), room)
         } else {
             geometry::layout(session.names(), room)

@@ -103,10 +103,10 @@ impl Columns<'_> {
 
     /// Draws the two lines above a column.
     fn heading(&self, column: Area, title: &str, (class, detail): (&'static str, &str)) -> Html {
-        let [first, second] = Self::lines(inset(column, -1.5, 0.0), self.rows.head);
+        let [first, second] = Self::lines(inset(column, 0.5, 0.0), self.rows.head);
         html! {
             <g>
-                { centred("strong", first, title, 13.0) }
+                { centred("strong", first, title, SMALL) }
                 { centred(class, second, detail, SMALL) }
             </g>
         }

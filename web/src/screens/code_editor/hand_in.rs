@@ -5,12 +5,13 @@
 use lockstep_core::exercise::student_key;
 use lockstep_core::marking::code_hand_in;
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::code_editor::{self, Request, Writing};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::text_area::TextArea;
 use crate::shared::words::tr;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,9 +67,6 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
     let on_number = dispatch.reform(|event: InputEvent| {
         Action::Student(event.target_unchecked_into::<HtmlInputElement>().value())
     });
-    let on_reason = dispatch.reform(|event: InputEvent| {
-        Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
     let is_ready = has_number(writing) && writing.program().is_some();
     let button = |class: &'static str, label: &'static str, action: Action| {
         let disabled = !is_ready && action != Action::Mark;
@@ -89,12 +87,10 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
             </label>
             <label>
                 { reason }
-                <textarea
-                    class="field"
-                    rows="3"
-                    maxlength={MAX_REASON_CHARS.to_string()}
+                <TextArea
+                    max_chars={MAX_REASON_CHARS}
                     value={writing.hand_in.reason.clone()}
-                    oninput={on_reason}
+                    on_type={dispatch.reform(Action::Reason)}
                 />
             </label>
             <div>

@@ -162,7 +162,7 @@ impl Solving {
     }
 
     /// Returns the moment of the script's first choice after the last tap, if there is one.
-    fn goes_on_at(&self) -> Option<Moment> {
+    pub(super) fn goes_on_at(&self) -> Option<Moment> {
         let last = self.tap_moment?;
         self.assignment.start().choices.iter().map(|(at, _)| *at).find(|at| *at >= last)
     }

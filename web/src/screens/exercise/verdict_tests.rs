@@ -87,8 +87,9 @@ fn check_shows_the_end_of_a_goal_that_must_last() {
     assert_eq!(model.run.scene.moment.time_us, 35_000_000);
     assert!(!condition(&model.run.scene.view, node(&model, "n1")).0, "the last move is shown");
     let shown = Rendered::of(&model);
-    assert_eq!(shown.text(".exercise-verdict button"), "✓ The goal is met at 35.000 s");
+    assert_eq!(shown.text(".exercise-verdict button"), "✓ The goal is met 5.0 s later");
     assert_eq!(shown.text(".exercise-check"), "Hand in");
+    assert!(shown.text(".stage").contains("not involved"), "the picture keeps its layout");
 }
 
 #[test]

@@ -55,6 +55,12 @@ pub(crate) fn a_move(language: Language, names: Names, (at, choice): &Timed) -> 
     say!(language, "{time} s: {sentence}")
 }
 
+/// Says that a run by hand ends without taps. It has no full stop.
+pub(crate) fn going_on(language: Language, duration_us: u64) -> String {
+    let duration = language.duration(duration_us);
+    say!(language, "After the last tap, the run goes on by itself for {duration}")
+}
+
 /// Names a setting with a value: "PreVote: on".
 pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -> String {
     let (name, value) = (language.setting(setting), language.setting_value(setting, value));

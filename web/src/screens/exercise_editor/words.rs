@@ -6,7 +6,6 @@ use lockstep_core::lab::{Choice, Names, Timed};
 use lockstep_core::scenario::exercise::Variation;
 use lockstep_core::sim::process::NodeId;
 
-use super::by_hand::GOING_ON_US;
 use super::{Draft, Number, Step};
 use crate::screens::exercise::words::{a_move, moves};
 use crate::shared::words::events::called;
@@ -154,11 +153,6 @@ pub(super) fn tap(language: Language, draft: &Draft, choices: &[Timed]) -> Strin
         }
         Some((_, choice)) => language.choice(names, choice),
     }
-}
-
-pub(super) fn going_on(language: Language) -> String {
-    let duration = language.duration(GOING_ON_US);
-    say!(language, "After the last tap, the run goes on by itself for {duration}")
 }
 
 pub(super) const fn number(number: Number) -> Text {

@@ -10,6 +10,7 @@ pub mod focus;
 pub mod history;
 pub mod narration;
 pub mod scene;
+pub(crate) mod small_quorums;
 pub mod speed;
 pub mod stories;
 pub mod truth;

@@ -8,6 +8,7 @@ pub(crate) mod kinds;
 pub(crate) mod licenses;
 pub(crate) mod scale;
 pub(crate) mod slots;
+pub(crate) mod text_area;
 
 use yew::prelude::*;
 

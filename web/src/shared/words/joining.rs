@@ -106,7 +106,7 @@ fn join(items: impl IntoIterator<Item = impl Display>, separator: &str) -> Strin
 }
 
 /// Ends a sentence at its colon, which may be an East Asian one.
-pub(super) fn without_reason(text: String) -> String {
+pub(crate) fn without_reason(text: String) -> String {
     let cut = |(colon, stop)| Some(format!("{}{stop}", text.split_once(colon)?.0));
     [(": ", "."), ("：", "。")].into_iter().find_map(cut).unwrap_or(text)
 }

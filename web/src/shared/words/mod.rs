@@ -14,7 +14,7 @@ pub(crate) mod evidence;
 pub(crate) mod file_problems;
 pub(crate) mod findings;
 pub(crate) mod incidents;
-mod joining;
+pub(crate) mod joining;
 pub(crate) mod lab;
 mod language;
 pub(crate) mod lessons;

@@ -13,6 +13,8 @@ pub(super) const ICON: f64 = 1.3;
 const BOLD: f64 = 1.1;
 /// The factor by which a label is squeezed before it loses a word.
 const MAX_SQUEEZE: f64 = 1.08;
+/// The factor by which the widest usual font exceeds the estimate.
+const WIDE_FONT: f64 = 1.12;
 
 /// Returns the text of a message: `own`, its lab's, or else its kind with its entries and term.
 pub(crate) fn text(
@@ -62,8 +64,8 @@ pub(super) struct Fitted {
     pub(super) has_icon: bool,
     pub(super) bold: String,
     pub(super) plain: String,
-    /// Whether the text has to be squeezed into the room.
-    pub(super) is_squeezed: bool,
+    /// The width that the text is given, in text sizes, if a wide font could overrun the room.
+    pub(super) length: Option<f64>,
 }
 
 /// Returns the longest form of a label that fits into `room` text sizes, behind `prefix`.
@@ -79,8 +81,10 @@ pub(super) fn fit(label: &Label, prefix: &str, room: f64) -> Fitted {
         match next.filter(|_| needed > room * MAX_SQUEEZE) {
             Some(next) => (bold, plain) = (next, String::new()),
             None => {
-                let (has_icon, is_squeezed) = (needed + ICON <= room, needed > room);
-                return Fitted { has_icon, bold, plain, is_squeezed };
+                let has_icon = needed + ICON <= room;
+                let room = if has_icon { room - ICON } else { room };
+                let length = (WIDE_FONT * needed > room).then(|| room.min(1.04 * needed));
+                return Fitted { has_icon, bold, plain, length };
             }
         }
     }

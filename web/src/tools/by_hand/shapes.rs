@@ -100,9 +100,9 @@ impl Tag {
         let (body, em) = (self.body(), self.em);
         let inset = |side| if self.points == Some(side) { 0.65 } else { 0.35 };
         let room = body.width / em - inset(Direction::Left) - inset(Direction::Right);
-        let Fitted { has_icon, bold, plain, is_squeezed } = label::fit(label, prefix, room);
+        let Fitted { has_icon, bold, plain, length } = label::fit(label, prefix, room);
         let (left, middle) = (body.left + inset(Direction::Left) * em, self.height / 2.0);
-        let length = is_squeezed.then(|| tenths(room * em));
+        let length = length.map(|length| tenths(length * em));
         html! {
             <>
                 if has_icon {

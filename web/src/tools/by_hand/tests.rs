@@ -18,7 +18,7 @@ use crate::app::view::rendered::Rendered;
 use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::{Area, Form};
-use crate::shared::run::{Play, Reason};
+use crate::shared::run::{self, Play, Reason};
 use crate::tools::moves;
 
 /// The stage's room on a projector of 1280 × 720.
@@ -54,6 +54,14 @@ fn an_election_takes_three_taps_and_space_delivers_all() {
     assert!(awaits_tap(&model.run) && !model.is_moving());
     send(&mut model, Action::Switch);
     assert!(model.run.player.playing && !model.run.scene.view.manual);
+}
+
+#[test]
+fn escape_closes_a_node_s_menu_before_it_ends_the_projector_mode() {
+    let mut model = by_hand(Lab::Commit);
+    model.run.window.projector = true;
+    act(&mut model, [Any::from(run::Action::Touch(NodeId(0))), Any::Page(Page::Escape)]);
+    assert!(model.run.window.projector && model.per_run.interventions.node_menu.is_none());
 }
 
 fn resize(model: &mut Model, form: Form, size_px: [u32; 2]) {
@@ -209,6 +217,7 @@ fn a_label_loses_its_icon_and_its_words_but_never_its_numbers() {
     assert_eq!(shown(&append, 10.5), ("append t8, after 9/t6".to_owned(), false));
     assert_eq!(shown(&append, 7.0), ("t8, 9/t6".to_owned(), true));
     assert_eq!(shown(&append, 1.0).0, "t8, 9/t6");
+    assert_eq!([13.0, 20.0].map(|room| fit(&append, "", room).length.is_some()), [true, false]);
     let grant = label("granted, token 3", "", "");
     assert_eq!([6.0, 2.0].map(|room| shown(&grant, room).0), ["granted, 3", "3"]);
     assert_eq!(shown(&label("accept 1.1 X", "", ""), 3.0).0, "1.1 X");

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use crate::shared::run;
 use crate::shared::run::history::Judged;
+use crate::shared::run::small_quorums::failure_by_quorums;
 use crate::shared::run::{Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::liars::failure_by_liars;
@@ -22,16 +23,16 @@ use crate::tools::search::Search;
 use crate::tools::search::view::stop_when_fails;
 
 const FAILS: &str = "fails";
-/// The CSS class of a check that too many liars have broken. It is void, but listed with the
-/// failures.
-const BROKEN_BY_LIARS: &str = "void by-liars";
+/// The CSS class of a check that too many liars or too small quorums have broken. It is void, but
+/// listed with the failures.
+const BROKEN: &str = "void broken";
 /// The CSS class of a history that is not linearizable and need not be. It is listed with the
 /// failures, and its verdict stands before the tally.
 const STALE_READ: &str = "void stale";
 
 fn verdict_class(verdict: &Verdict) -> &'static str {
     match verdict {
-        _ if failure_by_liars(verdict).is_some() => BROKEN_BY_LIARS,
+        _ if failure_by_liars(verdict).or(failure_by_quorums(verdict)).is_some() => BROKEN,
         Verdict::Holds => "holds",
         Verdict::Fails(_) => FAILS,
         Verdict::NotReached => "not-reached",
@@ -92,9 +93,11 @@ fn entries(
     if let Some(reason) = excuse {
         tally = sentences([language.unpromised(reason), &tally]);
     }
-    let (failed, others) = all
-        .into_iter()
-        .partition(|(class, _)| [FAILS, BROKEN_BY_LIARS, STALE_READ].contains(class));
+    if reports.iter().any(|report| failure_by_quorums(&report.verdict).is_some()) {
+        tally = sentences([language.assumption(Assumption::QuorumsDisjoint), &tally]);
+    }
+    let (failed, others) =
+        all.into_iter().partition(|(class, _)| [FAILS, BROKEN, STALE_READ].contains(class));
     let drawn = |entries: Vec<(&str, Html)>| entries.into_iter().map(|(_, it)| it).collect();
     Entries { failed: drawn(failed), others: drawn(others), tally }
 }

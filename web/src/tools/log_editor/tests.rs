@@ -9,6 +9,8 @@ use crate::app::action::{Action as Any, Open, Page};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
+use crate::app::view::sentence::Sentence;
+use crate::shared::words::Language;
 use crate::tools::{by_hand, moves};
 
 /// Opens a cluster in the manual mode.
@@ -86,9 +88,9 @@ fn logs_that_raft_cannot_produce_open_and_the_broken_rule_is_named() {
     enter(&mut model, 1, "1 3 3");
     assert!(Rendered::of(&model).text("#headline.failed").to_lowercase().contains("log"));
     enter(&mut model, 1, "2");
-    let said = "Impossible in Raft: a term has one leader, but term 2 starts at entry 2 on n1 and \
-                at 1 on n2.";
-    assert_eq!(Rendered::of(&model).text(".invitation"), said);
+    let Sentence { headline, remark, .. } = Sentence::of(&model, Language::ENGLISH);
+    assert_eq!(headline, "Raft cannot produce these logs: a term has only one leader.");
+    assert_eq!(remark, "Term 2 starts at entry 2 on n1, but at entry 1 on n2.");
     for story in Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Raft) {
         let logs = start::initial_logs(&story.scenario().config);
         assert_eq!(start::forked_term(&logs), None, "{story:?}");

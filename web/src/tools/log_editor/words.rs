@@ -26,7 +26,8 @@ pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
 }
 
 /// Names a rule that the initial logs break and that no check watches, until the first move.
-pub(crate) fn impossible_start(run: &Run, language: Language) -> Option<String> {
+/// Returns the rule, and the place at which it is broken.
+pub(crate) fn impossible_start(run: &Run, language: Language) -> Option<(String, String)> {
     let config = run.session.config();
     let has_moved = run.applied().iter().any(|(_, choice)| !matches!(choice, Choice::Manual(_)));
     if config.presets.is_empty() || has_moved {
@@ -35,9 +36,10 @@ pub(crate) fn impossible_start(run: &Run, language: Language) -> Option<String> 
     let Forked { term, starts } = forked_term(&initial_logs(config))?;
     let [(node, index), (other, other_index)] =
         starts.map(|(server, index)| (config.names().name(server), index));
-    Some(say!(
+    let rule = say!(language, "Raft cannot produce these logs: a term has only one leader.");
+    let place = say!(
         language,
-        "Impossible in Raft: a term has one leader, but term {term} starts at entry {index} on \
-         {node} and at {other_index} on {other}.",
-    ))
+        "Term {term} starts at entry {index} on {node}, but at entry {other_index} on {other}.",
+    );
+    Some((rule, place))
 }

@@ -55,6 +55,12 @@ pub(crate) fn fields(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> 
             { form(lab).presets(&parts) }
             <div>{ first }</div>
             <div>{ second }</div>
+            if lab == Lab::Raft {
+                <p class="hint">{ tr!(
+                    page.language,
+                    "To start from your own logs, switch “By hand” on, and tap a log.",
+                ) }</p>
+            }
             if lab.has_raft() {
                 <details key="beyond" open={lab.has_store()}>
                     <summary class={beyond.then_some("wrong")}>{ page.language.beyond() }</summary>

@@ -9,8 +9,9 @@ mod layout;
 mod tests;
 
 use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::view::{MessageView, message_kind};
+use lockstep_core::lab::view::{MessageView, message_kind, message_kind_name};
 use lockstep_core::lab::{Choice, Lab, NodeName, Session, What};
+use lockstep_core::labs::commit::MessageKind;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
@@ -80,13 +81,19 @@ pub(super) fn backdrop(shown: &Shown<'_>, wiring: &Wiring) -> Html {
         text("quiet", Point::new(area.left, area.centre().y), words, SMALL, area.width)
     });
     let events = run.last_events();
-    let lost = events.iter().rev().find_map(|event| {
+    let mut taken = Vec::new();
+    let lost = events.iter().rev().filter_map(|event| {
         let What::Lost { id, message, .. } = &event.what else { return None };
         let own = inbox(wiring, *id)?;
         // A waiting message may have any of the slots.
         let is_free = run.scene.view.messages.iter().all(|it| inbox(wiring, it.id) != Some(own));
-        let slot = *own.slots.first().filter(|_| is_free)?;
-        let message = language.message_kind_in(Lab::Commit, message_kind(message));
+        let slot = *own.slots.first().filter(|slot| is_free && !taken.contains(*slot))?;
+        taken.push(slot);
+        let message = match message_kind_name(message) {
+            name if name == MessageKind::Prepared.name() => tr!(language, "yes"),
+            name if name == MessageKind::Refused.name() => tr!(language, "no"),
+            _ => language.message_kind_in(Lab::Commit, message_kind(message)),
+        };
         let words = format!("✕ {}", say!(language, "{message} lost"));
         Some(html! {
             <g class="lost-message">

@@ -20,6 +20,11 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
         language,
         "This browser does not keep your work. Hand it in before you close the page.",
     );
+    // A built-in task says so itself.
+    let goes_on = solving.goes_on_at().filter(|_| solving.built_in.is_none()).map(|from| {
+        let until_us = solving.assignment.start().until_us;
+        words::going_on(language, until_us.saturating_sub(from.time_us))
+    });
     html! {
         <div class="exercise-brief">
             if columns(&task) > MAX_TASK_COLUMNS {
@@ -31,6 +36,9 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
             }
             <div>
                 <ul class="goal-lines" aria-label={tr!(language, "The goal")}>{ for lines }</ul>
+                if let Some(goes_on) = goes_on {
+                    <p class="goal-hint">{ language.with_full_stop(&goes_on) }</p>
+                }
                 if !solving.is_reading() {
                     { named_setting(solving, page) }
                 }

@@ -1,12 +1,12 @@
 //! The form for handing in: the explanation, and then the link or the list's next item.
 
 use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{LINK, REASON, button, submit};
 use crate::screens::exercise::{Action, Solving};
 use crate::shared::ui::Page;
+use crate::shared::ui::text_area::TextArea;
 use crate::shared::words::{say, tr};
 
 /// Returns the label of the button that opens the form.
@@ -47,9 +47,6 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
     };
     let (number, other) = (&solving.own.student, tr!(page.language, "Not my number"));
     let back = button(page, "button", back, Action::HandingIn(false));
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Reason(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
     html! {
         <form class="hand-in" onsubmit={submit(page, action)}>
             if solving.own.student.is_empty() {
@@ -66,14 +63,12 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
                     }
                 </p>
                 <label for={REASON}>{ why }</label>
-                <textarea
+                <TextArea
                     id={REASON}
-                    class="field"
-                    rows="3"
                     required=true
-                    maxlength={MAX_REASON_CHARS.to_string()}
+                    max_chars={MAX_REASON_CHARS}
                     value={solving.own.reason.clone()}
-                    {oninput}
+                    on_type={page.dispatch.reform(Action::Reason)}
                 />
                 <div class="exercise-buttons">
                     <button class="primary" type="submit">{ copy }</button>

@@ -67,8 +67,7 @@ fn news(solving: &Solving, language: Language) -> Option<&'static str> {
 pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;
     if solving.is_reached() {
-        let time = language.seconds(solving.result_moment.time_us);
-        let met = say!(language, "✓ The goal is met at {time} s");
+        let met = met(solving, language);
         let used = words::moves(language, solving.taps.len());
         // Translators: {used} is a phrase such as "2 moves".
         let used = say!(language, "Goal reached with {used}.");
@@ -99,5 +98,21 @@ pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
                 <small>{ only.unwrap_or_default() }</small>
             }
         </p>
+    }
+}
+
+/// Says when the goal is met. By hand, only the time since the run has gone on means anything.
+fn met(solving: &Solving, language: Language) -> String {
+    let time_us = solving.result_moment.time_us;
+    if !solving.is_by_hand() {
+        let time = language.seconds(time_us);
+        return say!(language, "✓ The goal is met at {time} s");
+    }
+    match solving.goes_on_at().filter(|from| from.time_us < time_us) {
+        Some(from) => {
+            let duration = language.duration(time_us - from.time_us);
+            say!(language, "✓ The goal is met {duration} later")
+        }
+        None => say!(language, "✓ The goal is met"),
     }
 }

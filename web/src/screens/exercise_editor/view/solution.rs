@@ -5,6 +5,8 @@ use std::ops::Range;
 use yew::prelude::*;
 
 use super::{hint, number_field};
+use crate::screens::exercise::words::going_on;
+use crate::screens::exercise_editor::by_hand::GOING_ON_US;
 use crate::screens::exercise_editor::{Action, Draft, Editor, Number, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
@@ -31,7 +33,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
                         checked={draft.goes_on()}
                         onchange={page.on::<Event>(Action::GoOn(!draft.goes_on()))}
                     />
-                    { words::going_on(page.language) }
+                    { going_on(page.language, GOING_ON_US) }
                 </label>
             } else {
                 { number_field(editor, Number::End, page) }

@@ -4,22 +4,19 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::scenario::{LONGEST_CAPTION, LONGEST_TITLE};
 use lockstep_core::sim::process::NodeId;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{button, hint, number_field, typed};
 use crate::screens::exercise::words::move_kind;
 use crate::screens::exercise_editor::{Action, Draft, Editor, Number, Text, words};
 use crate::shared::ui::Page;
+use crate::shared::ui::text_area::TextArea;
 
 pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
     let (language, draft) = (page.language, &editor.draft);
     let permissions = &draft.exercise.allow.moves;
-    let write_task = page.dispatch.reform(|event: InputEvent| {
-        // A task has no lines of its own.
-        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value().replace('\n', " ");
-        Action::Write(Text::Task, text)
-    });
+    // A task has no lines of its own.
+    let write_task = |text: String| Action::Write(Text::Task, text.replace('\n', " "));
     let mut others = MoveKind::all(&draft.solved.config);
     others.retain(|kind| permissions.iter().all(|it| it.kind != *kind));
     others.retain(|kind| *kind != MoveKind::Timeout || !draft.is_by_hand());
@@ -32,13 +29,11 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
         <>
             <label class="editor-text">
                 { language.translate(words::TASK) }
-                <textarea
-                    class="field"
-                    rows="3"
+                <TextArea
                     placeholder={language.translate(words::TASK_HINT)}
-                    maxlength={LONGEST_CAPTION.to_string()}
+                    max_chars={LONGEST_CAPTION}
                     value={editor.shown(&draft.exercise.task, language).to_owned()}
-                    oninput={write_task}
+                    on_type={page.dispatch.reform(write_task)}
                 />
             </label>
             <label class="editor-text">

@@ -104,11 +104,10 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
     let taps = assignment.taps(&report.shortest).unwrap_or_default();
     let (fewest, own) = (taps.len(), draft.solution().count());
     let shorter = taps.into_iter().filter(|_| fewest < own);
-    let mut shorter: Vec<_> =
-        shorter.map(|tap| words::tap(language, draft, &report.shortest[tap])).collect();
-    let stands_still = draft.is_by_hand() && !draft.goes_on();
-    shorter.extend((fewest < own && stands_still).then(|| label(words::STANDS_STILL)));
+    let shorter = shorter.map(|tap| words::tap(language, draft, &report.shortest[tap])).collect();
     found.push((fewest == own, words::shortest(language, fewest, own), shorter));
+    let stands_still = fewest < own && draft.is_by_hand() && !draft.goes_on();
+    found.extend(stands_still.then(|| (false, label(words::STANDS_STILL), Vec::new())));
     found.extend(report.is_cut_short.then(|| (false, label(words::CUT_SHORT), Vec::new())));
     let item = |(index, (is_good, text, details)): (usize, (bool, String, Vec<String>))| {
         html! {

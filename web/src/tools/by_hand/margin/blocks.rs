@@ -173,16 +173,18 @@ impl Plan {
             area.width -= MORE + GAP;
             self.places.rest = Area::new(area.left + area.width + GAP, area.top, MORE, height);
         }
-        let each = nodes.len().div_ceil(lines.max(1)).clamp(1, most);
-        for (line, nodes) in nodes.chunks(each).take(lines).enumerate() {
+        // The lines take the nodes in turn, from the left, so that each can be near its node.
+        let mut sorted: Vec<Node> = nodes.iter().take(most * lines).copied().collect();
+        arrange(&mut sorted, |it| (microseconds(it.at.map_or(0.0, |at| at.x)), it.id.0.into()));
+        let each = sorted.len().div_ceil(lines.max(1)).max(1);
+        for line in 0..lines {
+            let nodes: Vec<Node> = sorted.iter().skip(line).step_by(lines).copied().collect();
             let width = (area.width / count(each)).min(2.0 * SLOT + HEAD + 24.0);
             // The name is at the end that is nearer to the picture's edge. Aim it at the node.
-            let is_left =
-                |node: &Node| lines == 1 && node.at.is_some_and(|at| at.x < area.middle());
+            let is_left = |node: &Node| node.at.is_some_and(|at| at.x < area.middle());
             let aside =
                 |node: &Node| if is_left(node) { width / 2.0 - HEAD } else { HEAD - width / 2.0 };
-            let wish = |node: &Node| node.at.filter(|_| lines == 1).map(|at| at.x + aside(node));
-            let wishes: Vec<_> = nodes.iter().map(wish).collect();
+            let wishes: Vec<_> = nodes.iter().map(|it| it.at.map(|at| at.x + aside(it))).collect();
             let (top, end) = (area.top + self.line * count(line), area.left + area.width);
             let columns = fitting(width - HEAD, 0.8 * SLOT).max(1);
             for (node, left) in nodes.iter().zip(spread(&wishes, width, area.left, end)) {

@@ -105,10 +105,15 @@ fn between_servers(
     })
 }
 
-/// Explains the entry that the first waiting message names, if any names one.
+/// Explains the numbers on the first waiting message that names an entry.
 pub(super) fn legend(run: &Run, language: Language) -> Option<String> {
-    run.scene.view.messages.iter().filter(|it| !is_reply(it.kind)).take(8).find_map(|message| {
+    run.scene.view.messages.iter().take(8).find_map(|message| {
         let fields = Fields::of(run, message);
+        if let Some((index, conflict)) = fields.entry("conflictIndex", "conflictTerm") {
+            let label = say!(language, "t{conflict} from {index}");
+            let meaning = say!(language, "term {conflict} starts at entry {index}");
+            return Some(language.with_label(&label, &meaning));
+        }
         let entry = fields.entry("prevLogIndex", "prevLogTerm");
         let (index, term) = entry.or_else(|| fields.entry("lastLogIndex", "lastLogTerm"))?;
         Some(say!(language, "{index}/t{term} is entry {index}, of term {term}"))
