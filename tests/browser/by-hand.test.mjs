@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { settled } from "./waiting.mjs";
 

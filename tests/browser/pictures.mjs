@@ -3,7 +3,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { animate } from "./animation.mjs";
-import { compareWith, open, seek, show, waitFor, withPage } from "./harness.mjs";
+import { compareWith, open, seek, waitFor, withPage } from "./harness.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);

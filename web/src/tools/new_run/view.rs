@@ -46,7 +46,7 @@ pub(crate) fn fields(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> 
         .zip(&parts.faults)
         .any(|(field, fault)| fault.is_some() && !BASIC.contains(&field));
     let basic = html! { <div class="numbers-form">{ for basic.map(|it| parts.row(it)) }</div> };
-    let own = (lab != Lab::Raft).then(|| form(lab).sections(&parts, shown)).unwrap_or_default();
+    let own = if lab == Lab::Raft { Html::default() } else { form(lab).sections(&parts, shown) };
     // The numbers of the protocol come first. Without Raft, the shared ones are the network's.
     let (first, second) = if lab.has_raft() { (basic, own) } else { (own, basic) };
     html! {
