@@ -11,7 +11,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
 
-use crate::app::action::{Action, Open, Page};
+use crate::app::action::{Action, Open, Page, Window};
 use crate::app::features::interventions::verbs;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
@@ -202,6 +202,7 @@ fn the_inbox_and_the_sentence_call_the_vault_the_store() {
     let write = Order::Extend("write orders".parse().expect("it is a script"));
     let call = Call { node: NodeId(3), server: None, ask: write.into() };
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
+    act(&mut model, [Action::Page(Page::Window(Window::Stage([1_240, 490])))]);
     let inboxes = Rendered::of(&model).texts(".inbox-name text");
     assert!(inboxes.iter().any(|name| name == "store"), "{inboxes:?}");
 }
