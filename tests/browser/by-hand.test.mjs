@@ -13,7 +13,7 @@ const button = (page, name) => page.getByRole("button", { name });
 const handSwitch = (page) => page.getByRole("switch", { name: "By hand" });
 const headline = (page) => page.locator("#headline");
 
-// Makes taps: A delivers all, T1 times n1 out, V1 takes the first entry of n1's menu, and 1x5 drops the newest message from
+// Makes taps: A delivers all, T1 times n1 out, P1 lets n1 propose, V1 takes the first entry of n1's menu, and 1x5 drops a message from
 // n1 to n5. Returns the number of clicks.
 async function play(page, words) {
   let clicks = 0;
@@ -25,8 +25,9 @@ async function play(page, words) {
     const moves = await page.locator(".move-strip li").count();
     if (kind === "A") await click(page.locator(".deliver-all"));
     else if (kind === "T") await click(button(page, `Time out: n${node}'s election timer`));
+    else if (kind === "P") await click(button(page, `Propose: n${node}`));
     else if (kind === "V") {
-      await click(button(page, `n${node}: menu`));
+      await click(page.locator(`.stage [data-node=n${node}]`));
       await click(page.locator(".node-menu button"));
     } else await click(button(page, new RegExp(`^Drop .* from n${kind} to n${to}`)));
     await page.locator(".move-strip li").nth(moves).waitFor({ state: "attached" });
@@ -35,12 +36,12 @@ async function play(page, words) {
 }
 
 for (const [name, options] of Object.entries({ laptop, phone })) {
-  test(`a duel takes 13 taps, a wrong one is undone, and its link replays it: ${name} @quick`, () =>
+  test(`a duel takes 11 taps, a wrong one is undone, and its link replays it: ${name} @quick`, () =>
     withPage(options, async (page) => {
       await open(page);
       await chooseLab(page, "Paxos");
       await handSwitch(page).click();
-      assert.equal(await play(page, "V1 A V3 A T1 A T3 A T1 A A"), 13);
+      assert.equal(await play(page, "P1 A P3 A T1 A T3 A T1 A A"), 11);
       const { digest } = await state(page);
       await button(page, "Deliver nack 5.1 from n2 to n3").waitFor();
       await shoot(page, `by-hand-duel-${name}`);
@@ -62,7 +63,7 @@ test("a refusal is told with its rule, and keys lead the run", () =>
     await open(page);
     await chooseLab(page, "Paxos");
     await page.keyboard.press(":");
-    await play(page, "V1 A V3 A");
+    await play(page, "P1 A P3 A");
     await button(page, "Deliver accept 1.1 X from n1 to n3").waitFor();
     await button(page, "Deliver accept 1.1 X from n1 to n2").press("Enter");
     await headline(page).getByText("n2 refuses X in ballot 1.1, because it has promised").waitFor();

@@ -59,7 +59,7 @@ for (const language of variants(["en"], ["id", "zh"])) {
         await start(page, name);
         const room = await page.locator(".room").boundingBox();
         assert.ok(room.width >= 366 && room.height >= 470, `${name}: ${room.width} × ${room.height}`);
-        const first = name === "figure-8-by-hand" ? ".inboxes .timer" : ".deliver-all";
+        const first = name === "figure-8-by-hand" ? ".timer-button" : ".deliver-all";
         for (const target of [first, ".deliver-all", ".deliver-all", ".exercise-check"]) {
           await page.locator(target).first().click();
           assert.deepEqual(await page.locator(".room").boundingBox(), room, `${name}: the picture stays`);

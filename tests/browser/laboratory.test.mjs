@@ -13,11 +13,12 @@ const button = (page, name) => page.getByRole("button", { name });
 const nodeMenu = (page) => page.locator(".node-menu");
 const offered = async (page) => nodeMenu(page).locator("div > button:first-child").evaluateAll((all) => all.map((it) => it.firstChild.textContent));
 
-// Returns the labels of the visible controls. Nodes and messages, which are part of the picture, do not count.
+// Returns the labels of the visible controls. Nodes, messages and steppers, which are part of the picture, do not count.
 const controls = (page) =>
   page.evaluate(() => {
     const all = [...document.querySelectorAll("button, select, input, a[href], summary")];
-    return all.filter((control) => control.checkVisibility()).map((control) => control.ariaLabel ?? control.textContent);
+    const shown = all.filter((control) => control.checkVisibility() && !control.closest(".stepper"));
+    return shown.map((control) => control.ariaLabel ?? control.textContent);
   });
 
 // Returns the labels of the controls that lie over the picture.

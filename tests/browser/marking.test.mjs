@@ -16,7 +16,7 @@ const lockstep = (...words) => execFileSync(site.cli, words, { cwd: folder, enco
 function link(student, node) {
   const exercise = { task: "Remove the leader.", allow: ["crash"], max_moves: 1, goal: ["leader is nobody"], vary: { common_seed: true } };
   const config = { servers: 3, clients: 0, election_timeout: ["5s", "6s"] };
-  const choices = [{ at: "20ms", timeout: "n1" }, ...(student ? [{ at: "200ms", crash: node }] : [])];
+  const choices = [{ at: "20ms", timeout: "n1" }, ...(student ? [{ at: "200ms", crash: node, by_hand: true }] : [])];
   const hand_in = student && { student, reason: "<img src=x> is text", tries: 2 };
   const scenario = { lockstep: 1, lab: "raft", until: "400ms", title: "No leader", config, choices, exercise, hand_in };
   writeFileSync(join(folder, "scenario.json"), JSON.stringify(scenario));

@@ -163,7 +163,7 @@ test("the share dialog counts, says what is inside, and gives the code for anoth
 test("the notice of a copied link stays small in a story", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page, { fragment: "#story=split-vote", told: true });
-    await page.getByRole("button", { name: "Share this moment" }).click();
+    await page.getByRole("button", { name: "Share" }).click();
     await page.getByRole("button", { name: "Save picture" }).waitFor();
     assert.ok((await page.locator(".notice").boundingBox()).height < 130);
   }));

@@ -147,6 +147,6 @@ fn by_hand_the_timer_of_anti_entropy_is_called_so() {
         "{lockstep: 1, lab: 'quorums', config: {features: {anti_entropy: '1s'}}}",
     );
     act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
-    let alarms = Rendered::of(&model).texts(".timer-button").concat();
+    let alarms = Rendered::of(&model).texts(".inboxes title").concat();
     assert!(alarms.contains("anti-entropy") && !alarms.contains("Heartbeat"), "{alarms}");
 }

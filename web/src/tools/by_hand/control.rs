@@ -43,19 +43,22 @@ impl Control {
                 }
             })
         });
+        // The tooltip stands outside the button, whose text has to be a part of its name.
         html! {
-            <g
-                id={self.is_next.then_some(NEXT)}
-                {class}
-                role="button"
-                tabindex={self.press.is_some().then_some("0")}
-                aria-label={self.name.clone()}
-                aria-disabled={self.press.is_none().then_some("true")}
-                {onclick}
-                {onkeydown}
-            >
-                <title>{ self.title.unwrap_or(self.name) }</title>
-                { face }
+            <g role="none">
+                <title>{ self.title.unwrap_or_else(|| self.name.clone()) }</title>
+                <g
+                    id={self.is_next.then_some(NEXT)}
+                    {class}
+                    role="button"
+                    tabindex={self.press.is_some().then_some("0")}
+                    aria-label={self.name}
+                    aria-disabled={self.press.is_none().then_some("true")}
+                    {onclick}
+                    {onkeydown}
+                >
+                    { face }
+                </g>
             </g>
         }
     }

@@ -210,6 +210,13 @@ impl Drawing<'_> {
             _ => format!("{from}: "),
         };
         let [deliver, drop] = words::message_names(page.language, &text, message);
+        let (face, shown) = tag.face(message.kind, &prefix, &label);
+        // A user who speaks to the browser names a button by its text.
+        let deliver = if deliver.contains(&shown) {
+            deliver
+        } else {
+            page.language.with_aside(&deliver, &shown)
+        };
         let may_tap = self.may_tap && !waiting.is_behind;
         let deliver = Control {
             is_next,
@@ -220,7 +227,7 @@ impl Drawing<'_> {
         let body = html! {
             <>
                 { rectangle("tap-area", tag.body(), 0.35 * tag.em) }
-                { tag.face(message.kind, &prefix, &label) }
+                { face }
             </>
         };
         let is_selected = self.run.selection == Some(Selection::Message(id));

@@ -96,14 +96,16 @@ impl Tag {
     }
 
     /// Draws the icon of the message's kind, `prefix` and as much of the label as fits.
-    pub(super) fn face(self, kind: MessageKind, prefix: &str, label: &Label) -> Html {
+    /// Also returns the text that it shows.
+    pub(super) fn face(self, kind: MessageKind, prefix: &str, label: &Label) -> (Html, String) {
         let (body, em) = (self.body(), self.em);
         let inset = |side| if self.points == Some(side) { 0.65 } else { 0.35 };
         let room = body.width / em - inset(Direction::Left) - inset(Direction::Right);
         let Fitted { has_icon, bold, plain, length } = label::fit(label, prefix, room);
         let (left, middle) = (body.left + inset(Direction::Left) * em, self.height / 2.0);
         let length = length.map(|length| tenths(length * em));
-        html! {
+        let text = [prefix, &bold, &plain].concat();
+        let face = html! {
             <>
                 if has_icon {
                     <g
@@ -124,7 +126,8 @@ impl Tag {
                     { plain }
                 </text>
             </>
-        }
+        };
+        (face, text)
     }
 
     /// Draws the cross, and the line that parts it from the label.
