@@ -212,11 +212,8 @@ impl Drawing<'_> {
         let [deliver, drop] = words::message_names(page.language, &text, message);
         let (face, shown) = tag.face(message.kind, &prefix, &label);
         // A user who speaks to the browser names a button by its text.
-        let deliver = if deliver.contains(&shown) {
-            deliver
-        } else {
-            page.language.with_aside(&deliver, &shown)
-        };
+        let is_named = deliver.contains(&format!(" {shown} "));
+        let deliver = if is_named { deliver } else { page.language.with_label(&deliver, &shown) };
         let may_tap = self.may_tap && !waiting.is_behind;
         let deliver = Control {
             is_next,

@@ -198,7 +198,7 @@ fn the_margin_goes_with_the_manual_mode_and_the_stage_draws_no_message_twice() {
     let page = Rendered::of(&model);
     assert_eq!(page.texts(".stage [data-message]").len(), 4);
     assert_eq!(
-        page.texts("[aria-label='Deliver vote request t1 from n1 to n2 (vote? t1)']").len(),
+        page.texts("[aria-label='Deliver vote request t1 from n1 to n2: vote? t1']").len(),
         1
     );
     assert_eq!(page.texts("[aria-label^='Ask again: n1']").len(), 1);
