@@ -1,5 +1,5 @@
-//! The laboratory's sentence: a failed check or a wrong read, else the lab's latest outcome, else
-//! the step at which the run rests, else the situation.
+//! The laboratory's sentence: a violated check, impossible logs or a wrong read, else the lab's
+//! latest outcome, else the step at which the run rests, else the situation.
 
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::Lab;

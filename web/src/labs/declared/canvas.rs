@@ -42,8 +42,8 @@ impl Canvas {
         if self.is_wide { 22.0 } else { 36.0 }
     }
 
-    /// Fills an area with `columns` of slots, in at most `rows` rows. The slots nearest to the node
-    /// that they point at come first.
+    /// Fills an area with `columns` of slots, in at most `rows` rows. The slots nearest to the
+    /// receiver come first.
     pub(crate) fn slots(
         self,
         area: Area,

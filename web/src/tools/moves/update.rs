@@ -26,8 +26,8 @@ pub(crate) fn update(
     request
 }
 
-/// Applies an action on the marks, for a screen that owns its script. Returns the index of a move
-/// that this screen is to change, with its new time or `None` to remove it.
+/// Applies an action on the marks, for a screen that owns its script. If the screen must change a
+/// move, returns its index and its new time, or `None` to remove it.
 pub(crate) fn without_changing(
     moves: &mut Moves,
     run: &mut Run,
