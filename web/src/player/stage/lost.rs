@@ -27,7 +27,7 @@ pub(super) fn lines(run: &Run, language: Language) -> Option<[String; 2]> {
     Some([say!(language, "committed at {index}: {entry}"), fate])
 }
 
-/// Draws the note in the first corner that is free.
+/// Draws the note in the first corner that is free, or else inside the ring.
 pub(super) fn note(run: &Run, language: Language) -> Option<Html> {
     let (layout, lines) = (&*run.scene.layout, lines(run, language)?);
     let size = (BOLD * 1.1 * width(&lines[0]).max(width(&lines[1])), 2.0 * LINE);
@@ -37,8 +37,8 @@ pub(super) fn note(run: &Run, language: Language) -> Option<Html> {
         (0..layout.bodies()).all(|node| !layout.covers(node, *area))
             && table.is_none_or(|table| !table.overlaps(*area))
     };
-    let corners = [(2.0, 2.0), (2.0, bottom), (right, bottom)];
-    let area = corners.into_iter().map(|(x, y)| Area::new(x, y, size.0, size.1)).find(is_free)?;
+    let places = [(2.0, 2.0), (2.0, bottom), (right, bottom), (right / 2.0, 0.42 * bottom)];
+    let area = places.into_iter().map(|(x, y)| Area::new(x, y, size.0, size.1)).find(is_free)?;
     let line = |(text, y): (&String, f64)| {
         word("beside-mark bad", Point::new(area.middle(), area.top + y), text)
     };

@@ -50,6 +50,7 @@ fn a_picture_shows_what_its_sentence_says() {
         ("q6b-tail-of-log-lost", 6, ".lost-entry", "committed at 1: x=1 ✕ replaced by x=2"),
         ("q6b-tail-of-log-lost", 4, ".picture-text", "x=1 (index 1, term 1, committed)"),
         ("paxos-bug-vote-keeps-promise", 4, ".picture-text", "n2 voted X and lost that vote"),
+        ("old-term-counted", 3, ".picture-text", "index 2, term 2, committed"),
         ("commit-bug-abort-presumed-early", 3, ".stage", "disk: no longer needed"),
     ] {
         let text = at(story, step).texts(part).concat();

@@ -156,7 +156,11 @@ impl Scene {
 fn mark_committed(session: &Session, view: &mut LabView) {
     for server in view.servers.iter_mut().filter(|server| !server.up) {
         let last = session.committed_prefix(server.node);
-        server.log.iter_mut().for_each(|entry| entry.committed = entry.index <= last);
+        // The committed prefix ends before an entry that a later leader has lost.
+        let lost = session.lost_entry().map(|entry| (entry.index, entry.term));
+        for entry in &mut server.log {
+            entry.committed = entry.index <= last || lost == Some((entry.index, entry.term));
+        }
     }
 }
 
