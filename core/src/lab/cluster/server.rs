@@ -148,6 +148,10 @@ pub struct ServerView {
     /// For a follower: the tuned timeout that its election timer is drawn from, in microseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tuned_timeout_us: Option<u64>,
+    /// For a leader that tunes timeouts: the interval of its timed heartbeats, on its own clock, in
+    /// microseconds.
+    #[serde(skip)]
+    pub timed_interval_us: Option<u64>,
     /// Its heartbeat timer.
     pub heartbeat: Option<Countdown>,
     /// Whether it has writes that are not synced to disk yet.
@@ -213,6 +217,10 @@ pub(crate) fn server_view(
         peers,
         election: countdown(world, id, Timer::Election),
         tuned_timeout_us: server.tuned_timeout_us(),
+        timed_interval_us: server
+            .measured()
+            .filter(|_| server.is_leader())
+            .map(|_| server.timed_interval_us()),
         heartbeat: countdown(world, id, Timer::Heartbeat),
         syncing: node.disk.is_behind(),
         clock_rate_ppm: node.clock.rate_ppm(),

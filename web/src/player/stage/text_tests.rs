@@ -51,6 +51,8 @@ fn a_picture_shows_what_its_sentence_says() {
         ("q6b-tail-of-log-lost", 4, ".picture-text", "x=1 (index 1, term 1, committed)"),
         ("paxos-bug-vote-keeps-promise", 4, ".picture-text", "n2 voted X and lost that vote"),
         ("old-term-counted", 3, ".picture-text", "index 2, term 2, committed"),
+        ("bug-one-heartbeat-per-timeout", 2, ".of-heartbeat", "heartbeat 2"),
+        ("bug-late-reply-mistimed", 2, ".of-heartbeat", "heartbeat 10"),
         ("commit-bug-abort-presumed-early", 3, ".stage", "disk: no longer needed"),
     ] {
         let text = at(story, step).texts(part).concat();

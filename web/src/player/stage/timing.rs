@@ -54,9 +54,13 @@ pub(super) fn times(run: &Run, language: Language) -> Option<Html> {
     let links = delays(run);
     let round_trip = links.iter().map(|(_, (least, most))| (2 * least, 2 * most)).reduce(hull);
     let timeouts = run.scene.view.servers.iter().filter_map(|server| timeout(run, server));
+    // There is room for three bars, so an outage takes the place of the heartbeat interval.
+    let heartbeat = run.scene.view.servers.iter().find_map(|server| server.timed_interval_us);
+    let heartbeat = heartbeat.filter(|_| outage.is_none()).map(|time_us| (time_us, time_us));
     let rows = [
         ("of-network", tr!(language, "round trip"), round_trip.filter(|_| is_about_timeouts)),
         ("of-timer", tr!(language, "timeout"), timeouts.reduce(hull)),
+        ("of-heartbeat", tr!(language, "heartbeat"), heartbeat),
         ("of-outage", tr!(language, "no leader"), outage),
     ];
     let is_few = links.len() < layout.server_count().max(MAX_ALL_LINKS + 1);
