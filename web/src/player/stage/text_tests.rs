@@ -53,6 +53,7 @@ fn a_picture_shows_what_its_sentence_says() {
         ("old-term-counted", 3, ".picture-text", "index 2, term 2, committed"),
         ("bug-one-heartbeat-per-timeout", 2, ".of-heartbeat", "heartbeat 2"),
         ("bug-late-reply-mistimed", 2, ".of-heartbeat", "heartbeat 10"),
+        ("q4-wrong-next-index", 1, ".log-table", "nextIndex 4"),
         ("commit-bug-abort-presumed-early", 3, ".stage", "disk: no longer needed"),
     ] {
         let text = at(story, step).texts(part).concat();

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::view::{EntryView, ServerView};
+use lockstep_core::lab::view::{EntryView, PeerView, ServerView};
 use yew::prelude::*;
 
 use crate::player::stage::drawn::{fitted, width, word};
@@ -14,7 +14,7 @@ use crate::shared::geometry::{Area, Point};
 use crate::shared::run::Run;
 use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{real, tenths, whole};
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The width of the column of names.
 pub(crate) const NAME_WIDTH: f64 = 42.0;
@@ -74,9 +74,11 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Html> {
         };
         word("title", Point::new(columns.summary_left(), head_y), title)
     });
+    let peers = named_peers(run);
     let rows = (0_u32..).zip(&view.servers).map(|(nth, server)| {
         let top = area.top + HEAD_HEIGHT + row_height * f64::from(nth);
-        row(language, &columns, server, Area { top, height: row_height, ..area })
+        let peer = peers.iter().find(|peer| peer.name == server.name);
+        row(language, &columns, server, peer, Area { top, height: row_height, ..area })
     });
     let footnote = preset_key(language, view, *columns.indexes.start())
         .filter(|_| columns.summary.is_some())
@@ -97,6 +99,16 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Html> {
             <g>{ for asked.or(footnote) }</g>
         </g>
     })
+}
+
+/// Returns the leader's records of its followers, if the caption speaks of `nextIndex`.
+fn named_peers(run: &Run) -> &[PeerView] {
+    let view = &run.scene.view;
+    let is_named = run.caption().is_some_and(|step| step.english.contains("nextIndex"));
+    match view.servers.iter().find(|server| Some(server.name) == view.situation.leader) {
+        Some(leader) if is_named => &leader.peers,
+        _ => &[],
+    }
 }
 
 /// Draws a committed and an uncommitted sample entry, each with its meaning.
@@ -153,11 +165,20 @@ pub(super) fn entries(
     html! { <><g>{ for snapshot.or(end) }</g><g>{ for entries }</g></> }
 }
 
-/// Draws one server's name, log and summary.
-fn row(language: Language, columns: &Columns, server: &ServerView, area: Area) -> Html {
+/// Draws one server's name, log and summary. With `peer`, a free line of the summary has its
+/// `nextIndex`.
+fn row(
+    language: Language,
+    columns: &Columns,
+    server: &ServerView,
+    peer: Option<&PeerView>,
+    area: Area,
+) -> Html {
     let baseline = area.top + area.height / 2.0 + 4.3;
     let shown = server.log.iter().filter(|entry| columns.indexes.contains(&entry.index));
-    let lines = columns.summary.map_or_else(Vec::new, |summary| summary_lines(summary, server));
+    let mut lines = columns.summary.map_or_else(Vec::new, |summary| summary_lines(summary, server));
+    let peer = peer.filter(|_| columns.summary.is_some() && lines.len() < 2);
+    lines.extend(peer.map(|PeerView { next_index, .. }| say!(language, "nextIndex {next_index}")));
     let top_line = if lines.len() > 1 { baseline - 6.5 } else { baseline };
     let texts = (0_u8..).zip(&lines).map(|(nth, line)| {
         let at = Point::new(columns.summary_left(), top_line + 13.0 * f64::from(nth));
