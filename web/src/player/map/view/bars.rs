@@ -8,8 +8,8 @@ use crate::player::map::layout::{BROAD_PANEL_WIDTH, LINE_HEIGHT};
 use crate::player::map::view::{Drawn, rectangle};
 use crate::player::stage::drawn::{fitted, width, word};
 use crate::shared::geometry::{Area, Point};
-use crate::shared::words::Language;
 use crate::shared::words::number::{fraction, real};
+use crate::shared::words::{Language, tr};
 
 /// The classes of a bar's three parts.
 const PARTS: [&str; 3] = ["to-leader", "to-majority", "other-delays"];
@@ -65,7 +65,14 @@ pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
     };
     let title_index = usize::from(latest.is_some());
     let title = map.costs.as_ref().filter(|_| !costs.is_empty()).map(|costs| {
-        let (line, text) = (line(title_index), language.costs_title(lab, costs.origin(), is_broad));
+        // The costs are those of a fault-free run, unlike the latest write above them.
+        let view = &run.scene.view;
+        let has_fault = !view.cuts.is_empty() || view.servers.iter().any(|server| !server.up);
+        let mut text = language.costs_title(lab, costs.origin(), is_broad && !has_fault);
+        if has_fault {
+            text = language.with_aside(&text, tr!(language, "no faults"));
+        }
+        let line = line(title_index);
         fitted("bars-title", Point::new(line.left, line.top + BASE), &text, line.width)
     });
     let legend_line = line(if is_broad { title_index } else { lines - 1 });
