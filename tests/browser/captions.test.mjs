@@ -32,6 +32,7 @@ const MARKS = [
   ["paxos-bug-answered-beyond-gap", 3, "[data-node=n2]", /store: x=2/],
   ["paxos-duel", 5, ".phases", /Backoff: on/],
   ["commit-blocks", 1, "[data-node=coordinator]", /received: 1 of 3/],
+  ["pbft-bug-commit-phase-skipped", 3, "[data-node=n1] [data-votes=prepare]", /✓/],
   ["pbft-fast-read", 4, "[data-node=n4]", /C, by proof/],
 ];
 

@@ -85,6 +85,8 @@ pub struct ReplicaState {
     pub is_changing: bool,
     /// The replicas, itself included, that it knows to want a view which it has not entered.
     pub view_changes: NodeSet,
+    /// The oldest request that it has received and not executed.
+    pub awaited: Option<Tag>,
     /// The last number that it has executed.
     pub executed: Number,
     /// The number of its stable checkpoint.
@@ -193,6 +195,7 @@ fn state(checks: &Checks, replica: &Replica, numbers: &[Number]) -> ReplicaState
         primary: replica.primary(),
         is_changing: replica.is_changing(),
         view_changes: replica.wanting(replica.view + u64::from(!replica.is_changing())),
+        awaited: replica.pending.first().map(|it| checks.oracle.tag(&Command::Request(it.clone()))),
         executed: replica.state.executed,
         stable: replica.stable.number(),
         rounds: numbers.iter().map(|number| round(checks, replica, *number)).collect(),

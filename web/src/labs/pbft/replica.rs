@@ -34,13 +34,16 @@ pub(super) fn card(situation: Situation<'_>, card: &ReplicaCard, area: Area) -> 
     let part = |top: f64, height: f64| {
         Area::new(INSET, top * scale, area.width - 2.0 * INSET, height * scale)
     };
+    // A crash erases the votes of others, but its own commit shows that it was prepared.
+    let round = situation.round(&card.own);
+    let was_prepared = !node.up && round.is_some_and(|it| it.commits[card.node.index()].is_some());
     let content = match (&card.twin, liar.and_then(|liar| liar.sides.as_ref())) {
         (Some(second), Some(sides)) => {
             twin::halves(situation, node.name, [&card.own, second], sides, part(23.0, 106.0))
         }
         _ => html! {
             <>
-                { votes(situation, situation.round(&card.own), part(22.0, 68.0)) }
+                { votes(situation, round, was_prepared, part(22.0, 68.0)) }
                 { outcome(situation, card, liar, part(92.0, 19.0)) }
                 { log(situation, &card.own, part(114.0, 16.0)) }
             </>
@@ -94,7 +97,7 @@ fn title(
 }
 
 /// Draws the prepares and the commits that a replica has: one seat for each author.
-fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
+fn votes(situation: Situation<'_>, round: Option<&Round>, was_prepared: bool, area: Area) -> Html {
     let (language, board) = (situation.language, situation.board);
     let count = real(board.replicas.len() as u64);
     let beside = area.width - LABEL_WIDTH - COUNT_WIDTH;
@@ -127,6 +130,8 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, area: Area) -> Html {
         let matching = round.zip(seats).map_or(0, |(round, seats)| round.matching(seats));
         let (class, tally) = if matching >= board.quorum as usize {
             ("strong good end", format!("{matching} ✓"))
+        } else if was_prepared && label == "prepare" {
+            ("strong good end", "✓".to_owned())
         } else {
             ("quiet end", format!("{matching}/{}", board.quorum))
         };

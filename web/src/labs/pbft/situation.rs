@@ -141,8 +141,12 @@ impl<'a> Situation<'a> {
             let text = say!(language, "wants view {view}: {count}/{quorum}");
             return ("waits", text);
         }
+        let without_proposal = || match state.awaited.as_ref().map(|tag| name(language, tag)) {
+            Some(message) => ("waits", say!(language, "waits for {message}")),
+            None => ("undecided", tr!(language, "no proposal").to_owned()),
+        };
         let Some(round) = self.round(state) else {
-            return ("undecided", tr!(language, "no proposal").to_owned());
+            return without_proposal();
         };
         let is_forked = self.board.fork.as_ref().is_some_and(|fork| fork.number == round.number);
         let told = round.told.as_ref().map(|tag| name(language, tag));
@@ -161,7 +165,7 @@ impl<'a> Situation<'a> {
                 let tag = name(language, tag);
                 ("waits", say!(language, "{tag} is queued"))
             }
-            (_, None) => ("undecided", tr!(language, "no proposal").to_owned()),
+            (_, None) => without_proposal(),
             (Stage::Prepared, Some(tag)) => ("undecided", say!(language, "{tag} prepared")),
             (Stage::Open, Some(tag)) if self.is_outvoted(round) => {
                 ("waits", say!(language, "stuck with {tag}"))
