@@ -153,7 +153,12 @@ impl Picture<'_> {
     fn keeper(&self) -> Html {
         let keeper = &self.view.keeper;
         let members = self.view.ring.shares.len();
-        let status = if keeper.missing.is_empty() && self.view.brokers.len() > 1 {
+        let is_removed = !keeper.missing.is_empty()
+            && self.view.ring.shares.iter().all(|(name, _)| !keeper.missing.contains(name));
+        let status = if is_removed {
+            let names = self.language.enumerated(&keeper.missing);
+            self.language.with_label(&names, tr!(self.language, "not in ring"))
+        } else if keeper.missing.is_empty() && self.view.brokers.len() > 1 {
             plural!(self.language, members, "ring: {members} broker", "ring: {members} brokers")
         } else {
             self.language.queue_missing(&keeper.missing)
