@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, withPage } from "./harness.mjs";
+import { chooseLanguage, open, withPage } from "./harness.mjs";
 import { goToStep, measure, tell } from "./legibility.mjs";
 
 // A story, a step, a selector, and the text that the first such element must have.
@@ -85,4 +85,12 @@ test("on the timeline, a lock's states have other colours than Raft's roles", ()
     const fill = (state) => page.locator(`.thin .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
     const fills = await Promise.all(["waiting", "holding", "candidate", "leader"].map(fill));
     assert.equal(new Set(fills).size, 4);
+  }));
+
+test("a cut names its peer in the page's language", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=system-tour-5&step=2", told: true });
+    await chooseLanguage(page, "简体中文");
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator("[data-node=c1]", { hasText: "数据库" }).waitFor();
   }));

@@ -88,6 +88,7 @@ impl Picture<'_> {
                 (link.0 != name || link.1 == *peers) && (link.1 != name || link.0 == *peers)
             };
             if view.cuts.iter().all(is_only) {
+                let peers = language.node_label(*peers);
                 return ("is-bold bad", say!(language, "cut: {peers}"));
             }
         }
