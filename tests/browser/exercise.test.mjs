@@ -229,3 +229,10 @@ test("blocked-by-hand takes at most 30 keys, and a guess leaves the focus on Nex
     await button(page, "n1 and n2").press("Enter");
     await page.locator(".next:focus").waitFor();
   }));
+
+test("an exercise that is opened by keyboard has the focus in the student number", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { fragment: "#exercises", told: true });
+    await page.locator('a[href="#exercise=blocked-by-hand"]').press("Enter");
+    await page.locator("#student-number:focus").waitFor();
+  }));
