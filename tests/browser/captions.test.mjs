@@ -94,3 +94,12 @@ test("a cut names its peer in the page's language", () =>
     await page.setViewportSize({ width: 390, height: 844 });
     await page.locator("[data-node=c1]", { hasText: "数据库" }).waitFor();
   }));
+
+test("in a narrow window, a legend is no column of single words, and a formula stays whole", () =>
+  withPage({ width: 1000, height: 680, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=commit-not-all-voted&step=3", told: true });
+    await page.locator(".foot .button").first().waitFor();
+    assert.ok((await page.locator(".foot .letters").boundingBox()).height < 50);
+    await tell(page, "write-just-too-late");
+    assert.equal(await page.locator(".sentence .equals").evaluate((sign) => getComputedStyle(sign).whiteSpace), "nowrap");
+  }));

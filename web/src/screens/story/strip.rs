@@ -71,7 +71,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                                 <span {class}>{ &verdict }</span>
                                 { if verdict.ends_with(is_wide) { "" } else { " " } }
                             }
-                            { sentence }
+                            { with_whole_formulas(&sentence) }
                         </h2>
                     }
                     if let Some(question) = question {
@@ -89,6 +89,12 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
             </div>
         </section>
     }
+}
+
+/// Draws a sentence so that no line breaks inside a formula such as `x = 1`.
+fn with_whole_formulas(sentence: &str) -> Html {
+    let Some((left, right)) = sentence.split_once(" = ") else { return html! { sentence } };
+    html! { <>{ left }<span class="equals">{ " = " }</span>{ with_whole_formulas(right) }</> }
 }
 
 /// Tells whether the run is playing towards a step, so that the sentence shown is outdated.
