@@ -40,6 +40,9 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
         let (lab, english) = (run.scene.lab, english.unwrap_or_default());
         (class, page.language.verdict_before_caption(lab, verdict, &sentence, english))
     });
+    let caption = run.caption().filter(|caption| caption.english == sentence);
+    let lang = caption.and_then(|it| page.language.foreign_tag(&it.english, &it.indonesian));
+    let page_lang = lang.map(|_| page.language.tag());
     let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
     let long = (said + columns(&sentence) > LONG).then_some("long");
     let past = is_leaving(telling).then_some("past");
@@ -66,9 +69,9 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                 // One region, so that a step is one announcement: the setting, then its question.
                 <div aria-live="polite" aria-atomic="true" aria-busy={past.map(|_| "true")}>
                     if !is_silent {
-                        <h2 id="sentence" {class}>
+                        <h2 id="sentence" {class} {lang}>
                             if let Some((class, verdict)) = verdict {
-                                <span {class}>{ &verdict }</span>
+                                <span {class} lang={page_lang}>{ &verdict }</span>
                                 { if verdict.ends_with(is_wide) { "" } else { " " } }
                             }
                             { with_whole_formulas(&sentence) }

@@ -162,6 +162,15 @@ impl Language {
         self.look_up(english).unwrap_or(english)
     }
 
+    /// Returns the `lang` attribute of an author's text that is shown in English on a page in
+    /// another language. The language of a text with only one version is unknown.
+    #[must_use]
+    pub fn foreign_tag(self, english: &str, indonesian: &str) -> Option<&'static str> {
+        let has_both = !indonesian.is_empty() && indonesian != english;
+        let is_english = has_both && self.caption(english, indonesian) == english;
+        (is_english && self.tag() != "en").then_some("en")
+    }
+
     /// Returns an author's text, as [`Self::caption`] does.
     #[must_use]
     pub fn text(self, wording: &Wording) -> &str {
@@ -322,6 +331,14 @@ msgstr "¿Quién gana?"
         assert_eq!(spanish().caption("", "Milikku"), "Milikku");
         assert_eq!(Language::indonesian().caption("Mine", "Milikku"), "Milikku");
         assert_eq!(Language::indonesian().caption("我的", "我的"), "我的");
+    }
+
+    #[test]
+    fn an_author_s_english_is_marked_on_a_page_in_another_language() {
+        assert_eq!(spanish().foreign_tag("Mine", "Milikku"), Some("en"));
+        assert_eq!(spanish().foreign_tag("Mío", "Mío"), None);
+        assert_eq!(spanish().foreign_tag("Who wins?", "Siapa yang menang?"), None);
+        assert_eq!(Language::indonesian().foreign_tag("Mine", "Milikku"), None);
     }
 
     #[test]

@@ -15,6 +15,10 @@ const MAX_TASK_COLUMNS: usize = 300;
 pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;
     let task = solving.text(language, |it| &it.exercise().task);
+    let written = &solving.assignment.exercise().task;
+    let lang = language
+        .foreign_tag(&written.english, &written.indonesian)
+        .filter(|_| task == written.english);
     let lines = (0..solving.assignment.goal().len()).map(|index| line(solving, index, language));
     let not_kept = tr!(
         language,
@@ -30,10 +34,10 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
         <div class="exercise-brief">
             if columns(&task) > MAX_TASK_COLUMNS {
                 <details class="exercise-task">
-                    <summary id={TASK}><span>{ task }</span></summary>
+                    <summary id={TASK}><span {lang}>{ task }</span></summary>
                 </details>
             } else {
-                <h2 id={TASK} class="exercise-task" tabindex="-1">{ task }</h2>
+                <h2 id={TASK} class="exercise-task" tabindex="-1" {lang}>{ task }</h2>
             }
             <div>
                 if solving.is_by_hand() && !solving.is_reading() {
