@@ -386,6 +386,22 @@ fn where_less_motion_is_asked_for_the_stage_steps() {
 }
 
 #[test]
+fn a_grid_changes_at_most_six_times_a_second_in_fast_playback() {
+    let mut model = page();
+    open_file(&mut model, r#"{ "lockstep": 1, "lab": "quorums", "until": "10s" }"#);
+    seek(&mut model, 0);
+    act(&mut model, [Play::Speed(Speed::near(1.0)), Play::Start].map(Action::Play));
+    let mut times: Vec<u64> = (0..=120)
+        .map(|frame| {
+            update(&mut model, Action::Frame(f64::from(frame) * 16.0));
+            model.run.scene.moment.time_us
+        })
+        .collect();
+    times.dedup();
+    assert!((8..=13).contains(&times.len()), "two seconds: {times:?}");
+}
+
+#[test]
 fn a_run_that_reaches_a_limit_stops_there_and_says_why() {
     let mut model = page();
     // Every message takes a minute, so the messages in flight pile up.

@@ -1,5 +1,6 @@
 //! The cursor's movement: playing, stepping, seeking and switching branches.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::session::MAX_STEPS;
 use lockstep_core::scenario::Problem;
 use lockstep_core::sim::run::Goal;
@@ -20,6 +21,9 @@ const FIRST_STEPS: u64 = 500;
 const LONGEST_FRAME_MS: f64 = 100.0;
 /// The interval between updates of the stage if the user prefers reduced motion.
 const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
+/// The interval between updates of a grid in fast playback. Six changes a second are at most three
+/// flashes (WCAG 2.3.1).
+const GRID_FRAME_MS: f64 = 170.0;
 
 /// Applies a playback action.
 ///
@@ -85,8 +89,14 @@ pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
         run.session.work(PLAYED_STEPS);
     }
     stop_at_limit(run);
-    let reduced_motion = run.window.reduced_motion && run.player.playing;
-    let waits = reduced_motion && now_ms - run.player.drawn_ms < REDUCED_MOTION_FRAME_MS;
+    let interval_ms = match run.scene.lab {
+        _ if run.window.reduced_motion => Some(REDUCED_MOTION_FRAME_MS),
+        // Each request recolours much of these pictures.
+        Lab::Pbft | Lab::Quorums if !run.player.speed.can_be_read() => Some(GRID_FRAME_MS),
+        _ => None,
+    };
+    let waits =
+        run.player.playing && interval_ms.is_some_and(|it| now_ms - run.player.drawn_ms < it);
     if !run.session.is_travelling() && !waits {
         run.player.drawn_ms = now_ms;
         run.refresh();
