@@ -8,7 +8,7 @@ const [, , url, executablePath = "/usr/bin/chromium"] = process.argv;
 const FRAMES = 60;
 const load = { every: "50ms" };
 
-// Each run, and its speeds as factors of real time.
+/** @type {[string, object, number[]][]} Each run, and its speeds as factors of real time. */
 const RUNS = [
   ["Raft, constant elections", { lab: "raft", config: { servers: 5, network: { delay: ["80ms", "200ms"] } } }, [100]],
   ["PBFT under load", { lab: "pbft", config: { load } }, [0.1, 1, 10]],
@@ -16,10 +16,14 @@ const RUNS = [
   ["Raft under load", { lab: "raft", config: { clients: 3, load } }, [1]],
 ];
 
-// Returns the greatest share of a field of vision, 341 × 256 pixels, that flashes. It runs in a page, which decodes the frames.
+/**
+ * Returns the greatest share of a field of vision, 341 × 256 pixels, that flashes. It runs in a page, which decodes the frames.
+ * @param {string[]} frames PNG files in Base64
+ */
 async function flashingShare(frames) {
   const [width, height, fieldWidth, fieldHeight] = [1024, 768, 341, 256];
   const canvas = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
+  if (!canvas) throw new Error("The browser has no canvas.");
   const linear = Array.from({ length: 256 }, (_, byte) => (byte <= 10 ? byte / 255 / 12.92 : ((byte / 255 + 0.055) / 1.055) ** 2.4));
   // For each pixel: the extremes of its luminance since its last change, that change's direction, and the number of changes.
   const [low, high, direction, changes] = [1, 0, 0, 0].map((start) => new Float32Array(width * height).fill(start));

@@ -41,6 +41,7 @@ test("@quick the starter of echo fails, and a solution passes", () =>
     await page.getByRole("button", { name: /^Write your own/ }).click();
     await editor(page).waitFor();
     await page.getByRole("region", { name: "Task" }).getByText("every 20 ms").waitFor();
+    assert.equal(await page.locator(".cm-line").first().getAttribute("lang"), "en");
     await shoot(page, "write-start");
     await button(page, "Test").click();
     await banner(page, "Shortened from");

@@ -12,13 +12,19 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { Compartment } from "@codemirror/state";
-import { EditorView, drawSelection, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { Decoration, EditorView, drawSelection, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { looks } from "./looks.js";
 import { MARK_ATTRIBUTES, marks, showMarks } from "./marks.js";
 import { MOMENT_ATTRIBUTES, moments, showMoments } from "./moments.js";
 
 /** The nodes of the syntax tree in which no name of the API is offered. */
 const NOT_COMPLETED = ["String", "TemplateString", "LineComment", "BlockComment", "PropertyName", "VariableDefinition", ".", "?."];
+
+/** Marks each line as English, the language of JavaScript and of the starters' comments. The editor's name has the page's language. */
+const englishLines = EditorView.decorations.compute(["doc"], ({ doc }) => {
+  const english = Decoration.line({ attributes: { lang: "en" } });
+  return Decoration.set(Array.from({ length: doc.lines }, (_, index) => english.range(doc.line(index + 1).from)));
+});
 
 /** Returns the extensions that depend on the page's language. */
 function texts(element) {
@@ -100,6 +106,7 @@ class CodeEditor extends HTMLElement {
       closeBrackets(),
       javascriptLanguage,
       EditorView.lineWrapping,
+      englishLines,
       // After Escape, CodeMirror leaves the next Tab to the browser.
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
       this.#texts.of([]),

@@ -1,6 +1,5 @@
 //! The cursor's movement: playing, stepping, seeking and switching branches.
 
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::session::MAX_STEPS;
 use lockstep_core::scenario::Problem;
 use lockstep_core::sim::run::Goal;
@@ -89,10 +88,12 @@ pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
         run.session.work(PLAYED_STEPS);
     }
     stop_at_limit(run);
-    let interval_ms = match run.scene.lab {
+    let interval_ms = match run.session.config().declared() {
         _ if run.window.reduced_motion => Some(REDUCED_MOTION_FRAME_MS),
-        // Each request recolours much of these pictures.
-        Lab::Pbft | Lab::Quorums if !run.player.speed.can_be_read() => Some(GRID_FRAME_MS),
+        // A declared protocol's picture is a grid, much of which each request recolours.
+        Some(own) if own.program.is_none() && !run.player.speed.can_be_read() => {
+            Some(GRID_FRAME_MS)
+        }
         _ => None,
     };
     let waits =
