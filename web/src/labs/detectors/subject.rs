@@ -95,7 +95,8 @@ impl Subject {
         let mut all = queries(step).filter(is_asked).chain(queries(step)).chain(of_story);
         let named = all.find_map(|query| pair(names, query));
         let counts_accusers = queries(step).any(|query| query.starts_with("accusers "));
-        self.is_pair = !counts_accusers && (named.is_some() || names.servers == 2);
+        let needs_grid = counts_accusers || compares_lists(names, step);
+        self.is_pair = !needs_grid && (named.is_some() || names.servers == 2);
         self.pair = named.unwrap_or(self.pair);
     }
 
@@ -121,6 +122,22 @@ impl Subject {
         }
         self.listed = if run.is_told() { self.by.clone() } else { all };
     }
+}
+
+/// Tells whether a caption expects two observers to disagree about a third node. A suspicion does
+/// not count, because the pair's chart shows the probes that explain it.
+fn compares_lists(names: Names, caption: &Caption) -> bool {
+    let opinions = || {
+        caption.expect.iter().filter_map(move |(query, answer)| {
+            let is_settled = query.starts_with("opinion ") && answer != "suspect";
+            pair(names, query).zip(is_settled.then_some(answer))
+        })
+    };
+    opinions().any(|((observer, watched), opinion)| {
+        opinions().any(|((other, about), answer)| {
+            other != observer && about == watched && answer != opinion
+        })
+    })
 }
 
 /// Returns the query of a caption's question.

@@ -80,8 +80,9 @@ impl Drawing for Seats {
         };
         let area = |node: NodeId| Area { left: 0.0, top: 0.0, ..scene.layout.card(node.index()) };
         let replicas = situation.board.replicas.iter().zip(scene.view.declared_nodes());
-        let replicas = replicas
-            .map(|(card, it)| (it.node, it.up, replica::card(situation, card, area(it.node))));
+        let replicas = replicas.map(|(card, it)| {
+            (it.node, it.up, replica::card(situation, &shown.run.session, card, area(it.node)))
+        });
         let clients = scene.view.clients.iter();
         let clients =
             clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
@@ -90,7 +91,8 @@ impl Drawing for Seats {
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
-        Situation::new(shown.language, &shown.run.scene.view).map(text::lines).unwrap_or_default()
+        let situation = Situation::new(shown.language, &shown.run.scene.view);
+        situation.map(|it| text::lines(it, &shown.run.session)).unwrap_or_default()
     }
 
     fn draws_liars(&self) -> bool {

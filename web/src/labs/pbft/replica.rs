@@ -1,8 +1,8 @@
 //! Draws a replica's card: the votes that it has received, its outcome and its log.
 
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::LiarView;
+use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::pbft::picture::{ReplicaCard, ReplicaState, Round, Tag};
 use yew::prelude::*;
 
@@ -26,7 +26,12 @@ const COUNT_WIDTH: f64 = 27.0;
 const WIDE_SEAT: f64 = 21.0;
 
 /// Draws a replica in an area at the origin.
-pub(super) fn card(situation: Situation<'_>, card: &ReplicaCard, area: Area) -> Html {
+pub(super) fn card(
+    situation: Situation<'_>,
+    session: &Session,
+    card: &ReplicaCard,
+    area: Area,
+) -> Html {
     let Situation { language, view, .. } = situation;
     let node = &view.declared_nodes()[card.node.index()];
     let liar = view.liars.iter().find(|liar| liar.node == card.node);
@@ -49,22 +54,25 @@ pub(super) fn card(situation: Situation<'_>, card: &ReplicaCard, area: Area) -> 
             </>
         },
     };
+    let timer = situation.view_timer(session, card);
     let (look, _) = state(language, Lab::Pbft, node);
     html! {
         <g class={classes!("toned", state_class(look), liar.map(|_| "lying"))}>
             { rounded("body", area, 9.0) }
-            { title(situation, node, card, liar.is_some(), part(3.0, 19.0)) }
+            { title(situation, node, card, liar.is_some(), timer, part(3.0, 19.0)) }
             <g class={classes!((!node.up).then_some("faded"))}>{ content }</g>
         </g>
     }
 }
 
-/// Draws a replica's name and role, and says whether it lies.
+/// Draws a replica's name and role, and says whether it lies. In a view change, the time left on
+/// its `timer` replaces the role.
 fn title(
     situation: Situation<'_>,
     node: &NodeView,
     card: &ReplicaCard,
     is_lying: bool,
+    timer: Option<String>,
     area: Area,
 ) -> Html {
     let (language, own) = (situation.language, &card.own);
@@ -86,11 +94,15 @@ fn title(
     let size = (0.72 * area.height).min(area.width / 10.0);
     let at = |x: f64| Point::new(area.left + x, centre(area).y);
     let has_room = note.is_empty() || area.width > 130.0;
-    let role = if has_room { role } else { "" };
+    let timer = timer.filter(|_| note.is_empty());
+    let timer = timer.map(|left| language.with_label(tr!(language, "timer"), &left));
+    let role = if has_room { timer.as_deref().unwrap_or(role) } else { "" };
+    let indent = 1.5 * size.max(SMALL) + 7.0;
+    let room = if timer.is_some() { area.width - indent } else { 80.0 };
     html! {
         <g>
             { text("strong start", at(1.0), &node.name.to_string(), size + 2.0, 40.0) }
-            { text("role start", at(1.5 * size.max(SMALL) + 7.0), role, size - 1.0, 80.0) }
+            { text("role start", at(indent), role, size - 1.0, room) }
             { text(class, at(area.width - 1.0), &note, size - 1.0, 60.0) }
         </g>
     }

@@ -1,7 +1,8 @@
 //! The sentences that are derived from a run.
 
-use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::lab::{LabView, NodeName, Session};
 use lockstep_core::labs::pbft::picture::{Board, ReplicaCard, ReplicaState, Round, Stage, Tag};
+use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::pbft::request::name;
@@ -46,6 +47,17 @@ impl<'a> Situation<'a> {
     /// Returns a replica's round for the number in focus.
     pub(super) fn round(self, state: &ReplicaState) -> Option<&Round> {
         state.rounds.get(self.focus)
+    }
+
+    /// Formats the time left on the view timer of a running replica that is changing its view.
+    pub(super) fn view_timer(self, session: &Session, card: &ReplicaCard) -> Option<String> {
+        let node = &self.view.declared_nodes()[card.node.index()];
+        if !card.own.is_changing || !node.up || node.paused {
+            return None;
+        }
+        let mut timers = session.timers(card.node).into_iter();
+        let (_, countdown) = timers.find(|(timer, _)| *timer == Timer::Election)?;
+        Some(self.language.duration(countdown.due_us.saturating_sub(self.view.time_us)))
     }
 
     /// Lists the replicas that are up and have never been faulty.

@@ -1,6 +1,6 @@
 //! The picture as text: a line for each replica, with the votes that it has from each author.
 
-use lockstep_core::lab::Lab;
+use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::pbft::picture::{ClientCard, ReplicaCard, ReplicaState, Tag};
 
 use crate::labs::declared::state;
@@ -9,17 +9,17 @@ use crate::labs::pbft::request::name;
 use crate::labs::pbft::situation::{Situation, executed};
 use crate::shared::words::{say, tr, words};
 
-pub(super) fn lines(situation: Situation<'_>) -> Vec<String> {
+pub(super) fn lines(situation: Situation<'_>, session: &Session) -> Vec<String> {
     let Situation { language, board, .. } = situation;
     let rule = [situation.subject(), situation.quorum(), situation.tolerance()];
     let mut lines = vec![language.clauses(rule), situation.fork().unwrap_or_default()];
-    lines.extend(board.replicas.iter().map(|card| replica(situation, card)));
+    lines.extend(board.replicas.iter().map(|card| replica(situation, session, card)));
     lines.extend(board.clients.iter().filter_map(|card| replies(situation, card)));
     lines
 }
 
 /// Describes a replica, or what each copy of a split one proposes.
-fn replica(situation: Situation<'_>, card: &ReplicaCard) -> String {
+fn replica(situation: Situation<'_>, session: &Session, card: &ReplicaCard) -> String {
     let (language, node) =
         (situation.language, &situation.view.declared_nodes()[card.node.index()]);
     let mut parts = vec![state(language, Lab::Pbft, node).1.to_owned()];
@@ -35,6 +35,8 @@ fn replica(situation: Situation<'_>, card: &ReplicaCard) -> String {
             parts.push(votes(situation, "commit", &round.commits));
         }
         parts.push(situation.outcome(card).1);
+        let timer = situation.view_timer(session, card);
+        parts.extend(timer.map(|left| language.with_label(tr!(language, "view timer"), &left)));
         let log = card.own.rounds.iter().filter_map(|round| {
             Some(format!("{} {}", round.number, name(language, executed(round)?)))
         });

@@ -1,11 +1,14 @@
 //! The producers, and the consumers with their trays of messages.
 
+use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
+use lockstep_core::lab::session::Lane;
 use lockstep_core::labs::brokers::contents::Wait;
 use lockstep_core::labs::brokers::view::{ConsumerView, HeldView, ProducerView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
+use crate::labs::Shown;
 use crate::labs::brokers::geometry::{Client, TEXT};
 use crate::labs::brokers::view::items::{Item, Row};
 use crate::labs::brokers::view::line::{Placed, fitting};
@@ -23,6 +26,24 @@ const CELL: (f64, f64) = (50.0, 31.0);
 /// The most messages that are named in the tray of a crashed consumer.
 const MAX_HAD: usize = 3;
 
+/// Says that brokers have confirmed all of a producer's puts, or else how far it has got.
+pub(super) fn producer_status(shown: &Shown<'_>, producer: &ProducerView) -> String {
+    let (language, run, puts) = (shown.language, shown.run, producer.puts);
+    let has_crashed = |lane: &Lane<'_>| {
+        let mut past = lane.bands.iter().take_while(|band| band.step <= run.scene.steps());
+        past.any(|band| Lane::state(band) == LaneState::Down)
+    };
+    // A producer retries each put until it is confirmed, unless a crash makes it forget the put.
+    let is_confirmed = puts > 0
+        && producer.putting.is_none()
+        && !run.session.lanes(0).get(producer.node.index()).is_some_and(has_crashed);
+    if is_confirmed {
+        say!(language, "{puts} confirmed")
+    } else {
+        language.queue_producer(producer)
+    }
+}
+
 impl Picture<'_> {
     pub(super) fn producer(&self, producer: &ProducerView) -> Option<Html> {
         let (language, place) = (self.language, self.places.client(producer.node.index())?);
@@ -32,7 +53,7 @@ impl Picture<'_> {
         };
         let outage = self.outage(producer.up, producer.paused);
         let tone = if outage.is_some() { "centred is-alarm" } else { "centred" };
-        let status = outage.unwrap_or_else(|| language.queue_producer(producer));
+        let status = outage.unwrap_or_else(|| producer_status(self.shown, producer));
         let is_first = self.view.producers.first().is_some_and(|it| it.node == producer.node);
         let content = html! {
             if place.is_small {

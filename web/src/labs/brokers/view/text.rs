@@ -5,6 +5,7 @@ use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, HeldView};
 
 use crate::labs::Shown;
 use crate::labs::brokers::view::broker::lost;
+use crate::labs::brokers::view::clients::producer_status;
 use crate::labs::brokers::view::items::{Item, Row, Stock};
 use crate::labs::brokers::view::short;
 use crate::shared::words::{Language, say, tr};
@@ -17,7 +18,7 @@ pub(in crate::labs::brokers) fn lines(shown: &Shown<'_>, view: &QueueView) -> Ve
     let mut lines = Vec::new();
     for it in &view.producers {
         let role = tr!(language, "producer").to_owned();
-        let facts = [role, outage(language, it.up, it.paused), language.queue_producer(it)];
+        let facts = [role, outage(language, it.up, it.paused), producer_status(shown, it)];
         lines.push(language.with_facts(&it.name, &facts));
     }
     lines.extend(view.brokers.iter().map(|it| broker(shown, view, it)));
