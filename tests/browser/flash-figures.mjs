@@ -64,13 +64,13 @@ for (const [name, run, speeds] of RUNS) {
   for (const speed of speeds) {
     await page.goto(url);
     await page.getByRole("switch", { name: "By hand" }).waitFor();
-    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, seed: 63, until: `${speed + 2}s`, ...run }));
-    await page.waitForFunction(() => globalThis.lockstep.state().seed === "63");
+    await page.evaluate((text) => globalThis.lockstep?.open(text), JSON.stringify({ lockstep: 1, seed: 63, until: `${speed + 2}s`, ...run }));
+    await page.waitForFunction(() => globalThis.lockstep?.state().seed === "63");
     const frames = [];
     for (let frame = 0; frame < FRAMES; frame += 1) {
       const seconds = 1 + (speed * frame) / FRAMES;
-      await page.evaluate((seconds) => globalThis.lockstep.seek(seconds), seconds);
-      await page.waitForFunction((seconds) => Math.abs(globalThis.lockstep.state().time_us - seconds * 1e6) < 1e3, seconds);
+      await page.evaluate((seconds) => globalThis.lockstep?.seek(seconds), seconds);
+      await page.waitForFunction((seconds) => Math.abs(Number(globalThis.lockstep?.state().time_us) - seconds * 1e6) < 1e3, seconds);
       frames.push((await page.screenshot()).toString("base64"));
     }
     await page.goto("about:blank");

@@ -1,11 +1,13 @@
 // The global variables that the harness uses in the page.
 
 /** The program's JavaScript API: web/src/browser/api.rs. */
-declare var lockstep: {
-  open(text: string): void;
-  seek(seconds: number): void;
-  state(): { seed: string; time_us: number };
-};
+declare var lockstep:
+  | {
+      open(text: string): void;
+      seek(seconds: number): void;
+      state(): { seed: string; time_us: number };
+    }
+  | undefined;
 
 /** The program's signals for tests: web/src/browser/probe.rs. */
 declare var lockstepProbe:
