@@ -20,7 +20,7 @@ export default defineConfig([
     languageOptions: { sourceType: "script", globals: globals.serviceworker },
   },
   {
-    files: ["web/runtime/{engine,pairs,parts,streams}.js", "web/editor/*.js", "web/film/*.js"],
+    files: ["web/runtime/{engine,go,pairs,parts,streams}.js", "web/editor/*.js", "web/film/*.js"],
     languageOptions: { globals: globals.browser },
   },
   { files: ["web/runtime/worker.js"], languageOptions: { globals: globals.worker } },

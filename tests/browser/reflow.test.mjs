@@ -150,6 +150,8 @@ const WALKS = {
   async tools(page, check) {
     await go(page, "#marking", ".marking");
     await check("marking");
+    await go(page, "#go", ".go-request");
+    await check("go");
     await go(page, "#logs", ".recording");
     await check("logs");
     await dropFile(page, "a.log", await readFile(new URL("../cases/logs/leader-killed/etcd-a.log", import.meta.url), "utf8"));

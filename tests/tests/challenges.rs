@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use lockstep_core::lab::declared::Program;
-use lockstep_core::labs::code::search::{DEFAULT_RUNS, attempt};
+use lockstep_core::labs::code::search::{DEFAULT_RUNS, Failure, attempt};
 use lockstep_core::labs::code::{Challenge, Check, MANIFEST};
 use lockstep_tests::sample::is_long_sample;
 use serde::Deserialize;
@@ -107,9 +107,31 @@ challenges! {
     raft_store: RaftStore,
 }
 
+/// Returns the failure in `raft-store` of a stand-in for a Go program, which prints one line.
+fn go_failure(line: &str) -> Failure {
+    let text = include_str!("../../core/sandbox/tests/printer.wat");
+    let file = wat::parse_str(text.replace("LINE", &line.escape_default().to_string())).unwrap();
+    let contents = lockstep_sandbox::go::meter::read(&file).unwrap();
+    lockstep_sandbox::native::go::load(&contents).unwrap();
+    attempt(Challenge::RaftStore, &Program::go(&contents.hash), 0).failure.unwrap()
+}
+
+#[test]
+fn a_raft_in_go_is_judged_only_by_what_it_states() {
+    // In JavaScript, the first leader would fail for its lack of votes.
+    let leads = go_failure(r#"{"show":{"role":"leader","term":1}}"#).sentence();
+    assert_eq!(leads, "n2 became leader in term 1, in which n1 had already been leader.");
+    // It need not show a log, and may apply an entry again.
+    let repeats = go_failure(r#"{"show":{"role":"follower","term":0},"apply":{"index":1}}"#);
+    assert!(repeats.sentence().contains("got no reply for 10 s"), "{}", repeats.sentence());
+}
+
 #[test]
 fn each_check_has_a_wrong_program_that_it_catches() {
     let wrong = Challenge::ALL.into_iter().flat_map(wrong_programs);
-    let failed: BTreeSet<String> = wrong.map(|it| it.check).collect();
+    let mut failed: BTreeSet<String> = wrong.map(|it| it.check).collect();
+    let skips = go_failure(r#"{"show":{"role":"follower","term":0},"apply":{"index":2}}"#);
+    assert_eq!(skips.sentence(), "n1 applied index 2, but index 1 was next.");
+    failed.insert(skips.violation.check.name().to_owned());
     assert_eq!(failed, MANIFEST.checks.iter().map(|check| check.name.to_owned()).collect());
 }

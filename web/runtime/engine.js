@@ -15,53 +15,20 @@ function compileNow() {
   return new WebAssembly.Module(request.response);
 }
 
-/** An instance of the engine. Its imports do nothing, so the code inside reaches nothing. */
-globalThis.LockstepEngine = class {
+/** The memory and the counters of an instance of a metered module. */
+export class Metered {
   #exports;
-  #functions;
   #view = new Uint8Array();
-  #rejections = [];
 
-  /** Fetches and compiles the engine without blocking. A page must wait for this before it creates an instance. */
-  static async load() {
-    if (compiled) return;
-    const response = await fetch(FILE);
-    if (!response.ok) throw new Error(`The host answers ${FILE} with status ${response.status}.`);
-    compiled = await WebAssembly.compile(await response.arrayBuffer());
-  }
-
-  /**
-   * @param {string} functions the names of the exports that `call` numbers, with spaces between them
-   * @param {string} recorded the import whose arguments `takeRejection` returns
-   */
-  constructor(functions, recorded) {
-    compiled ??= compileNow();
-    const record = (...values) => {
-      this.#rejections.push(...values);
-      return 0;
-    };
-    const imports = {};
-    for (const { module, name } of WebAssembly.Module.imports(compiled)) {
-      (imports[module] ??= {})[name] = name === recorded ? record : () => 0;
-    }
-    this.#exports = new WebAssembly.Instance(compiled, imports).exports;
-    this.#functions = functions.split(" ").map((name) => this.#exports[name]);
+  /** @param {WebAssembly.Exports} exports */
+  constructor(exports) {
+    this.#exports = exports;
   }
 
   // Growth detaches the old view, which then has no length.
   get #bytes() {
     if (this.#view.length === 0) this.#view = new Uint8Array(this.#exports.memory.buffer);
     return this.#view;
-  }
-
-  /** Calls an export. Returns `undefined` if it traps. */
-  call(index, a, b, c, d) {
-    try {
-      return this.#functions[index](a, b, c, d) ?? 0;
-    } catch (error) {
-      // Any other error is a limit of this browser, and must not become a verdict.
-      if (!(error instanceof WebAssembly.RuntimeError)) throw error;
-    }
   }
 
   counter(isDepth) {
@@ -89,6 +56,49 @@ globalThis.LockstepEngine = class {
     const fits = address + bytes.length <= this.#bytes.length;
     if (fits) this.#bytes.set(bytes, address);
     return fits;
+  }
+}
+
+/** An instance of the engine. Its imports do nothing, so the code inside reaches nothing. */
+globalThis.LockstepEngine = class extends Metered {
+  #functions;
+  #rejections = [];
+
+  /** Fetches and compiles the engine without blocking. A page must wait for this before it creates an instance. */
+  static async load() {
+    if (compiled) return;
+    const response = await fetch(FILE);
+    if (!response.ok) throw new Error(`The host answers ${FILE} with status ${response.status}.`);
+    compiled = await WebAssembly.compile(await response.arrayBuffer());
+  }
+
+  /**
+   * @param {string} functions the names of the exports that `call` numbers, with spaces between them
+   * @param {string} recorded the import whose arguments `takeRejection` returns
+   */
+  constructor(functions, recorded) {
+    compiled ??= compileNow();
+    const record = (...values) => {
+      this.#rejections.push(...values);
+      return 0;
+    };
+    const imports = {};
+    for (const { module, name } of WebAssembly.Module.imports(compiled)) {
+      (imports[module] ??= {})[name] = name === recorded ? record : () => 0;
+    }
+    const { exports } = new WebAssembly.Instance(compiled, imports);
+    super(exports);
+    this.#functions = functions.split(" ").map((name) => exports[name]);
+  }
+
+  /** Calls an export. Returns `undefined` if it traps. */
+  call(index, a, b, c, d) {
+    try {
+      return this.#functions[index](a, b, c, d) ?? 0;
+    } catch (error) {
+      // Any other error is a limit of this browser, and must not become a verdict.
+      if (!(error instanceof WebAssembly.RuntimeError)) throw error;
+    }
   }
 
   /** Removes and returns the oldest recorded argument, if there is one. */

@@ -3,7 +3,7 @@ const waiting = [];
 const keep = ({ data }) => waiting.push(data);
 addEventListener("message", keep);
 try {
-  const [program] = await Promise.all([import("./lockstep-worker.js"), import("./engine.js")]);
+  const [program] = await Promise.all([import("./lockstep-worker.js"), import("./engine.js"), import("./go.js")]);
   await program.default({ module_or_path: new URL("./lockstep-worker_bg.wasm", import.meta.url) });
 } catch (error) {
   // Thrown from here, it would only be a promise that failed: the page hears of errors alone.

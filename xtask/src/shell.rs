@@ -4,7 +4,7 @@
 //! this repository's npm packages and the programs that xtask has installed, so that another
 //! version of a tool is never picked up instead.
 
-use crate::tools::{programs, trunk};
+use crate::tools::{go, programs, trunk};
 use anyhow::{Context, Result, bail};
 use std::ffi::{OsStr, OsString};
 use std::fmt::Write as _;
@@ -59,7 +59,11 @@ fn search_path() -> Result<OsString> {
 /// Lists the folders to search for programs: Lockstep's, then cargo's, then the machine's.
 fn search_folders(cargo_home: &Path, machine: &OsStr) -> Vec<PathBuf> {
     let mut folders = vec![root().join("node_modules/.bin")];
-    folders.extend([programs::folder(cargo_home), trunk::folder(cargo_home)]);
+    folders.extend([
+        programs::folder(cargo_home),
+        trunk::folder(cargo_home),
+        go::folder(cargo_home),
+    ]);
     folders.push(cargo_home.join("bin"));
     folders.extend(std::env::split_paths(machine));
     folders

@@ -48,6 +48,9 @@ const FOR_CODE: [&str; 2] = ["code", WRITE];
 /// The part with the page around the editor. It loads on first use, with a lab's budget.
 const WRITE: &str = "write";
 
+/// The part that runs and shows Go programs. It includes [`WRITE`], and has a lab's budget.
+const GO: &str = "go";
+
 /// The parts that every visitor loads after the first chunk.
 const FOR_ALL: [&str; 5] = [VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
 
@@ -183,6 +186,7 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
             CLASSROOM => "exercises and marking, on first use".to_string(),
             PRACTICE => "practice, on first use".to_string(),
             RECORDINGS => "the view of logs and histories, on first use".to_string(),
+            GO => "Go programs, with the page around them, on first use".to_string(),
             WRITE => "the page around the editor, on first use".to_string(),
             COMPARISON => "the comparison of protocols, without its labs".to_string(),
             _ => format!("the lab “{lab}”, when it is opened, target {LAB_TARGET_BYTES}"),
@@ -238,7 +242,7 @@ fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
         Load { what, files, budget_bytes, compression: Compression::Gzip }
     };
     let mut labs = labs(loader);
-    let others = [CLASSROOM, PRACTICE, COMPARISON, RECORDINGS, COMPOSED];
+    let others = [CLASSROOM, PRACTICE, COMPARISON, RECORDINGS, GO, COMPOSED];
     labs.retain(|lab, _| !others.iter().chain(&FOR_CODE).any(|other| other == lab));
     let labs = || labs.keys().map(String::as_str).chain([RAFT]);
     let story =

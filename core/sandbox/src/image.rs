@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use crate::instance::Instance;
+use crate::memory::Memory;
 
 const PAGE_BYTES: usize = 4 << 10;
 
@@ -45,11 +45,11 @@ pub(crate) struct Image(Rc<[Rc<Page>]>);
 impl Image {
     /// Copies an instance's memory. It shares the pages that equal this image's, and runs of equal
     /// pages, such as untouched ones.
-    pub(crate) fn updated(&self, instance: &dyn Instance) -> Self {
+    pub(crate) fn updated(&self, instance: &(impl Memory + ?Sized)) -> Self {
         let mut pages: Vec<Rc<Page>> = Vec::new();
         let mut bytes = [0; PAGE_BYTES];
-        for index in 0..instance.size_bytes() / PAGE_BYTES {
-            assert!(instance.read(index * PAGE_BYTES, &mut bytes), "the page is in the memory");
+        for index in 0..instance.length_bytes() / PAGE_BYTES {
+            assert!(instance.copy_out(index * PAGE_BYTES, &mut bytes), "the page is in the memory");
             let mut known = self.0.get(index).into_iter().chain(pages.last());
             let same = known.find(|page| page.holds(&bytes)).cloned();
             pages.push(same.unwrap_or_else(|| Page::new(&bytes)));
@@ -63,10 +63,10 @@ impl Image {
 
     /// Overwrites an instance's memory, which must not be larger than the image: the allocator sees
     /// the size, and memory cannot shrink.
-    pub(crate) fn restore(&self, instance: &mut dyn Instance) {
-        instance.grow_to(self.size_bytes());
+    pub(crate) fn restore(&self, instance: &mut (impl Memory + ?Sized)) {
+        instance.extend_to(self.size_bytes());
         for (index, page) in self.0.iter().enumerate() {
-            assert!(instance.write(index * PAGE_BYTES, &page.0), "the memory has grown");
+            assert!(instance.copy_in(index * PAGE_BYTES, &page.0), "the memory has grown");
         }
     }
 }

@@ -1,6 +1,6 @@
-//! A sandbox for users' JavaScript, with the same limits and results on every host.
+//! A sandbox for users' JavaScript and [Go](go), with the same limits and results on every host.
 //!
-//! The engine is QuickJS-ng, compiled to one WebAssembly file by the npm package [`PACKAGE`]. The
+//! The JavaScript engine is QuickJS-ng, as one WebAssembly file of the npm package [`PACKAGE`]. The
 //! `meter` writes counters for fuel and call depth into that file, so that every host stops at the
 //! same instruction. A browser runs the result directly, and so does the module `native`.
 //!
@@ -12,14 +12,17 @@
 //! change that can alter a run needs a new [`VERSION`], and the old one must keep working.
 
 mod engine;
+pub mod go;
 mod heap;
 mod image;
 mod instance;
 pub mod limits;
+mod memory;
 #[cfg(feature = "meter")]
 pub mod meter;
 #[cfg(feature = "native")]
 pub mod native;
+mod pool;
 mod stop;
 
 pub use heap::{Handled, Heap};

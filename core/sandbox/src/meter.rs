@@ -19,10 +19,8 @@ use crate::limits::{HARD_FUEL, MEMORY_BYTES, SOFT_FUEL};
 /// The SHA-256 hash of the engine's file.
 pub const SHA256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f776ee21";
 
-/// The indexes of the added globals. The engine has one of its own, its stack pointer.
-const FUEL: u32 = 1;
-const DEPTH: u32 = 2;
-const SCRATCH: u32 = 3;
+/// The added globals. The engine has one of its own, its stack pointer.
+const ADDED: Globals = Globals::after(1);
 
 /// A bulk copy takes one unit of fuel for each 2⁵ bytes.
 const BULK_SHIFT: i32 = 5;
@@ -71,7 +69,9 @@ fn rewritten(engine: &[u8]) -> wasmparser::Result<Vec<u8>> {
             _ => {}
         }
         match payload {
-            Payload::MemorySection(memories) => _ = module.section(&capped(memories)?),
+            Payload::MemorySection(memories) => {
+                _ = module.section(&capped(memories, MEMORY_BYTES)?)
+            }
             Payload::GlobalSection(globals) => _ = module.section(&with_counters(&globals, engine)),
             Payload::ExportSection(exports) => _ = module.section(&exporting_counters(exports)?),
             Payload::CodeSectionEntry(body) => {
@@ -93,23 +93,26 @@ fn rewritten(engine: &[u8]) -> wasmparser::Result<Vec<u8>> {
 }
 
 /// Returns the type of a block that yields a function's results.
-fn block_type(results: &[wasmparser::ValType]) -> BlockType {
+pub(crate) fn block_type(results: &[wasmparser::ValType]) -> BlockType {
     match results {
         [] => BlockType::Empty,
         [wasmparser::ValType::I32] => BlockType::Result(ValType::I32),
         [wasmparser::ValType::I64] => BlockType::Result(ValType::I64),
         [wasmparser::ValType::F32] => BlockType::Result(ValType::F32),
         [wasmparser::ValType::F64] => BlockType::Result(ValType::F64),
-        other => unreachable!("no function of the pinned file returns {other:?}"),
+        other => unreachable!("no function of a validated file returns {other:?}"),
     }
 }
 
-fn capped(memories: wasmparser::MemorySectionReader<'_>) -> wasmparser::Result<MemorySection> {
+pub(crate) fn capped(
+    memories: wasmparser::MemorySectionReader<'_>,
+    max_bytes: usize,
+) -> wasmparser::Result<MemorySection> {
     let mut section = MemorySection::new();
     for memory in memories {
         section.memory(MemoryType {
             minimum: memory?.initial,
-            maximum: Some(MEMORY_BYTES as u64 >> 16),
+            maximum: Some(max_bytes as u64 >> 16),
             memory64: false,
             shared: false,
             page_size_log2: None,
@@ -119,10 +122,10 @@ fn capped(memories: wasmparser::MemorySectionReader<'_>) -> wasmparser::Result<M
 }
 
 fn with_counters(globals: &wasmparser::GlobalSectionReader<'_>, engine: &[u8]) -> GlobalSection {
-    assert_eq!(globals.count(), FUEL, "the counters follow the stack pointer");
+    assert_eq!(globals.count(), ADDED.fuel, "the counters follow the stack pointer");
     let mut section = GlobalSection::new();
     section.raw(&engine[globals.original_position()..globals.range().end]);
-    for _ in [FUEL, DEPTH, SCRATCH] {
+    for _ in [ADDED.fuel, ADDED.depth, ADDED.scratch] {
         let counter = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
         section.global(counter, &ConstExpr::i32_const(0));
     }
@@ -143,7 +146,7 @@ fn exporting_counters(
             section.export(name, ExportKind::Func, index);
         }
     }
-    section.export("fuel", ExportKind::Global, FUEL).export("depth", ExportKind::Global, DEPTH);
+    ADDED.export(&mut section);
     Ok(section)
 }
 
@@ -155,8 +158,8 @@ fn metered_body(
 ) -> wasmparser::Result<Vec<u8>> {
     let mut operators = body.get_operators_reader()?;
     let mut code = engine[body.range().start..operators.original_position()].to_vec();
-    take_one(&mut code, FUEL);
-    take_one(&mut code, DEPTH);
+    take(&mut code, ADDED.fuel, 1);
+    take(&mut code, ADDED.depth, 1);
     // The body becomes a block, so that a branch to its end passes the exit code.
     InstructionSink::new(&mut code).block(result);
     while !operators.eof() {
@@ -165,37 +168,60 @@ fn metered_body(
         match operator {
             Operator::Call { function_index } if Some(function_index) == interrupt => {
                 let mut sink = InstructionSink::new(&mut code);
-                sink.global_get(FUEL).i32_const(HARD_FUEL - SOFT_FUEL).i32_lt_s();
+                sink.global_get(ADDED.fuel).i32_const(HARD_FUEL - SOFT_FUEL).i32_lt_s();
                 continue;
             }
             Operator::Return
             | Operator::ReturnCall { .. }
-            | Operator::ReturnCallIndirect { .. } => give_depth_back(&mut code),
-            Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } => take_for_bulk(&mut code),
+            | Operator::ReturnCallIndirect { .. } => give_back(&mut code, ADDED.depth, 1),
+            Operator::MemoryCopy { .. } | Operator::MemoryFill { .. } => {
+                ADDED.take_for_bulk(&mut code)
+            }
             _ => {}
         }
         code.extend(original);
         if matches!(operator, Operator::Loop { .. }) {
-            take_one(&mut code, FUEL);
+            take(&mut code, ADDED.fuel, 1);
         }
     }
-    give_depth_back(&mut code);
+    give_back(&mut code, ADDED.depth, 1);
     InstructionSink::new(&mut code).end();
     Ok(code)
 }
 
-fn take_one(code: &mut Vec<u8>, counter: u32) {
-    InstructionSink::new(code).global_get(counter).i32_const(1);
-    subtract_or_trap(code, counter);
+/// The indexes of the globals that a meter adds.
+#[derive(Clone, Copy)]
+pub(crate) struct Globals {
+    pub(crate) fuel: u32,
+    pub(crate) depth: u32,
+    pub(crate) scratch: u32,
 }
 
-/// Takes fuel for the length of a bulk operation, which is on top of the stack and stays there.
-fn take_for_bulk(code: &mut Vec<u8>) {
-    let mut sink = InstructionSink::new(code);
-    sink.global_set(SCRATCH).global_get(FUEL);
-    sink.global_get(SCRATCH).i32_const(BULK_SHIFT).i32_shr_u();
-    subtract_or_trap(code, FUEL);
-    InstructionSink::new(code).global_get(SCRATCH);
+impl Globals {
+    /// Numbers them after a module's own.
+    pub(crate) const fn after(own: u32) -> Self {
+        Self { fuel: own, depth: own + 1, scratch: own + 2 }
+    }
+
+    /// Exports the counters.
+    pub(crate) fn export(self, section: &mut ExportSection) -> &ExportSection {
+        section.export("fuel", ExportKind::Global, self.fuel);
+        section.export("depth", ExportKind::Global, self.depth)
+    }
+
+    /// Takes fuel for the length of a bulk operation, which is on top of the stack and stays there.
+    pub(crate) fn take_for_bulk(self, code: &mut Vec<u8>) {
+        let mut sink = InstructionSink::new(code);
+        sink.global_set(self.scratch).global_get(self.fuel);
+        sink.global_get(self.scratch).i32_const(BULK_SHIFT).i32_shr_u();
+        subtract_or_trap(code, self.fuel);
+        InstructionSink::new(code).global_get(self.scratch);
+    }
+}
+
+pub(crate) fn take(code: &mut Vec<u8>, counter: u32, amount: i32) {
+    InstructionSink::new(code).global_get(counter).i32_const(amount);
+    subtract_or_trap(code, counter);
 }
 
 /// Stores the difference of the two values on the stack in `counter`, and traps if it is negative.
@@ -205,6 +231,6 @@ fn subtract_or_trap(code: &mut Vec<u8>, counter: u32) {
     sink.global_get(counter).i32_const(0).i32_lt_s().if_(BlockType::Empty).unreachable().end();
 }
 
-fn give_depth_back(code: &mut Vec<u8>) {
-    InstructionSink::new(code).global_get(DEPTH).i32_const(1).i32_add().global_set(DEPTH);
+pub(crate) fn give_back(code: &mut Vec<u8>, counter: u32, amount: i32) {
+    InstructionSink::new(code).global_get(counter).i32_const(amount).i32_add().global_set(counter);
 }

@@ -7,6 +7,8 @@ pub struct Stop {
     pub cause: Cause,
     /// The line of the user's code, counted from 1, if the engine knows it.
     pub line: Option<u32>,
+    /// The file of that line, in a Go program. Its name is untrusted.
+    pub file: Option<String>,
     /// The lines of the calls that led there, innermost first. Version 1 knows none.
     pub callers: Vec<u32>,
 }
@@ -14,7 +16,7 @@ pub struct Stop {
 /// The reason for a [`Stop`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
-    /// An error that the code did not catch, as JavaScript prints it. The text is untrusted.
+    /// An error that the code did not catch, as its language prints it. The text is untrusted.
     Thrown(String),
     /// One event took more than its fuel.
     Fuel,
@@ -28,11 +30,17 @@ pub enum Cause {
     Trap,
     /// The host has no engine. This says nothing about the code.
     NoEngine,
+    /// A Go program used up the fuel of an event before all its goroutines waited.
+    Busy,
+    /// The memory of a Go program is full.
+    GoMemory,
+    /// The host has not loaded the file of a Go program. This says nothing about the code.
+    NoFile,
 }
 
 impl From<Cause> for Stop {
     fn from(cause: Cause) -> Self {
-        Self { cause, line: None, callers: Vec::new() }
+        Self { cause, line: None, file: None, callers: Vec::new() }
     }
 }
 
@@ -51,6 +59,6 @@ impl Stop {
         let mut lines: Vec<u32> = numbers.filter(|line| *line > 0).collect();
         lines.dedup();
         let mut lines = lines.into_iter();
-        Self { cause, line: lines.next(), callers: lines.collect() }
+        Self { cause, line: lines.next(), file: None, callers: lines.collect() }
     }
 }

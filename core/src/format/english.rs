@@ -201,6 +201,7 @@ impl fmt::Display for English {
             ),
             Must::NameClients => formatter.write_str("name clients that exist, each once"),
             Must::DivideByGroups => formatter.write_str("be divisible by the number of groups"),
+            Must::BeHash => formatter.write_str("be a SHA-256 hash, in place of code"),
             Must::PutOrGet => formatter.write_str(
                 "be a put or a get: reading and writing in one step needs consensus, as in Raft",
             ),

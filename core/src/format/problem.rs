@@ -296,4 +296,6 @@ pub enum Must {
     HaveFewPairs,
     /// A `put` or a `get`, in a lab without consensus.
     PutOrGet,
+    /// A SHA-256 hash in hexadecimal digits, in a configuration without code.
+    BeHash,
 }

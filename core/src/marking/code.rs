@@ -81,7 +81,9 @@ pub fn code_hand_in(challenge: Challenge, program: Program, hand_in: HandIn) -> 
 /// Returns the code in a link, for today's sandbox.
 #[must_use]
 pub fn linked_program(link: &str) -> Option<Program> {
-    Some(Program::new(&Scenario::decode(link).ok()?.config.program()?.source))
+    let config = Scenario::decode(link).ok()?.config;
+    // A link has only the hash of a Go program.
+    Some(Program::new(&config.program().filter(|it| it.wasm.is_none())?.source))
 }
 
 impl CodeTest {

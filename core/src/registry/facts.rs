@@ -124,6 +124,8 @@ pub(crate) enum Fact {
     Joined(u16, Vec<u16>),
     /// The user's program: the version of its sandbox, and its code.
     Program(u8, String),
+    /// The user's Go program: the version of its sandbox, and the hash of its file.
+    GoProgram(u8, String),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

@@ -292,7 +292,7 @@ pub(crate) static RELEASES: [Release; 5] = [
             ("quorum_answers", VoidMoreOften),
         ],
         has_more_overdue: true,
-        added: &["cassandra", "extend", "rush", "write_back_to"],
+        added: &["cassandra", "extend", "rush", "wasm", "write_back_to"],
     },
 ];
 

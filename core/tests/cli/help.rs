@@ -95,7 +95,8 @@ fn every_example_in_the_help_runs() {
     let is_file = |word: &str| folder.join(word).is_file() || word.ends_with(".trace");
     let path = |word| if is_file(word) { folder.join(word) } else { PathBuf::from(word) };
     let helps = Vec::from_iter(commands().into_iter().map(|it| (printed(&["help", &it]), it)));
-    for (help, command) in &helps {
+    // The example of `go` needs Go, so tests/go runs it.
+    for (help, command) in helps.iter().filter(|(_, command)| command != "go") {
         let examples = help.lines().skip_while(|line| !line.starts_with("Example")).skip(1);
         let examples = Vec::from_iter(examples.map(words));
         assert!(!examples.is_empty(), "{command}");

@@ -16,6 +16,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::features::code_editor;
+use crate::app::features::go;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::app::update::Before;
@@ -140,6 +141,9 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the steppers, and the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Html;
 
+    /// Asks for the Go program of a run, unless that is loaded.
+    fn ask_for_program(&self, model: &mut Model, scenario: &Scenario) -> Option<Vec<Effect>>;
+
     /// Draws the open dialog.
     fn dialog(&self, model: &Model, page: &Context) -> Html;
 
@@ -204,6 +208,10 @@ fn opened_lab(model: &Model, action: &Action) -> Option<Lab> {
 }
 
 impl LazyUi for WholeLazyUi {
+    fn ask_for_program(&self, model: &mut Model, scenario: &Scenario) -> Option<Vec<Effect>> {
+        go::ask(model, scenario)
+    }
+
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
         update::seldom(model, action)
     }
@@ -215,6 +223,10 @@ impl LazyUi for WholeLazyUi {
         is_here: &dyn Fn(Part) -> bool,
     ) -> Option<Part> {
         let missing = |part: &Part| !is_here(*part);
+        if matches!(action, Action::Open(Open::Chosen(files, _)) if go::program_in(files).is_some())
+        {
+            return Some(Part::Go).filter(missing);
+        }
         // A goal can be about the clients' history.
         let judge =
             matches!(action, Action::Exercise(exercise::Action::Check)).then_some(Part::Judge);

@@ -61,14 +61,22 @@ pub enum Part {
     Recordings,
     /// The editor of the user's code, and its test.
     Write,
+    /// The host and the views of Go programs. It loads the editor's chunk and its lab too.
+    Go,
     /// A lab with its texts. Raft's has only those, because its code is in the first chunk.
     Lab(Lab),
 }
 
 impl Part {
     /// The chunks of screens, in the order in which they follow the model.
-    pub(crate) const SCREENS: [Self; 5] =
-        [Self::Practice, Self::Classroom, Self::Comparison, Self::Recordings, Self::Write];
+    pub(crate) const SCREENS: [Self; 6] = [
+        Self::Practice,
+        Self::Classroom,
+        Self::Comparison,
+        Self::Recordings,
+        Self::Write,
+        Self::Go,
+    ];
 
     /// Returns the index in [`Self::SCREENS`].
     fn screen_index(self) -> Option<usize> {
@@ -234,9 +242,11 @@ pub fn screen(part: Part) -> Option<&'static dyn LazyScreen> {
     let index = part.screen_index()?;
     #[cfg(not(target_family = "wasm"))]
     SCREENS[index].get_or_init(|| {
-        use crate::app::screen::lazy::{Classroom, CodeEditor, Comparison, Practice, Recordings};
+        use crate::app::screen::lazy::{
+            Classroom, CodeEditor, Comparison, Go, Practice, Recordings,
+        };
         let all: [&'static dyn LazyScreen; Part::SCREENS.len()] =
-            [&Practice, &Classroom, &Comparison, &Recordings, &CodeEditor];
+            [&Practice, &Classroom, &Comparison, &Recordings, &CodeEditor, &Go];
         all[index]
     });
     SCREENS[index].get().copied()

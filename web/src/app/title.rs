@@ -46,6 +46,7 @@ fn subject_and_part(model: &Model, language: Language) -> (String, &'static str)
             let question = model.comparison.as_ref().map(|it| it.question(language).to_owned());
             (question, tr!(language, "Comparisons"))
         }
+        Screen::Go(_) => (None, code_editor::list::go_title(language)),
         Screen::Logs => (None, tr!(language, "Your own logs")),
         Screen::List(_) => {
             let name = model.lists.following.as_ref().map_or("", |it| &it.list.name);
@@ -77,7 +78,7 @@ mod tests {
             after(Open::FirstRun(lockstep_core::lab::Lab::Raft)),
             "Raft · Laboratory · Lockstep"
         );
-        let fragments = "find course exercises practice marking logs compare write=broadcast \
+        let fragments = "find course exercises practice marking logs go compare write=broadcast \
                          write=one-decision exercise=split-vote exercise=blocked-by-hand";
         let mut titles = vec!["Lockstep".to_owned()];
         for title in fragments.split(' ').map(at) {

@@ -17,6 +17,7 @@ const SLICE_BYTES: f64 = 4_194_304.0;
 fn main() {
     lockstep_core::lab::parts::install_all();
     lockstep_web::browser::engine::install();
+    lockstep_web::browser::go::install();
     let scope: DedicatedWorkerGlobalScope =
         js_sys::global().dyn_into().expect("this program runs in a web worker");
     let (answering, mut reader) = (scope.clone(), recording::Reader::default());

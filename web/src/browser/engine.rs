@@ -10,6 +10,25 @@ use crate::browser::script;
 
 #[wasm_bindgen]
 extern "C" {
+    #[derive(Clone)]
+    pub(super) type Metered;
+
+    #[wasm_bindgen(method)]
+    pub(super) fn counter(this: &Metered, is_depth: bool) -> i32;
+
+    #[wasm_bindgen(method, js_name = setCounters)]
+    pub(super) fn set_counters(this: &Metered, fuel: i32, depth: i32);
+
+    #[wasm_bindgen(method)]
+    pub(super) fn reserve(this: &Metered, size_bytes: usize) -> usize;
+
+    #[wasm_bindgen(method)]
+    pub(super) fn read(this: &Metered, address: usize, into: &mut [u8]) -> bool;
+
+    #[wasm_bindgen(method)]
+    pub(super) fn write(this: &Metered, address: usize, bytes: &[u8]) -> bool;
+
+    #[wasm_bindgen(extends = Metered)]
     type LockstepEngine;
 
     #[wasm_bindgen(static_method_of = LockstepEngine)]
@@ -20,21 +39,6 @@ extern "C" {
 
     #[wasm_bindgen(method)]
     fn call(this: &LockstepEngine, index: u8, a: i32, b: i32, c: i32, d: i32) -> Option<i32>;
-
-    #[wasm_bindgen(method)]
-    fn counter(this: &LockstepEngine, is_depth: bool) -> i32;
-
-    #[wasm_bindgen(method, js_name = setCounters)]
-    fn set_counters(this: &LockstepEngine, fuel: i32, depth: i32);
-
-    #[wasm_bindgen(method)]
-    fn reserve(this: &LockstepEngine, size_bytes: usize) -> usize;
-
-    #[wasm_bindgen(method)]
-    fn read(this: &LockstepEngine, address: usize, into: &mut [u8]) -> bool;
-
-    #[wasm_bindgen(method)]
-    fn write(this: &LockstepEngine, address: usize, bytes: &[u8]) -> bool;
 
     #[wasm_bindgen(method, js_name = takeRejection)]
     fn take_rejection(this: &LockstepEngine) -> Option<i32>;

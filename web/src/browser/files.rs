@@ -35,10 +35,11 @@ pub(crate) fn dropped(dispatch: &Callback<Action>, opens: bool) -> Vec<EventList
     vec![over, drop]
 }
 
-/// Offers pieces of text as a download. The name's extension gives the format.
+/// Offers pieces as a download. The name's extension gives the format.
 pub(crate) fn download(name: &str, pieces: &Array) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
-    options.set_type("text/plain;charset=utf-8");
+    let is_program = name.ends_with(".wasm");
+    options.set_type(if is_program { "application/wasm" } else { "text/plain;charset=utf-8" });
     let blob = Blob::new_with_str_sequence_and_options(pieces, &options)?;
     let address = Url::create_object_url_with_blob(&blob)?;
     let document = web_sys::window().and_then(|window| window.document());

@@ -11,6 +11,7 @@ pub mod engine;
 pub mod files;
 pub(crate) mod finder;
 mod focus;
+pub mod go;
 pub(crate) mod hidden_run;
 pub mod measure;
 pub mod memory;

@@ -14,7 +14,7 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::languages;
-use crate::browser::files;
+use crate::browser::{files, go};
 use crate::labs;
 use crate::labs::sweep::SweepAction;
 use crate::screens::code_editor;
@@ -100,7 +100,7 @@ impl WebWorker {
     }
 
     /// Terminates the worker, and returns the errands to send again: those for scenario files,
-    /// catalogues and marking. Exports and sweeps are abandoned.
+    /// programs, catalogues and marking. Exports and sweeps are abandoned.
     #[must_use]
     pub fn dismiss(self) -> Vec<(Language, Errand)> {
         let errands = std::mem::take(&mut *self.errands.borrow_mut());
@@ -109,6 +109,7 @@ impl WebWorker {
             matches!(
                 errand,
                 Errand::Read(_)
+                    | Errand::Meter(_)
                     | Errand::Catalogue { .. }
                     | Errand::Write { .. }
                     | Errand::Marking(_)
@@ -133,6 +134,7 @@ impl WebWorker {
         if let Errand::Recording { files, .. } = &errand {
             files.iter().for_each(|file| _ = message.push(file));
         }
+        go::share_with(&self.worker);
         self.worker.post_message(&message)?;
         self.errands.borrow_mut().push_back((language, errand, Array::new()));
         Ok(())
@@ -219,6 +221,10 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
             if let Some(job) = unpack(&job) {
                 page.emit(Action::Write(code_editor::Action::Done(job, answer)));
             }
+        }
+        (Errand::Meter(bytes), answer) => {
+            let metered = code_editor::go::Action::Metered(bytes, answer);
+            page.emit(Action::Write(code_editor::Action::Go(metered)));
         }
         (Errand::Marking(job), answer) => {
             page.emit(Action::Marking(marking::Action::Done(Box::new(job), answer)));

@@ -9,7 +9,7 @@ use yew::Callback;
 use crate::app;
 use crate::browser::memory::Local;
 use crate::browser::worker::{self, WebWorker};
-use crate::browser::{memory, script};
+use crate::browser::{go, memory, script};
 use crate::screens::code_editor::drafts::{PREFIX, Shelf};
 use crate::screens::code_editor::{Action, Task};
 use crate::shared::words::Language;
@@ -51,13 +51,21 @@ impl Host {
             Task::AwaitRest => {
                 self.rest = Some(Timeout::new(REST_MS, move || dispatch.emit(Action::Rest)));
             }
-            Task::Work(job) => self.send(Errand::Test(pack(&job)), page),
-            Task::StopWork => self.workers.retain(|worker| !worker.is_busy()),
+            // The replies hold no text for the user, so any language will do.
+            Task::Work(job) => self.send(Language::ENGLISH, Errand::Test(pack(&job)), page),
+            Task::Meter(file, language) => self.send(language, Errand::Meter(file), page),
+            Task::Go(task) => go::perform(task, dispatch.reform(Action::Go)),
+            Task::StopWork => {
+                let busy = self.workers.extract_if(.., |worker| worker.is_busy());
+                for (language, errand) in Vec::from_iter(busy.flat_map(WebWorker::dismiss)) {
+                    self.send(language, errand, page);
+                }
+            }
         }
     }
 
     /// Gives a job to the web worker with the least to do. Starts another while a core is free.
-    fn send(&mut self, errand: Errand, page: &Callback<app::action::Action>) {
+    fn send(&mut self, language: Language, errand: Errand, page: &Callback<app::action::Action>) {
         self.workers.retain(|worker| !worker.is_lost());
         if self.workers.len() < cores().min(MAX_WORKERS)
             && self.workers.iter().all(WebWorker::is_busy)
@@ -65,8 +73,7 @@ impl Host {
             self.workers.extend(WebWorker::call(page.clone()).ok());
         }
         let worker = self.workers.iter().min_by_key(|worker| worker.backlog());
-        // The replies hold no text for the user, so any language will do.
-        if worker.is_none_or(|worker| worker.send(Language::ENGLISH, errand.clone()).is_err()) {
+        if worker.is_none_or(|worker| worker.send(language, errand.clone()).is_err()) {
             worker::deliver(errand, Err(String::new()), Array::new(), page);
         }
     }

@@ -32,6 +32,8 @@ pub enum Screen {
     Logs,
     /// The lecturer's list whose address has this fragment.
     List(String),
+    /// The request for a Go program's file: that of the run with this link, unless it is empty.
+    Go(String),
 }
 
 impl Screen {
@@ -74,6 +76,7 @@ impl Screen {
             Self::Comparison(_) => "comparison",
             Self::Logs => "logs",
             Self::List(_) => "list",
+            Self::Go(_) => "go",
         }
     }
 
@@ -88,6 +91,7 @@ impl Screen {
                 .chain(form_urlencoded::byte_serialize(text.as_bytes()))
                 .collect(),
             Self::Comparison(fragment) | Self::List(fragment) => fragment.clone(),
+            Self::Go(link) if !link.is_empty() => ["go=", link].concat(),
             _ => self.name().to_owned(),
         }
     }
@@ -103,6 +107,7 @@ impl Screen {
             "practice" => Some(Self::Practice),
             "marking" => Some(Self::Marking),
             "logs" => Some(Self::Logs),
+            "go" => Some(Self::Go(text.into_owned())),
             "list" => Some(Self::List(fragment.to_owned())),
             "compare" => Some(Self::Comparison(fragment.to_owned())),
             _ => None,

@@ -2,7 +2,7 @@
 //!
 //! Its build takes minutes, so `.ci/run` leaves it out.
 
-use super::Extent;
+use super::{Extent, go};
 use crate::command_line::Build;
 use crate::shell::{self, command, root, run_cargo, target_folder};
 use anyhow::{Result, ensure};
@@ -42,6 +42,9 @@ pub(super) fn test(extent: Extent) -> Result<()> {
         let expected = result(&interpreting)?;
         ensure!(!expected.is_empty() && result(&compiling)? == expected, "they differ on {probe}");
     }
+
+    let mut of_go = go::node(&compiling)?;
+    shell::run(of_go.env("LOCKSTEP_OTHER_CLI", &interpreting).arg("programs.test.mjs"))?;
 
     let runs = if extent == Extent::Sample { "30" } else { "2000" };
     for (challenge, solution) in right_solutions()? {

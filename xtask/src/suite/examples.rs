@@ -1,12 +1,16 @@
-//! Lints and type-checks the manual's examples in Python and Go.
+//! Lints and type-checks the manual's examples in Python, and all Go.
 
 use crate::shell::{command, output, root, run, target_folder};
 use crate::tools;
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
 
 const FOLDER: &str = "docs/examples";
+const GO_MODULES: [&str; 2] = ["docs/examples/go/broadcast", "tests/go/probe"];
+/// The files that `lockstep go` adds. They need a Raft, so tests/go/course.test.mjs vets them.
+const KIT: &str = "core/src/bin/lockstep/go/kit";
 /// The oldest Python that the README names.
 const PYTHON: &str = "3.10";
 
@@ -21,12 +25,22 @@ pub(super) fn check() -> Result<()> {
     run(mypy.args(["--strict", "--python-version", PYTHON]).args(&python))?;
 
     // Each Go file is a program of its own.
-    for file in files("go")? {
-        run(command("go")?.arg("vet").arg(&file))?;
-        let changes = output(command("gofmt")?.arg("-d").arg(&file));
-        ensure!(changes.is_some_and(|it| it.is_empty()), "gofmt would change {}", file.display());
-    }
+    files("go")?.iter().try_for_each(|file| run(vet()?.arg(file)))?;
+    GO_MODULES
+        .iter()
+        .try_for_each(|module| run(vet()?.current_dir(root().join(module)).arg("./...")))?;
+    let changed =
+        output(command("gofmt")?.args(["-l", FOLDER, "tests/go", KIT])).context("gofmt fails")?;
+    ensure!(changed.is_empty(), "gofmt would change {changed}");
     Ok(())
+}
+
+/// Returns `go vet` with the settings of `lockstep go`, so that Go's library is compiled only once.
+fn vet() -> Result<Command> {
+    let mut go = command("go")?;
+    go.envs([("GOOS", "wasip1"), ("GOARCH", "wasm"), ("CGO_ENABLED", "0")])
+        .args(["vet", "-trimpath"]);
+    Ok(go)
 }
 
 /// Lists the examples with this extension.

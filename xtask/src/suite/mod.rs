@@ -10,6 +10,7 @@ mod code;
 mod compiled;
 mod examples;
 mod extent;
+mod go;
 mod passes;
 mod random;
 mod report;

@@ -1,7 +1,7 @@
 //! The table of the suite's steps.
 
 use super::report::{self, Notes};
-use super::{Plan, browser, code, compiled, examples, random};
+use super::{Plan, browser, code, compiled, examples, go, random};
 use crate::command_line::{self, Build};
 use crate::page::{self, Variant};
 use crate::{development, size, speed, tools};
@@ -132,7 +132,7 @@ pub(super) const REST: &[Step] = &[
         name: "examples",
         does: "lints and type-checks the examples in Python and Go",
         slow_s: 20,
-        install: || tools::go().and_then(|()| tools::python_linters().map(drop)),
+        install: || tools::go::provide().and_then(|()| tools::python_linters().map(drop)),
         work: |_| plain(examples::check()),
         ..STEP
     },
@@ -183,6 +183,16 @@ pub(super) const REST: &[Step] = &[
         needs: &["test-cli"],
         ignores: NOT_IN_COMMAND_LINE,
         work: |plan| plain(random::check(plan.extent)),
+        ..STEP
+    },
+    Step {
+        name: "go",
+        does: "builds Go programs, right and wrong, and tests them on the command line",
+        slow_s: 60,
+        needs: &["test-cli"],
+        ignores: NOT_IN_COMMAND_LINE,
+        install: tools::go::provide,
+        work: |plan| plain(go::test(plan.extent)),
         ..STEP
     },
     Step {
@@ -250,7 +260,7 @@ pub(super) const RELEASE: &[Step] = &[
         does: "tests the compiling runtime for users' code, and the challenges' right solutions",
         slow_s: 1_200,
         ignores: NOT_IN_COMMAND_LINE,
-        install: tools::engine,
+        install: || tools::engine().and_then(|()| tools::go::provide()),
         work: |plan| plain(compiled::test(plan.extent)),
         ..STEP
     },

@@ -9,6 +9,7 @@
 
 mod browsers;
 mod conda;
+pub(crate) mod go;
 pub(crate) mod library;
 mod node;
 pub(crate) mod programs;
@@ -19,7 +20,7 @@ pub(crate) mod trunk;
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
 pub(crate) use python::python_linters;
-pub(crate) use system::{go, present_chromium, protoc, python, valgrind};
+pub(crate) use system::{present_chromium, protoc, python, valgrind};
 
 use crate::shell::{cargo, cargo_home, command, find, lock, output, run};
 use crate::version::Version;
@@ -29,9 +30,10 @@ use std::path::{Path, PathBuf};
 
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Installs Chromium, its driver and the fonts that the tests give it.
+/// Installs Chromium, its driver, the fonts that the tests give it, and Go for their programs.
 pub(crate) fn for_browser() -> Result<()> {
     system::chromium()?;
+    go::provide()?;
     node::packages()?;
     node::fonts()
 }

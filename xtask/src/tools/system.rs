@@ -1,4 +1,4 @@
-//! Installs system packages: Chromium, Python, Go, Valgrind and protoc.
+//! Installs system packages: Chromium, Python, Valgrind and protoc.
 //!
 //! xtask installs them only as root on Debian and its relatives. Elsewhere it prints the command
 //! that the user has to run.
@@ -78,16 +78,6 @@ pub(super) fn python_venv() -> Result<()> {
     }
     let help = "the linters of the Python examples need `sudo apt-get install python3-venv`";
     install(&["python3-venv"], help)
-}
-
-/// Installs Go, which checks the example that prints a trace, unless it is present.
-pub(crate) fn go() -> Result<()> {
-    if is_there("go") {
-        return Ok(());
-    }
-    let help =
-        advice("run `brew install go`", "run `sudo apt-get install golang-go`", "install Go");
-    install(&["golang-go"], &format!("the step `examples` checks an example in Go: {help}"))
 }
 
 /// Installs Valgrind, which counts instructions. Not every system has it, so its callers do without

@@ -9,13 +9,18 @@ use crate::limits::DEPTH;
 
 static MODULE: OnceLock<Module> = OnceLock::new();
 
-/// Installs this host, for the metered `engine`.
-pub(super) fn install(engine: &[u8]) {
+/// Configures the interpreter.
+pub(super) fn runtime() -> Engine {
     let mut config = Config::default();
-    // The engine's own limit on depth must be reached before the interpreter's.
+    // The meter's limit on depth must be reached before the interpreter's.
     config.set_max_recursion_depth(4 * DEPTH.unsigned_abs() as usize);
     config.set_max_stack_height(16 << 20);
-    let module = Module::new(&Engine::new(&config), engine).expect("the metered engine is valid");
+    Engine::new(&config)
+}
+
+/// Installs this host, for the metered `engine`.
+pub(super) fn install(engine: &[u8]) {
+    let module = Module::new(&runtime(), engine).expect("the metered engine is valid");
     MODULE.get_or_init(|| module);
     instance::install(|| Box::new(Interpreter::new()));
 }

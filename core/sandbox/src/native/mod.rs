@@ -2,6 +2,7 @@
 
 #[cfg(feature = "compiled")]
 mod compiler;
+pub mod go;
 mod interpreter;
 
 use std::borrow::Cow;

@@ -1,4 +1,4 @@
-//! `lockstep challenge`: tests a JavaScript node in random runs, and prints the first that fails.
+//! `lockstep challenge`: tests a user's node in random runs, and prints the first that fails.
 
 use std::fmt::Display;
 use std::num::{NonZeroU8, NonZeroU64};
@@ -10,14 +10,15 @@ use std::thread;
 use clap::Args;
 use lockstep_core::encoding;
 use lockstep_core::lab::declared::Program;
-use lockstep_core::labs::code::Challenge;
 use lockstep_core::labs::code::search::{self, Answers, DEFAULT_RUNS};
+use lockstep_core::labs::code::{Challenge, go};
 use lockstep_core::marking::{CodeTest, challenge_named};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::json::LONGEST_FILE;
 use serde_json::{Value, json};
 
 use crate::failure::Failure;
+use crate::go::Binary;
 use crate::help;
 use crate::source::{load_engine, read_file};
 use crate::terminal::{self, print, say};
@@ -30,66 +31,119 @@ pub(crate) struct Arguments {
     /// The challenge.
     #[arg(value_name = "NAME")]
     name: Option<String>,
-    /// The code of the node.
-    #[arg(value_name = "FILE.js")]
+    /// The node: its code in JavaScript, or a Go program as WebAssembly.
+    #[arg(value_name = "FILE.js|FILE.wasm")]
     file: Option<String>,
-    /// The number of runs.
-    #[arg(long, value_name = "N", value_parser = run_count, default_value_t = DEFAULT_RUNS)]
-    seeds: u64,
+    #[command(flatten)]
+    options: Options,
+    /// The version of the test and of its sandbox.
+    #[arg(long, value_name = "N", value_parser = version)]
+    #[arg(default_value_t = Program::NEWEST_SANDBOX)]
+    test_version: u8,
+    /// Print the code to start from.
+    #[arg(long)]
+    starter: bool,
+}
+
+// The options of a test, which `lockstep go` has too.
+#[derive(Args)]
+pub(crate) struct Options {
+    /// The number of runs (default: 300, and 30 for Go).
+    #[arg(long, value_name = "N", value_parser = run_count)]
+    seeds: Option<u64>,
     /// The first seed.
     #[arg(long, value_name = "SEED", value_parser = seed, default_value_t = 0)]
     from: u64,
     /// The number of threads (default: one per core).
     #[arg(long, value_name = "N")]
     jobs: Option<NonZeroU8>,
-    /// The version of the test and of its sandbox.
-    #[arg(long, value_name = "N", value_parser = version)]
-    #[arg(default_value_t = Program::NEWEST_SANDBOX)]
-    test_version: u8,
     /// After a failure, also print the moments that lead to it.
     #[arg(long)]
     moments: bool,
+    /// Report a failing run as it was found, without shrinking it.
+    #[arg(long)]
+    no_shrink: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
-    /// Print the code to start from.
-    #[arg(long)]
-    starter: bool,
 }
 
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
-    let Arguments { name, file, seeds, from, jobs, test_version, moments, json: is_json, starter } =
-        arguments;
-    let jobs = jobs.map_or_else(cores, |jobs| jobs.get().into());
+    let Arguments { name, file, options, test_version: sandbox, starter } = arguments;
     let Some(name) = name else {
         let names = Challenge::NAMES.join(", ");
         return Err(Failure::Input(format!("challenge: missing NAME, which is one of {names}")));
     };
-    let test =
-        CodeTest { challenge: named(&name)?, first_seed: from, runs: seeds, version: test_version };
-    let program = match (file, starter) {
-        (None, true) => return print(test.challenge.starter()),
-        (Some(file), false) => read_program(&file)?,
+    let challenge = named(&name)?;
+    let file = match (file, starter) {
+        (None, true) => return print(challenge.starter()),
+        (Some(file), false) => file,
         (Some(_), true) => return Err(Failure::Input("--starter takes no FILE.js".to_owned())),
         (None, false) => {
             let message = "missing FILE.js; see `lockstep help challenge`";
             return Err(Failure::Input(message.to_owned()));
         }
     };
-    load_engine()?;
-    let (answers, failure) = run_all(&test, &program, jobs, "testing");
-    let failure = failure.map(|failure| {
+    let binary = Binary::is_named(&file).then(|| Binary::load(&file)).transpose()?;
+    let program = match &binary {
+        Some(binary) => Program { sandbox, ..binary.program() },
+        None => Program { sandbox, ..read_program(&file)? },
+    };
+    if !program.has_known_sandbox() {
+        return Err(Failure::Input(format!("--test-version: {sandbox} runs only JavaScript")));
+    }
+    if binary.is_none() {
+        load_engine()?;
+    }
+    test(challenge, &program, binary.as_ref(), &options)
+}
+
+/// Tests a program, and prints the result. The failure of a `binary` is also saved beside it.
+pub(crate) fn test(
+    challenge: Challenge,
+    program: &Program,
+    binary: Option<&Binary>,
+    options: &Options,
+) -> Result<ExitCode, Failure> {
+    let runs = options.seeds.unwrap_or(binary.map_or(DEFAULT_RUNS, |_| go::DEFAULT_RUNS));
+    let test = CodeTest { challenge, first_seed: options.from, runs, version: program.sandbox };
+    let jobs = options.jobs.map_or_else(cores, |jobs| jobs.get().into());
+    let (answers, failure) = run_all(&test, program, jobs, "testing");
+    let report = |failure: search::Failure| {
+        let link = Scenario::of_trial(&failure.trial).encode();
+        Report { file: binary.and_then(|it| it.save_with(&link)), link, failure }
+    };
+    let report = failure.map(|failure| {
+        if options.no_shrink {
+            return report(failure);
+        }
+        // Shrinking a Go program's run can take minutes, so the user need not wait for it.
+        if let Some(file) = binary.and_then(|_| report(failure.clone()).file) {
+            terminal::note(format_args!(
+                "seed {} fails; {file} has its whole run, until that is shrunk",
+                failure.seed
+            ));
+        }
         terminal::progress(format_args!("seed {} fails; shrinking its run", failure.seed));
-        failure.shrunk()
+        report(failure.shrunk())
     });
-    let result = failure.as_ref().map_or(Ok(answers), Err);
-    if is_json {
+    let result = report.as_ref().map_or(Ok(answers), Err);
+    if options.json {
         say(&result_json(&test, result))?;
     } else {
-        let moments = result.err().filter(|_| moments).map(moments_text).unwrap_or_default();
+        let explained = result.err().filter(|_| options.moments);
+        let moments = explained.map(|it| moments_text(&it.failure)).unwrap_or_default();
         print(&(result_text(&test, result.err()) + &moments))?;
     }
     Ok(if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// A failure, with the ways to open it.
+struct Report {
+    failure: search::Failure,
+    link: String,
+    /// The file that holds the run and its Go program.
+    file: Option<String>,
 }
 
 /// Parses the value of `--test-version`.
@@ -165,26 +219,23 @@ pub(super) fn description(test: &CodeTest) -> String {
     format!("{runs} run{plural} of {} from seed {first_seed}", challenge.name())
 }
 
-fn link(failure: &search::Failure) -> String {
-    format!("#{}", Scenario::of_trial(&failure.trial).encode())
-}
-
-fn result_text(test: &CodeTest, failure: Option<&search::Failure>) -> String {
-    let Some(failure) = failure else {
+fn result_text(test: &CodeTest, report: Option<&Report>) -> String {
+    let Some(Report { failure, link, file }) = report else {
         return format!(
             "passed: no check failed in {}, with random faults.\n\
              This is no proof: another seed may find a bug.\n",
             description(test)
         );
     };
+    let saved = file.as_ref().map(|file| format!("To see the run, drop {file} on the page.\n"));
     format!(
-        "failed: {} in {} with seed {}.\n{}\n{}\n",
+        "failed: {} in {} with seed {}.\n{}\n#{link}\n{}",
         failure.violation.check.name(),
         test.challenge.name(),
         failure.seed,
         // The code writes parts of the sentence, and must not add lines to the result.
         failure.sentence().replace(char::is_control, " "),
-        link(failure)
+        saved.unwrap_or_default()
     )
 }
 
@@ -201,7 +252,7 @@ fn moments_text(failure: &search::Failure) -> String {
     (1..).zip(moments(failure)).map(text).collect()
 }
 
-fn result_json(test: &CodeTest, result: Result<Answers, &search::Failure>) -> Value {
+fn result_json(test: &CodeTest, result: Result<Answers, &Report>) -> Value {
     let failure = result.err();
     json!({
         "type": "result",
@@ -211,13 +262,14 @@ fn result_json(test: &CodeTest, result: Result<Answers, &search::Failure>) -> Va
         "test_version": test.version,
         "under_faults": result.ok(),
         "passed": failure.is_none(),
-        "failure": failure.map(|failure| json!({
+        "failure": failure.map(|Report { failure, link, file }| json!({
             "seed": failure.seed,
             "check": failure.violation.check.name(),
             "finding": failure.sentence(),
             "time_us": failure.trial.end.time_us,
             "choices": failure.trial.choices.len(),
-            "link": link(failure),
+            "link": format!("#{link}"),
+            "file": file,
             "moments": moments(failure),
         })),
     })

@@ -7,16 +7,19 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 
 use clap::error::ErrorKind;
-use clap::{Arg, CommandFactory, FromArgMatches, Parser};
+use clap::{Arg, ArgMatches, CommandFactory, FromArgMatches, Parser};
 use lockstep_core::scenario::ENGINE_VERSION;
 
 use crate::failure::Failure;
 use crate::futures::odds;
 use crate::terminal::print;
 use crate::{
-    bench, challenge, check, compare, convert, exercises, export, help, log, mark, metrics, random,
-    run, stories, trace, tune, usage,
+    bench, challenge, check, compare, convert, exercises, export, go, help, log, mark, metrics,
+    random, run, stories, trace, tune, usage,
 };
+
+/// The option that loads a Go program, in the commands that run a scenario.
+const PROGRAM: &str = "program";
 
 /// Lockstep simulates distributed systems deterministically.
 #[derive(Parser)]
@@ -59,9 +62,12 @@ enum Command {
     /// Search for better election timeouts, heartbeats and switches for Raft.
     #[command(after_help = help::TUNE)]
     Tune(tune::Arguments),
-    /// Test a node written in JavaScript in random runs.
+    /// Test a node written in JavaScript or Go in random runs.
     #[command(after_help = help::challenge())]
     Challenge(challenge::Arguments),
+    /// Build and test a Raft for MIT 6.5840, or another node in Go.
+    #[command(after_help = help::GO)]
+    Go(go::Arguments),
     /// List the built-in stories, or print one as a scenario file.
     #[command(after_help = help::STORIES)]
     Stories(stories::Arguments),
@@ -104,6 +110,10 @@ pub(crate) fn run(mut arguments: Vec<OsString>) -> Result<ExitCode, Failure> {
         return print_help(parser, arguments.first());
     }
     let matches = parser.try_get_matches_from_mut(&arguments);
+    let of_command = matches.as_ref().ok().and_then(ArgMatches::subcommand);
+    if let Some(Ok(Some(file))) = of_command.map(|(_, it)| it.try_get_one::<String>(PROGRAM)) {
+        go::Binary::load(file)?;
+    }
     let command = match matches.and_then(|matches| Command::from_arg_matches(&matches)) {
         Ok(command) => command,
         Err(error) => {
@@ -128,6 +138,7 @@ pub(crate) fn run(mut arguments: Vec<OsString>) -> Result<ExitCode, Failure> {
         Command::Compare(arguments) => compare::run(arguments),
         Command::Tune(arguments) => tune::run(arguments),
         Command::Challenge(arguments) => challenge::run(arguments),
+        Command::Go(arguments) => go::run(arguments),
         Command::Stories(arguments) => stories::run(arguments),
         Command::Exercises(arguments) => exercises::run(arguments),
         Command::Mark(arguments) => mark::run(arguments),
@@ -144,9 +155,15 @@ fn parser() -> clap::Command {
         let has_value = !argument.is_positional() && argument.get_action().takes_values();
         if has_value { argument.allow_hyphen_values(true) } else { argument }
     };
+    let program = Arg::new(PROGRAM).long(PROGRAM).value_name("FILE.wasm");
+    let program = program.help("The Go program that the scenario names by its hash");
+    let add_program = |command: clap::Command| match command.get_name() {
+        "run" | "log" | "export" | "metrics" | "odds" | "random" => command.arg(&program),
+        _ => command,
+    };
     Command::command()
         .after_help(help::OVERVIEW)
-        .mut_subcommands(|command| command.mut_args(allow_hyphens))
+        .mut_subcommands(|command| add_program(command).mut_args(allow_hyphens))
 }
 
 /// Prints the help of the command called `name`, or the overview if there is no such command.

@@ -159,12 +159,12 @@ Example:
   lockstep tune first-election --min-heartbeat 20ms --steps 100000";
 
 pub(crate) const CHALLENGE_USAGE: &str = "\
-lockstep challenge [OPTIONS] <NAME> <FILE.js>
+lockstep challenge [OPTIONS] <NAME> <FILE.js|FILE.wasm>
        lockstep challenge <NAME> --starter";
 
 pub(crate) fn challenge() -> String {
     format!(
-        "Prints the first run that fails, shrunk, as a link. See docs/own-code.md.
+        "Prints the first run that fails, shrunk, as a link. See docs/own-code.md and docs/go.md.
 
 {}
 
@@ -174,6 +174,13 @@ Examples:
         challenges()
     )
 }
+
+pub(crate) const GO: &str = "\
+Needs Go 1.24 or later, and changes no file of the source code. Writes the program as a .wasm file,
+which the page can test too, and a failing run beside it. See docs/go.md.
+
+Example:
+  lockstep go docs/examples/go/broadcast --challenge broadcast --seeds 3";
 
 pub(crate) const STORIES: &str = "\
 Examples:

@@ -12,6 +12,7 @@ use lockstep_core::scenario::json::LONGEST_FILE;
 use lockstep_core::scenario::{Origin, Scenario, Wrong};
 
 use crate::failure::Failure;
+use crate::go::Binary;
 use crate::{terminal, usage};
 
 /// The length of the longest argument that is treated as a misspelt story's name, in bytes.
@@ -44,9 +45,15 @@ pub(crate) fn warn(scenario: &Scenario) {
     }
 }
 
-/// Loads the JavaScript engine if the scenario's run needs it.
+/// Loads the JavaScript engine if the scenario's run needs it. A Go program must be loaded already.
 pub(crate) fn prepare(scenario: &Scenario) -> Result<(), Failure> {
-    scenario.config.program().map_or(Ok(()), |_| load_engine())
+    match scenario.config.go_hash() {
+        Some(hash) if lockstep_sandbox::go::find(hash).is_some() => Ok(()),
+        Some(hash) => Err(Failure::Input(format!(
+            "the run needs the Go program with the hash {hash}: name its file with --program"
+        ))),
+        None => scenario.config.program().map_or(Ok(()), |_| load_engine()),
+    }
 }
 
 pub(crate) fn load_engine() -> Result<(), Failure> {
@@ -60,6 +67,13 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
         Ok((scenario, origin)) => Ok(Loaded { scenario, origin, file }),
         Err(problem) => Err(in_file(&problem)),
     };
+    if Binary::is_named(argument) {
+        let link = Binary::load(argument)?.run;
+        let link =
+            link.ok_or_else(|| in_file(&"holds no run; test it with `lockstep challenge`"))?;
+        let scenario = Scenario::decode(&link).map_err(|problem| in_file(&problem))?;
+        return Ok(Loaded { scenario, origin: Origin::Versioned, file: Vec::new() });
+    }
     let (path, story) = (Path::new(argument), story_named(argument));
     // A folder cannot be a scenario, so it does not hide a story.
     if path.exists() && !(path.is_dir() && story.is_some()) {

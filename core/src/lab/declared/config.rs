@@ -47,16 +47,21 @@ impl Config {
     pub(crate) fn facts(&self, default: &Self) -> Vec<Fact> {
         let pairs = (0..).zip(self.parameters.iter().zip(&default.parameters));
         let changed = pairs.filter(|(_, (value, default))| value != default);
-        let program =
-            self.program.iter().map(|it| Fact::Program(it.sandbox, it.source.to_string()));
+        let program = self.program.iter().map(|it| match &it.wasm {
+            Some(hash) => Fact::GoProgram(it.sandbox, hash.to_string()),
+            None => Fact::Program(it.sandbox, it.source.to_string()),
+        });
         changed.map(|(index, (value, _))| Fact::Parameter(index, *value)).chain(program).collect()
     }
 
     /// Applies a link's fact. Returns `false` if the lab has no such parameter, or if the
     /// program's sandbox is unknown.
     pub(crate) fn set_fact(&mut self, fact: &Fact) -> bool {
-        if let Fact::Program(sandbox, source) = fact {
-            let program = Program { sandbox: *sandbox, source: source.as_str().into() };
+        if let Fact::Program(sandbox, text) | Fact::GoProgram(sandbox, text) = fact {
+            let program = match fact {
+                Fact::GoProgram(..) => Program { sandbox: *sandbox, ..Program::go(text) },
+                _ => Program { sandbox: *sandbox, source: text.as_str().into(), wasm: None },
+            };
             return self.program.insert(program).has_known_sandbox();
         }
         let Fact::Parameter(index, value) = *fact else { return false };
@@ -75,6 +80,12 @@ impl LabConfig {
     #[must_use]
     pub const fn program(&self) -> Option<&Program> {
         if let Some(config) = self.declared() { config.program.as_ref() } else { None }
+    }
+
+    /// Returns the hash of the run's program, if that is in Go.
+    #[must_use]
+    pub fn go_hash(&self) -> Option<&str> {
+        self.program()?.wasm.as_deref()
     }
 
     /// Tells whether the user's requests go to clients of the key-value store.

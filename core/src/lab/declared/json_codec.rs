@@ -41,13 +41,18 @@ impl Number {
     }
 }
 
-/// Reads `code`, a text or a list of lines, and `sandbox`.
+/// Reads `code`, a text or a list of lines, or else `wasm`; and `sandbox`.
 fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, Problem> {
-    let Some(code) = fields.get("code") else { return Ok(None) };
-    let lines = code.list().unwrap_or_else(|_| vec![code]);
+    let (code, wasm) = (fields.get("code"), fields.get("wasm"));
+    if code.is_none() && wasm.is_none() {
+        return Ok(None);
+    }
+    let lines = code.map(|code| code.list().unwrap_or_else(|_| vec![code])).unwrap_or_default();
     let lines = lines.iter().map(Reader::text).collect::<Result<Vec<_>, _>>()?;
-    // A file that names no version may be older than the second.
-    let mut program = Program { source: lines.join("\n").into(), sandbox: 1 };
+    let wasm = wasm.as_ref().map(Reader::text).transpose()?.map(Into::into);
+    let mut program = Program { source: lines.join("\n").into(), sandbox: 0, wasm };
+    // A file that names no version may be as old as its language.
+    program.sandbox = program.oldest_sandbox();
     fields.read("sandbox", &mut program.sandbox, Reader::few)?;
     Ok(Some(program))
 }
@@ -89,7 +94,10 @@ impl JsonCodec for Manifest {
         }
         if let Some(program) = config.program() {
             object.insert("sandbox".to_owned(), program.sandbox.into());
-            object.insert("code".to_owned(), program.source.split('\n').collect());
+            match &program.wasm {
+                Some(hash) => object.insert("wasm".to_owned(), (**hash).into()),
+                None => object.insert("code".to_owned(), program.source.split('\n').collect()),
+            };
         }
     }
 

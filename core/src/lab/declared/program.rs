@@ -5,13 +5,15 @@ use std::sync::Arc;
 use crate::encoding;
 use crate::format::{ConfigProblem, Must};
 
-/// A node's code in JavaScript, and the sandbox that runs it.
+/// A node's code in JavaScript or Go, and the sandbox that runs it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Program {
     /// The version of the sandbox. Another version may take other steps.
     pub sandbox: u8,
-    /// The code. It is untrusted.
+    /// The code in JavaScript. It is untrusted.
     pub source: Arc<str>,
+    /// The hash of a Go program's file, which then runs instead. The host must have loaded it.
+    pub wasm: Option<Arc<str>>,
 }
 
 impl Program {
@@ -27,7 +29,18 @@ impl Program {
     pub fn new(source: &str) -> Self {
         let source =
             source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-        Self { sandbox: Self::NEWEST_SANDBOX, source: source.into() }
+        Self { sandbox: Self::NEWEST_SANDBOX, source: source.into(), wasm: None }
+    }
+
+    /// Names a Go program by the hash of its file, for today's sandbox.
+    #[must_use]
+    pub fn go(hash: &str) -> Self {
+        Self { sandbox: Self::NEWEST_SANDBOX, source: "".into(), wasm: Some(hash.into()) }
+    }
+
+    /// Returns the first version of the sandbox that runs the program's language.
+    pub(super) const fn oldest_sandbox(&self) -> u8 {
+        if self.wasm.is_some() { 2 } else { 1 }
     }
 
     /// Reads a file in UTF-8 or UTF-16. Returns `None` if it is not text.
@@ -40,10 +53,10 @@ impl Program {
     /// Tells whether this version of Lockstep has the program's sandbox.
     #[must_use]
     pub const fn has_known_sandbox(&self) -> bool {
-        matches!(self.sandbox, 1..=Self::NEWEST_SANDBOX)
+        self.oldest_sandbox() <= self.sandbox && self.sandbox <= Self::NEWEST_SANDBOX
     }
 
-    /// Checks the length of the code and the version of the sandbox.
+    /// Checks the length of the code, the hash and the version of the sandbox.
     ///
     /// # Errors
     /// The field that is out of bounds.
@@ -54,7 +67,13 @@ impl Program {
                 must: Must::BeShort(Self::MAX_BYTES as u64),
             });
         }
-        let must = Must::LieBetween(1, Self::NEWEST_SANDBOX.into());
+        let is_digit = |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
+        if let Some(hash) = &self.wasm
+            && !(hash.len() == 64 && hash.bytes().all(is_digit) && self.source.is_empty())
+        {
+            return Err(ConfigProblem { field: "wasm", must: Must::BeHash });
+        }
+        let must = Must::LieBetween(self.oldest_sandbox().into(), Self::NEWEST_SANDBOX.into());
         if self.has_known_sandbox() {
             Ok(())
         } else {

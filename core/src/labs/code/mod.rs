@@ -1,4 +1,4 @@
-//! The lab for users' own code: the servers run a JavaScript program in a sandbox.
+//! The lab for users' own code: the servers run a program in JavaScript or [Go](go) in a sandbox.
 //!
 //! A [`Challenge`] sets the clients' workload, the faults and the checks. [`search`] looks for a
 //! run in which the program fails, and [`moments`] explains one. Messages, timers and fields carry
@@ -7,6 +7,7 @@
 mod challenge;
 mod checks;
 mod faults;
+pub mod go;
 pub mod moments;
 pub(crate) mod names;
 pub(crate) mod node;
@@ -15,7 +16,7 @@ pub mod search;
 
 pub use challenge::Challenge;
 pub use checks::{Checks, Exchange, Finding, Flaw, Loss, PROGRESS_US};
-pub use names::message_kinds;
+pub use names::{message_kinds, stored as stored_name};
 pub use node::{
     Activity, Change, Entry, Halt, Hint, LINE_FIELD, Limit, Line, Message, Node, Reason, Trigger,
 };
@@ -58,6 +59,8 @@ declare! {
         LogSafe = Property::always("code_log_safe"),
         /// Once faults stop, the challenge's work gets done.
         Progress = Property::within("code_progress"),
+        /// A Raft in Go applies its entries without a gap, and the same ones on all servers.
+        SameApplied = Property::always("code_same_applied"),
     }
     /// A timer of the kernel. A server lends them to its code's timers in this order.
     Timer: TimerRole {

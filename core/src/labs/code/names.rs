@@ -100,6 +100,14 @@ impl Palette {
     }
 }
 
+/// Returns the shape of a type in a program without a text. An answer that is named after its
+/// request gets the other shape of the pair.
+pub(super) fn shape_by_name(name: &str) -> Shape {
+    let request = name.strip_suffix("Reply").or_else(|| name.strip_suffix("_ok"));
+    let pair = request.unwrap_or(name).len() % (SHAPES.len() / 2);
+    fixed_shape(name).unwrap_or(SHAPES[2 * pair + usize::from(request.is_some())])
+}
+
 fn fixed_shape(name: &str) -> Option<Shape> {
     MessageKind::ROWS.iter().find(|row| row.name == name).map(|row| row.look)
 }

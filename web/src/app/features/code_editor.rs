@@ -24,7 +24,7 @@ pub(crate) fn shown(model: &Model) -> Option<Challenge> {
 }
 
 /// Sends an action to [`update()`] without pulling that out of its chunk.
-fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+pub(super) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
     lazy::act(model, app::action::Action::Write(action))
 }
 
@@ -88,7 +88,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     }
 }
 
-fn install(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
+pub(super) fn install(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
     model.story = None;
     open::install(model, scenario, Origin::Own)
 }
@@ -118,8 +118,8 @@ pub(crate) fn program_in(files: &[File]) -> Option<String> {
 pub(crate) fn load(model: &mut Model, name: &str, bytes: Vec<u8>) -> Vec<Effect> {
     model.dialog = None;
     let mut effects = Vec::new();
-    if shown(model).is_none() {
-        let named = Challenge::ALL.into_iter().find(|it| name.starts_with(it.name()));
+    if shown(model).is_none() || model.run.session.config().go_hash().is_some() {
+        let named = list::named_in(name).or(shown(model));
         effects = send(model, Action::Choose(named.unwrap_or(Challenge::Blank)));
     }
     effects.extend(send(model, Action::Load(bytes)));

@@ -14,6 +14,7 @@ pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod film;
 pub(crate) mod futures;
+pub(crate) mod go;
 pub(crate) mod history;
 pub(crate) mod interventions;
 pub(crate) mod labs;

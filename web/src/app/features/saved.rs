@@ -34,6 +34,7 @@ pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
     model.per_run.metrics.is_open = scenario.metrics;
     // A warning matters more, and an exercise or an embedding page explains its own run.
     if model.notice.is_none()
+        && model.screen.shows_run()
         && model.per_run.exercise.is_none()
         && model.run.window.embed.is_none()
     {

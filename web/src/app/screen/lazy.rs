@@ -17,6 +17,7 @@ use crate::app::view::{Context, notice};
 use crate::app::{features, view};
 use crate::player::interventions::Verb;
 use crate::player::interventions::node_menu::Entry;
+use crate::screens::code_editor;
 use crate::screens::comparison;
 use crate::screens::exercise;
 use crate::screens::recording;
@@ -46,13 +47,15 @@ pub trait LazyScreen: Sync {
     }
 }
 
-/// Returns the chunk that draws a screen, or `None` if an earlier chunk does.
-const fn part_of_screen(screen: &Screen) -> Option<Part> {
-    match screen {
+/// Returns the chunk that draws the open screen, or `None` if an earlier chunk does.
+fn part_of_screen(model: &Model) -> Option<Part> {
+    match model.screen {
         Screen::Exercise | Screen::ExerciseEditor | Screen::Marking => Some(Part::Classroom),
         Screen::Practice => Some(Part::Practice),
         Screen::Comparison(_) => Some(Part::Comparison),
         Screen::Logs => Some(Part::Recordings),
+        Screen::Go(_) => Some(Part::Go),
+        Screen::CodeEditor if model.run.session.config().go_hash().is_some() => Some(Part::Go),
         Screen::CodeEditor => Some(Part::Write),
         _ => None,
     }
@@ -67,6 +70,7 @@ pub(crate) const fn part_of_action(action: &Action) -> Option<Part> {
         Action::Practice(_) => Some(Part::Practice),
         Action::Comparison(_) => Some(Part::Comparison),
         Action::Recording(_) => Some(Part::Recordings),
+        Action::Write(code_editor::Action::Go(_)) => Some(Part::Go),
         Action::Write(_) => Some(Part::Write),
         _ => None,
     }
@@ -74,7 +78,7 @@ pub(crate) const fn part_of_action(action: &Action) -> Option<Part> {
 
 /// Returns the chunk of the open screen, if it has one and that has loaded.
 pub(crate) fn open(model: &Model) -> Option<&'static dyn LazyScreen> {
-    parts::screen(part_of_screen(&model.screen)?)
+    parts::screen(part_of_screen(model)?)
 }
 
 /// Applies an action in its chunk, if that has loaded.
@@ -90,7 +94,7 @@ pub(crate) fn settle(model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
     let labs: &[Part] = if matches!(model.screen, Screen::Comparison(_)) { &COMPARED } else { &[] };
     // These screens lead to an exercise or to marking with the next click.
     let is_near = model.screen == Screen::Exercises || features::list::shows_work(model);
-    let own = part_of_screen(&model.screen).or(is_near.then_some(Part::Classroom));
+    let own = part_of_screen(model).or(is_near.then_some(Part::Classroom));
     for part in labs.iter().copied().chain(own) {
         if !is_here(part) && model.arrivals.missed.is_none() {
             effects.extend(arrival::fetch(model, part));
@@ -243,6 +247,28 @@ impl LazyScreen for CodeEditor {
     }
 
     fn view(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::code_editor::page(model, page)
+        view::code_editor::page(model, page, code_editor::view::pane)
+    }
+}
+
+/// The screen that asks for a Go program, and the column beside its runs.
+#[derive(Debug)]
+pub struct Go;
+
+impl LazyScreen for Go {
+    fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
+        let Action::Write(code_editor::Action::Go(action)) = action else { return Vec::new() };
+        features::go::update(model, action)
+    }
+
+    fn settle(&self, _: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        Vec::new()
+    }
+
+    fn view(&self, model: &Model, page: &Context) -> Option<Html> {
+        match &model.screen {
+            Screen::Go(link) => Some(features::go::view(model, link, page)),
+            _ => view::code_editor::page(model, page, code_editor::go::view::pane),
+        }
     }
 }

@@ -73,6 +73,7 @@ const fn abilities(screen: &Screen) -> &'static [Ability] {
         | Screen::Exercises
         | Screen::Practice
         | Screen::Marking
+        | Screen::Go(_)
         | Screen::List(_) => &[],
     }
 }

@@ -87,6 +87,9 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         Open::Chosen(files, start) if backup::is_backup(&start) => {
             files.into_iter().take(1).map(backup::Task::Restore).map(Effect::Backup).collect()
         }
+        Open::Chosen(files, _) if let Some(file) = features::go::program_in(&files) => {
+            features::go::load(model, file)
+        }
         Open::Chosen(files, bytes)
             if let Some(name) = features::code_editor::program_in(&files) =>
         {
@@ -131,6 +134,9 @@ pub(super) fn show(
 ) -> Vec<Effect> {
     match link {
         Ok(scenario) => {
+            if let Some(effects) = lazy_ui().and_then(|it| it.ask_for_program(model, &scenario)) {
+                return effects;
+            }
             let effects = install(model, &scenario, origin);
             features::saved::restore_view(model, &scenario);
             if let Some(problem) = scenario.warnings().into_iter().next() {

@@ -12,12 +12,12 @@ use crate::app::view::{
 use crate::app::words::stated;
 use crate::screens::code_editor::hand_in;
 use crate::screens::code_editor::view::banner::Banner;
-use crate::screens::code_editor::view::{Additions, instead_of_run, pane, switch};
+use crate::screens::code_editor::view::{Additions, Pane, instead_of_run, switch};
 use crate::screens::list;
 
 /// Draws the page, if the open run is one of the user's code. A phone shows either the code or the
 /// run. The hidden editor stays in the page, and so keeps its history of edits.
-pub(crate) fn page(model: &Model, page: &Context) -> Option<Html> {
+pub(crate) fn page(model: &Model, page: &Context, pane: Pane) -> Option<Html> {
     let (run, own) = (&model.run, page.of(Action::Write));
     let writing =
         model.writing.as_ref().filter(|_| shown(model).is_some() && !run.window.prints)?;

@@ -24,7 +24,9 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
         Screen::Catalogue | Screen::Search(_) | Screen::Course | Screen::Exercises => {
             catalogue(model, page)
         }
-        Screen::Practice | Screen::Marking | Screen::Logs => lazy::view(model, page),
+        Screen::Practice | Screen::Marking | Screen::Logs | Screen::Go(_) => {
+            lazy::view(model, page)
+        }
         Screen::Comparison(_) => {
             html! { <>{ lazy::view(model, page) }{ dialogs::open(model, page) }</> }
         }

@@ -30,7 +30,8 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
     let in_exercises =
         matches!(screen, Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking);
-    let in_stories = !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs);
+    let in_stories =
+        !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs | Screen::Go(_));
     let shares = in_laboratory
         || !is_home
             && matches!(screen, Screen::Story | Screen::StoryEditor | Screen::Comparison(_));

@@ -6,7 +6,7 @@ use crate::shared::words::text;
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: text!("Your code"),
-    subject: text!("Your own protocol in JavaScript"),
+    subject: text!("Your own protocol in JavaScript or Go"),
     entries: ENTRIES,
 };
 
@@ -36,10 +36,13 @@ const ENTRIES: &[Entry] = &[
     )),
     entry("code_fields_shown", text!("Fields shown"))
         .about(text!("The code shows the fields that the challenge asks for.")),
-    entry("code_one_leader", text!("One leader per term"))
-        .about(text!("Each term has at most one leader, which has heard from a majority.")),
+    entry("code_one_leader", text!("One leader per term")).about(text!(
+        "Each term has at most one leader. In JavaScript, it must have heard from a majority."
+    )),
     entry("code_log_safe", text!("Committed entries stay"))
         .about(text!("Committed entries agree, cannot be lost, and hold every answered write.")),
+    entry("code_same_applied", text!("Same entries applied"))
+        .about(text!("All servers apply the same entries, in the order of the log.")),
     entry("code_progress", text!("Progress"))
         .about(text!("Once faults stop, the challenge's work gets done.")),
     // The clients' messages keep the types that the code sees.

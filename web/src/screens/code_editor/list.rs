@@ -19,7 +19,7 @@ pub(crate) const TERMS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
     text!(
         "write your own, implement implementation, test my code, coding, program, programming, \
-         JavaScript JS editor, challenge, Maelstrom, Glomers",
+         JavaScript JS editor, challenge, Maelstrom, Glomers, Golang, MIT 6.5840 6.824, wasm",
         context = "search terms"
     );
 
@@ -28,7 +28,7 @@ pub(crate) const SUBJECTS: Text =
     // Translators: Search terms, separated by commas. Add or drop any.
     text!(
         "Raft, Paxos, consensus, protocol, node, echo, broadcast, election, leader, register, \
-         store",
+         store, Go, lab",
         context = "search terms"
     );
 
@@ -47,6 +47,24 @@ pub(crate) fn name_in(link: &str) -> Option<&str> {
 /// Tells whether a file name has a JavaScript extension.
 pub(crate) fn is_program(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| ["js", "mjs", "JS"].contains(&ending))
+}
+
+/// Returns the challenge that a file is named after.
+pub(crate) fn named_in(file: &str) -> Option<Challenge> {
+    Challenge::ALL.into_iter().find(|challenge| file.starts_with(challenge.name()))
+}
+
+pub(crate) fn go_title(language: Language) -> &'static str {
+    tr!(language, "Test a Go program")
+}
+
+pub(crate) fn go_goal(language: Language) -> &'static str {
+    tr!(language, "Bring your Raft from MIT 6.5840, or any node in Go.")
+}
+
+/// Draws the link to the screen for Go, and a sentence about it.
+pub(crate) fn go_link(language: Language) -> Html {
+    html! { <><a class="button" href="#go">{ go_title(language) }</a><p>{ go_goal(language) }</p></> }
 }
 
 /// Returns the key under which the user's progress records a pass.
@@ -116,6 +134,7 @@ pub(crate) fn cards(language: Language, is_solved: &dyn Fn(&str) -> bool) -> Htm
                 ) }
             </p>
             <ul class="exercise-cards">{ for in_order().map(card) }</ul>
+            <div class="found-code">{ go_link(language) }</div>
         </section>
     }
 }

@@ -5,6 +5,7 @@
 //! draft only when it is edited.
 //!
 //! - `drafts`: the drafts with their earlier versions, and their place in the browser's storage;
+//! - `go`: the file and the source code of a Go program, which take the place of the editor;
 //! - `hand_in`: the form that hands the code in;
 //! - `list`: the challenges' names and addresses, for the links that open the editor;
 //! - `marks`: the line markers that link the code to the run;
@@ -12,6 +13,7 @@
 //! - `update`, `view`, `words`: as in every feature. `web/editor` has the editor itself.
 
 pub mod drafts;
+pub mod go;
 pub mod hand_in;
 pub(crate) mod list;
 mod marks;
@@ -32,6 +34,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::screens::code_editor::drafts::Record;
 use crate::screens::code_editor::test::Test;
 use crate::shared::run::Run;
+use crate::shared::words::Language;
 use crate::shared::worker::Answer;
 use crate::shared::worker::test::{Job, Subject, Tally};
 
@@ -63,6 +66,7 @@ pub struct Writing {
     hand_in: HandIn,
     /// Whether a phone shows the run instead of the code.
     pub shows_run: bool,
+    pub go: go::State,
 }
 
 /// The progress of the first read of the browser's storage.
@@ -145,6 +149,7 @@ pub enum Action {
     Save,
     CopyLink,
     HandIn(hand_in::Action),
+    Go(go::Action),
     /// Opens and plays a fault-free run of the text.
     Run,
     Test,
@@ -188,6 +193,9 @@ pub enum Task {
     Work(Box<Job>),
     /// Terminate the busy web workers.
     StopWork,
+    /// Meter a Go program's file in a web worker of the test, which can then reuse that memory.
+    Meter(Vec<u8>, Language),
+    Go(go::Task),
 }
 
 /// A request to the rest of the page.
@@ -230,6 +238,7 @@ impl Default for Writing {
             console: None,
             hand_in: HandIn::default(),
             shows_run: false,
+            go: go::State::default(),
         }
     }
 }
@@ -241,10 +250,11 @@ impl Writing {
         self.foreign.as_deref().unwrap_or_else(|| self.draft())
     }
 
-    /// Returns the editor's text as a program, unless it is too long.
+    /// Returns the open run's Go program, or else the editor's text, unless that is too long.
     #[must_use]
     pub fn program(&self) -> Option<Program> {
-        Some(Program::new(self.text())).filter(|program| program.check().is_ok())
+        let program = self.go.running.clone().unwrap_or_else(|| Program::new(self.text()));
+        Some(program).filter(|program| program.check().is_ok())
     }
 
     /// Discards the data derived from the open run. Called when another run opens.
@@ -266,6 +276,11 @@ impl Writing {
     fn show_run(&mut self) {
         self.shows_run = true;
         self.drawer.take_if(|drawer| *drawer != Drawer::Console);
+    }
+
+    /// Returns the record with the failures that the next test tries first.
+    fn tested_record(&mut self) -> &mut Record {
+        if self.go.running.is_some() { &mut self.go.record } else { self.record_mut() }
     }
 
     fn draft(&self) -> &str {

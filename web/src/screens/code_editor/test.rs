@@ -7,11 +7,12 @@
 use std::ops::Range;
 
 use lockstep_core::lab::Names;
+use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::{Challenge, Finding};
 
 use crate::shared::worker::test::{Found, Job, Reply, Subject, Tally, Work};
 
-/// The number of seeds in one job.
+/// The number of seeds in one job. A run of a Go program is a job by itself.
 const BATCH: u64 = 3;
 /// The maximum number of outstanding jobs: one running and one queued for each of four workers.
 const MAX_JOBS: usize = 8;
@@ -21,7 +22,7 @@ const MAX_JOBS: usize = 8;
 pub(super) struct Test {
     number: u64,
     pub(super) challenge: Challenge,
-    pub(super) source: String,
+    pub(super) program: Program,
     /// The seeds that are not yet assigned to a job.
     seeds: Range<u64>,
     /// The work of the outstanding jobs.
@@ -49,15 +50,15 @@ impl Test {
     pub(super) const fn new(
         number: u64,
         challenge: Challenge,
-        source: String,
+        program: Program,
         tally: Tally,
         runs: u64,
     ) -> Self {
-        let seeds = tally.seeds..tally.seeds + runs;
+        let seeds = tally.seeds..tally.seeds.saturating_add(runs);
         Self {
             number,
             challenge,
-            source,
+            program,
             seeds,
             open: Vec::new(),
             tally,
@@ -74,9 +75,9 @@ impl Test {
         vec![self.job(Work::Try(failures.iter().cloned().map(Subject::Earlier).collect()))]
     }
 
-    /// Returns the total number of seeds that the test will have tried.
-    pub(super) const fn all_seeds(&self) -> u64 {
-        self.seeds.end
+    /// Returns the total number of seeds that the test will have tried, unless it has no end.
+    pub(super) fn all_seeds(&self) -> Option<u64> {
+        Some(self.seeds.end).filter(|end| *end < u64::MAX)
     }
 
     /// Tells whether `job` is one of this test's outstanding jobs.
@@ -115,9 +116,10 @@ impl Test {
     fn deal(&mut self) -> Vec<Job> {
         // Most code fails at once, so the first batch runs alone.
         let max_jobs = if self.tally.seeds == 0 { 1 } else { MAX_JOBS };
+        let size = if self.program.wasm.is_some() { 1 } else { BATCH };
         let mut jobs = Vec::new();
         while self.open.len() < max_jobs && !self.seeds.is_empty() {
-            let batch = self.seeds.start..self.seeds.end.min(self.seeds.start + BATCH);
+            let batch = self.seeds.start..self.seeds.end.min(self.seeds.start + size);
             self.seeds.start = batch.end;
             jobs.push(self.job(Work::Try(batch.map(Subject::Seed).collect())));
         }
@@ -126,7 +128,9 @@ impl Test {
 
     fn job(&mut self, work: Work) -> Job {
         self.open.push(work.clone());
-        let (challenge, source) = (self.challenge.name().to_owned(), self.source.clone());
-        Job { test: self.number, challenge, source, work }
+        let (challenge, source) =
+            (self.challenge.name().to_owned(), self.program.source.to_string());
+        let wasm = self.program.wasm.as_deref().map(str::to_owned);
+        Job { test: self.number, challenge, source, wasm, work }
     }
 }

@@ -1,5 +1,7 @@
 //! The editor without a browser. A [`Tab`] does the browser's part, with a storage in memory.
 
+mod go_tests;
+
 use std::collections::BTreeMap;
 
 use lockstep_core::labs::code::Picture;
@@ -49,13 +51,15 @@ struct Tab {
     shelf: Shelf,
     /// The jobs that no web worker has done yet.
     jobs: Vec<Job>,
+    /// The last file that was saved.
+    download: Vec<u8>,
 }
 
 impl Tab {
     fn at(address: &str, memory: &Memory) -> Self {
         lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
         let (memory, shelf) = (memory.clone(), Shelf::default());
-        let mut tab = Self { model: page(), memory, shelf, jobs: Vec::new() };
+        let mut tab = Self { model: page(), memory, shelf, jobs: Vec::new(), download: Vec::new() };
         tab.send(PageAction::Open(Open::Visit(None, address.to_owned())));
         tab
     }
@@ -77,7 +81,18 @@ impl Tab {
                     self.act(Action::Stored(challenge, stored));
                 }
                 Task::Work(job) => self.jobs.push(*job),
-                Task::LoadEditor | Task::AwaitRest | Task::StopWork => {}
+                Task::Meter(file, language) => {
+                    let answer = carry_out(language, &["meter"], file.clone(), &mut |_| ());
+                    self.act(Action::Go(go::Action::Metered(file, answer)));
+                }
+                Task::Go(go::Task::Compile { .. }) => {
+                    self.act(Action::Go(go::Action::Compiled(true)))
+                }
+                Task::Go(go::Task::Download { bytes, .. }) => self.download = bytes,
+                Task::Go(go::Task::Read(_))
+                | Task::LoadEditor
+                | Task::AwaitRest
+                | Task::StopWork => {}
             }
         }
         settle(&mut self.model);
@@ -201,7 +216,7 @@ fn reply(seeds: u64, failing: Option<u64>) -> Reply {
 
 #[test]
 fn the_lowest_failing_seed_is_shrunk_whichever_reply_comes_first() {
-    let mut test = Test::new(1, Challenge::Echo, String::new(), Tally::default(), 300);
+    let mut test = Test::new(1, Challenge::Echo, Program::new(""), Tally::default(), 300);
     let first = test.begin(&[]).remove(0);
     let mut record = |job: &Job, reply| {
         assert!(test.awaits(job));

@@ -53,6 +53,12 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
             writing.show_run();
             return open_and(writing, Request::Play);
         }
+        // The chunk for Go applies these.
+        Action::Go(_) => {}
+        // The bugs that a course's own tests have left are rare, so the test goes on until Stop.
+        Action::Test if writing.go.running.is_some() => {
+            return begin_test(writing, Tally::default(), u64::MAX);
+        }
         Action::Test => return begin_test(writing, Tally::default(), DEFAULT_RUNS),
         Action::TestMore => {
             // The tally is valid only for the code of the open run.
@@ -63,12 +69,7 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
                 _ => begin_test(writing, Tally::default(), DEFAULT_RUNS),
             };
         }
-        Action::Stop => {
-            let found = writing.test.as_mut().and_then(|test| test.found.take());
-            let mut requests = stop_test(writing);
-            requests.extend(found.map(|found| report(writing, found)).unwrap_or_default());
-            return requests;
-        }
+        Action::Stop => return conclude(writing),
         Action::Done(job, answer) => return hear(writing, &job, answer),
         Action::GoTo(step) => {
             writing.failure_mut().into_iter().for_each(|failure| failure.selected = None);
@@ -112,10 +113,15 @@ pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) ->
     }
     if writing.opened.is_none() {
         requests.extend(enter(writing, challenge));
+        let go = run.session.config().program().filter(|program| program.wasm.is_some());
+        if std::mem::replace(&mut writing.go.running, go.cloned()).as_ref() != go {
+            requests.extend(stop_test(writing));
+            writing.drawer = None;
+        }
         // A run from a link or a file brings its own code. Other runs use a version of the draft.
         if run.origin != Origin::Own {
             requests.extend(stop_test(writing));
-            show(writing, Some(source_of(run).to_owned()));
+            show(writing, go.is_none().then(|| source_of(run).to_owned()));
             (writing.shows_run, writing.drawer) = (true, None);
         }
     }
@@ -144,6 +150,7 @@ fn go_to(run: &mut Run, step: u64) {
 /// Shows the moments of the failure. The cursor stays at the failure, so a shared link opens there.
 fn select_moment(writing: &mut Writing, run: &mut Run, index: Option<usize>) {
     writing.drawer.take_if(|drawer| *drawer != Drawer::Console);
+    writing.go.chosen_file = None;
     let Some(failure) = writing.failure_mut() else { return };
     explain(failure, run, index);
     go_to(run, failure.step);
@@ -168,6 +175,18 @@ pub(crate) fn show_outcome(writing: &mut Writing, run: &Run, outcome: Outcome) {
 
 pub(crate) fn stop_test(writing: &mut Writing) -> Vec<Request> {
     writing.test.take().map(|_| Request::Browser(Task::StopWork)).into_iter().collect()
+}
+
+/// Stops the test, and shows its failure so far. An endless test without one has passed.
+fn conclude(writing: &mut Writing) -> Vec<Request> {
+    let Some(mut test) = writing.test.take() else { return Vec::new() };
+    let mut requests = vec![Request::Browser(Task::StopWork)];
+    if let Some(found) = test.found.take() {
+        requests.extend(report(writing, found));
+    } else if test.all_seeds().is_none() && test.tally.seeds > 0 {
+        requests.extend(pass(writing, test));
+    }
+    requests
 }
 
 fn first_failure(run: &Run) -> Option<Failure> {
@@ -201,6 +220,9 @@ fn enter(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
 
 fn choose(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
     let mut requests = enter(writing, challenge);
+    if writing.go.running.take().is_some() {
+        requests.extend(stop_test(writing));
+    }
     show(writing, None);
     writing.shows_run = false;
     if writing.record().draft.is_none() {
@@ -280,7 +302,7 @@ fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Req
     }
     let is_first = std::mem::replace(&mut writing.storage, Storage::Read) != Storage::Read;
     // Before the first read, a link with the starter code was indistinguishable from the draft.
-    let is_foreign = is_first && run.origin != Origin::Own;
+    let is_foreign = is_first && run.origin != Origin::Own && writing.go.running.is_none();
     let foreign = if is_foreign { Some(old.clone()) } else { writing.foreign.take() };
     writing.foreign = foreign.filter(|text| text != writing.draft());
     if writing.text() != old {
@@ -293,7 +315,7 @@ fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Req
     waiting.into_iter().flat_map(|action| update(writing, run, action)).collect()
 }
 
-fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
+pub(super) fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
     Box::new(Scenario { config: challenge.config(program), ..Scenario::default() })
 }
 
@@ -316,9 +338,8 @@ fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
     let Some(program) = writing.program() else { return requests };
     writing.tests += 1;
     writing.problem.take_if(|problem| *problem != Problem::NoEditor);
-    let source = program.source.to_string();
-    let mut test = Test::new(writing.tests, writing.challenge, source, tally, runs);
-    let failures = if tally.seeds == 0 { &writing.record().failures[..] } else { &[] };
+    let mut test = Test::new(writing.tests, writing.challenge, program, tally, runs);
+    let failures = if tally.seeds == 0 { &writing.tested_record().failures[..] } else { &[] };
     requests.extend(work(test.begin(failures)));
     writing.test = Some(test);
     requests
@@ -356,12 +377,12 @@ fn finding_in(link: &str) -> Option<(Finding, Names)> {
     Some((session.view(0).picture::<Picture>()?.findings.first()?.clone(), session.names()))
 }
 
-fn pass(writing: &mut Writing, Test { challenge, source, tally, .. }: Test) -> Vec<Request> {
-    let link = scenario(challenge, Program::new(&source)).encode();
+fn pass(writing: &mut Writing, Test { challenge, program, tally, .. }: Test) -> Vec<Request> {
+    let link = scenario(challenge, program.clone()).encode();
     let mut requests = vec![Request::Report(link, Outcome::Passed(tally))];
     // Passing with the code of somebody else's link does not count as the user's solution.
-    if writing.foreign.is_none() {
-        writing.record_mut().keep(source);
+    if writing.foreign.is_none() && program.wasm.is_none() {
+        writing.record_mut().keep(program.source.to_string());
         requests.extend([store(writing), Request::Tick(challenge)]);
     }
     requests
@@ -370,8 +391,9 @@ fn pass(writing: &mut Writing, Test { challenge, source, tally, .. }: Test) -> V
 /// Opens a failed run, and stores it so that the next test tries it first.
 fn report(writing: &mut Writing, found: Found) -> Vec<Request> {
     let Found { subject, moves, link, bare_link, .. } = found;
-    let record = writing.record_mut();
+    let record = writing.tested_record();
     record.failures.retain(|old| !matches!(&subject, Subject::Earlier(link) if link == old));
     record.add_failure(bare_link);
-    vec![store(writing), Request::Report(link, Outcome::Failed { subject, moves })]
+    let stored = writing.go.running.is_none().then(|| store(writing));
+    stored.into_iter().chain([Request::Report(link, Outcome::Failed { subject, moves })]).collect()
 }

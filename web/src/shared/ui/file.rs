@@ -10,7 +10,12 @@ const MAX_READ: f64 = 5_000_000.0;
 
 /// Reads a file. An unreadable file is treated as empty.
 pub(crate) fn read(file: &File, done: Callback<Vec<u8>>) {
-    let Ok(start) = file.slice_with_f64_and_f64(0.0, MAX_READ) else { return };
+    read_up_to(file, MAX_READ, done);
+}
+
+/// Does the same with another limit.
+pub(crate) fn read_up_to(file: &File, max_bytes: f64, done: Callback<Vec<u8>>) {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, max_bytes) else { return };
     spawn_local(async move {
         let buffer = JsFuture::from(start.array_buffer()).await;
         let bytes = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec());

@@ -10,7 +10,9 @@ impl Language {
     pub fn finding_title(self, finding: &Finding) -> &'static str {
         match finding {
             Finding::Halted { halt, .. } => match halt.reason {
-                Reason::Sandbox(Cause::Thrown(_) | Cause::Trap | Cause::NoEngine) => {
+                Reason::Sandbox(
+                    Cause::Thrown(_) | Cause::Trap | Cause::NoEngine | Cause::NoFile,
+                ) => {
                     tr!(self, "the code stopped with an error")
                 }
                 _ => tr!(self, "the code reached a limit"),
@@ -66,6 +68,8 @@ impl Language {
             Finding::CommitsDiffer { .. } => {
                 tr!(self, "committed entries differ")
             }
+            Finding::AppliedDiffer { .. } => tr!(self, "applied entries differ"),
+            Finding::AppliedOutOfOrder { .. } => tr!(self, "an entry applied out of order"),
             Finding::CommitCanBeLost { .. } => {
                 tr!(self, "a committed entry can be lost")
             }

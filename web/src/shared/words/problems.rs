@@ -159,6 +159,7 @@ impl Language {
             ),
             Must::NameClients => tr!(self, "must name clients that exist, each once"),
             Must::DivideByGroups => tr!(self, "must be divisible by the number of groups"),
+            Must::BeHash => tr!(self, "must be a SHA-256 hash, in place of code"),
             Must::PutOrGet => tr!(
                 self,
                 "must be a put or a get: reading and writing in one step needs consensus, as in \

@@ -80,6 +80,8 @@ pub enum Errand {
     Exercise(exercise::Job, String),
     /// Do a packed [job](test::Job) of the test of a user's code; the answer is its packed reply.
     Test(String),
+    /// Validate and meter a Go program's file; the answer is its packed contents.
+    Meter(Vec<u8>),
     /// Do a step of marking hand-ins.
     Marking(marking::Job),
     /// Answer a question about logs. Progress and the pieces of a saved file come before the
@@ -117,6 +119,7 @@ impl Errand {
             Self::Tune { link, options } => vec!["tune", link, options],
             Self::Exercise(job, link) => vec!["exercise", job.name(), link],
             Self::Test(job) => vec!["test", job],
+            Self::Meter(_) => vec!["meter"],
             Self::Marking(job) => job.parts(),
             Self::Recording { question, .. } => vec!["recording", question],
         }
@@ -126,7 +129,7 @@ impl Errand {
     #[must_use]
     pub fn file(&self) -> Option<&[u8]> {
         match self {
-            Self::Read(bytes) | Self::Catalogue { bytes, .. } => Some(bytes),
+            Self::Read(bytes) | Self::Meter(bytes) | Self::Catalogue { bytes, .. } => Some(bytes),
             Self::Marking(job) => job.file(),
             _ => None,
         }
@@ -199,6 +202,7 @@ pub fn carry_out(
             exercise::answer(job, &scenario(language, link)?, give).ok_or_else(String::new)
         }
         ["test", job] => test::answer(job).ok_or_else(String::new),
+        ["meter"] => test::meter(language, &file),
         ["marking", job @ ..] => marking::answer(language, job, file).ok_or_else(String::new),
         _ => Err(String::new()),
     }

@@ -5,11 +5,15 @@ use std::ops::AddAssign;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::faults::Trial;
 use lockstep_core::labs::code::Challenge;
+use lockstep_core::labs::code::go::refusal;
 use lockstep_core::labs::code::search::{Attempt, Failure, attempt, attempt_again};
 use lockstep_core::scenario::Scenario;
+use lockstep_sandbox::go;
 use serde::{Deserialize, Serialize};
 
+use super::Answer;
 use super::futures::{pack, unpack};
+use crate::shared::words::Language;
 
 /// A part of a test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,6 +23,8 @@ pub struct Job {
     /// The name of the challenge.
     pub challenge: String,
     pub source: String,
+    /// The hash of a Go program, which the web worker has been given.
+    pub wasm: Option<String>,
     pub work: Work,
 }
 
@@ -95,10 +101,19 @@ pub struct Reply {
     pub found: Option<Found>,
 }
 
+/// Returns the packed contents of a Go program's file.
+pub(super) fn meter(language: Language, file: &[u8]) -> Answer {
+    go::meter::read(file).map(|contents| pack(&contents)).map_err(|it| refusal(language, &it))
+}
+
 /// Does a packed job, and returns the packed reply. Returns `None` if the job is not valid.
 pub(super) fn answer(job: &str) -> Option<String> {
-    let Job { challenge, source, work, .. } = unpack(job)?;
-    let (challenge, program) = (Challenge::named(&challenge)?, Program::new(&source));
+    let Job { challenge, source, wasm, work, .. } = unpack(job)?;
+    let challenge = Challenge::named(&challenge)?;
+    let program = match wasm {
+        Some(hash) => go::find(&hash).map(|_| Program::go(&hash))?,
+        None => Program::new(&source),
+    };
     program.check().ok()?;
     let mut reply = Reply::default();
     match work {

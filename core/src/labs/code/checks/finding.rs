@@ -57,9 +57,9 @@ pub enum Finding {
     NotProposed { client: NodeId, value: Text },
     /// Two servers, or one twice, have answered with these different values.
     TwoDecisions([(NodeId, Text); 2]),
-    /// The `client` gets no answer, while the servers in `down` are down. The others show these
-    /// `roles` and terms, if any.
-    Unserved { client: NodeId, down: NodeSet, roles: Vec<(NodeId, State, u64)> },
+    /// The `client` gets no answer for `limit_us`, while the servers in `down` are down. The others
+    /// show these `roles` and terms, if any.
+    Unserved { client: NodeId, down: NodeSet, roles: Vec<(NodeId, State, u64)>, limit_us: u64 },
     /// The `node` has delivered a `value` that nobody has posted.
     NeverPosted { node: NodeId, value: Text },
     /// The `node` has delivered `value` again.
@@ -115,6 +115,10 @@ pub enum Finding {
     LeaderLacksCommit { node: NodeId, term: u64, index: usize, by: NodeId, in_term: u64 },
     /// The `client` gets no answer. In `step`, the `server` sent it a message with this `flaw`.
     ReplyIgnored { client: NodeId, server: NodeId, step: u64, flaw: Flaw },
+    /// Two servers, or one twice, have applied these different `entries` at `index`.
+    AppliedDiffer { index: usize, entries: [(NodeId, Text); 2] },
+    /// The `node` has applied `index`, when the `expected` one was next.
+    AppliedOutOfOrder { node: NodeId, index: i64, expected: usize },
 }
 
 impl Finding {
@@ -123,7 +127,9 @@ impl Finding {
     pub const fn check(&self) -> Check {
         match self {
             Self::Halted { halt, .. } => match halt.reason {
-                Reason::Sandbox(Cause::Thrown(_) | Cause::Trap | Cause::NoEngine) => Check::NoError,
+                Reason::Sandbox(
+                    Cause::Thrown(_) | Cause::Trap | Cause::NoEngine | Cause::NoFile,
+                ) => Check::NoError,
                 _ => Check::BoundedWork,
             },
             Self::TooManyEchoes { .. } => Check::BoundedWork,
@@ -152,6 +158,7 @@ impl Finding {
             | Self::Unserved { .. }
             | Self::NotDelivered { .. }
             | Self::NoStableLeader(_) => Check::Progress,
+            Self::AppliedDiffer { .. } | Self::AppliedOutOfOrder { .. } => Check::SameApplied,
         }
     }
 
@@ -176,7 +183,9 @@ impl Finding {
             | Self::AppliedTwice { read: it, .. } => {
                 vec![it.client]
             }
-            Self::TwoDecisions(pair) | Self::CommitsDiffer { entries: pair, .. } => {
+            Self::TwoDecisions(pair)
+            | Self::AppliedDiffer { entries: pair, .. }
+            | Self::CommitsDiffer { entries: pair, .. } => {
                 vec![pair[0].0, pair[1].0]
             }
             Self::TwoLeaders { nodes, .. } => nodes.to_vec(),
@@ -188,6 +197,7 @@ impl Finding {
             | Self::Unserved { client: node, .. }
             | Self::WriteNotCommitted { server: node, .. }
             | Self::ReplyIgnored { server: node, .. }
+            | Self::AppliedOutOfOrder { node, .. }
             | Self::Halted { node, .. }
             | Self::NeverPosted { node, .. }
             | Self::DeliveredTwice { node, .. }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Finding, Loss, World};
-use crate::labs::code::node::{Call, Entry, Outcome, Shown};
+use crate::labs::code::node::{Call, Entry, Outcome, Server, Shown};
 use crate::labs::code::{State, Trigger};
 use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
@@ -32,11 +32,7 @@ impl Committed {
     ) -> Option<Finding> {
         let server = world.node(node).process().server()?;
         let shown = &server.shown;
-        let old = self.logs.insert(node, shown.log.clone()).unwrap_or_default();
-        if shown.kept_of(&old) < old.len() {
-            let is_restart = server.activity.trigger == Trigger::Start;
-            self.losses.insert(node, (Loss { node, time_us: world.now_us(), is_restart }, old));
-        }
+        self.note_loss(node, server, world);
         let missing = |field| Some(Finding::FieldMissing { node, field });
         let Some(commit) = shown.commit.map(|commit| commit as usize) else {
             return missing("commit");
@@ -52,6 +48,51 @@ impl Committed {
         if commit > shown.log.len() {
             return Some(Finding::CommitBeyondLog { node, commit, length: shown.log.len() });
         }
+        let shared = commit.min(self.entries.len());
+        if let Some(finding) = self.commit(node, shown, commit, term) {
+            return Some(finding);
+        }
+        // The leader decides when an entry is committed (§5.3).
+        if commit > shared && shown.role != Some(State::Leader) {
+            return Some(Finding::CommitWithoutLeader { node, index: shared + 1 });
+        }
+        let of_leader = self.missing_at_leader(node, shown).filter(|_| version > 1);
+        of_leader.or_else(|| self.electable_without_commits(world, commit > shared))
+    }
+
+    /// Checks only the safety of committed entries, and only while all servers show a log. The role
+    /// and the term may be older than the log, and a commit index may lie beyond it.
+    pub(super) fn observe_if_shown(&mut self, node: NodeId, world: &World<'_>) -> Option<Finding> {
+        let mut all = world.nodes().filter_map(|it| it.process().server());
+        let server =
+            world.node(node).process().server().filter(|_| all.all(|it| it.shown.has_log))?;
+        let shown = &server.shown;
+        self.note_loss(node, server, world);
+        let commit = shown.log.len().min(shown.commit? as usize);
+        let term = shown.term.max(shown.log.last().map(|entry| entry.term))?;
+        let is_new = commit > self.entries.len();
+        (self.commit(node, shown, commit, term))
+            .or_else(|| self.missing_at_leader(node, shown))
+            .or_else(|| self.electable_without_commits(world, is_new))
+    }
+
+    /// Tells whether a log has been checked.
+    pub(super) fn is_shown(&self) -> bool {
+        !self.logs.is_empty()
+    }
+
+    /// Records a server's log, and the removal of entries from it.
+    fn note_loss(&mut self, node: NodeId, server: &Server, world: &World<'_>) {
+        let shown = &server.shown;
+        let old = self.logs.insert(node, shown.log.clone()).unwrap_or_default();
+        if shown.kept_of(&old) < old.len() {
+            let is_restart = server.activity.trigger == Trigger::Start;
+            self.losses.insert(node, (Loss { node, time_us: world.now_us(), is_restart }, old));
+        }
+    }
+
+    /// Records the first `commit` entries of a server's log, which it has committed in `term`.
+    fn commit(&mut self, node: NodeId, shown: &Shown, commit: usize, term: u64) -> Option<Finding> {
         // State machine safety: no two servers commit different entries at an index (figure 3).
         let shared = commit.min(self.entries.len());
         if shared > 0 && !self.is_in(shared - 1, shown) {
@@ -64,12 +105,7 @@ impl Committed {
             entry.writes.iter().for_each(|write| self.writes.insert(write.clone()));
             self.entries.push((entry.clone(), node, term));
         }
-        // The leader decides when an entry is committed (§5.3).
-        if commit > shared && shown.role != Some(State::Leader) {
-            return Some(Finding::CommitWithoutLeader { node, index: shared + 1 });
-        }
-        let of_leader = self.missing_at_leader(node, shown).filter(|_| version > 1);
-        of_leader.or_else(|| self.electable_without_commits(world, commit > shared))
+        None
     }
 
     /// Checks that a leader has the entries that were committed in earlier terms (leader

@@ -3,7 +3,9 @@
 //! Most of them see only what the clients see, or what the code delivers. Those of the election
 //! and of the log read the fields that the code shows. Fields can lie, so they are tied to the
 //! rest: a leader must have heard from a majority, and the log must hold every answered write.
+//! A [Raft in Go](super::go) is no hand-in, so its fields are taken as they are.
 
+mod applied;
 mod decision;
 mod echo;
 mod finding;
@@ -18,7 +20,7 @@ pub use finding::{Exchange, Finding, Loss};
 pub use replies::Flaw;
 
 use super::node::{Client, ECHO_SERVER, Outcome, Server};
-use super::{Activity, Challenge, Check, Node, Trigger};
+use super::{Activity, Challenge, Check, Node, Trigger, go};
 use crate::lab::declared::{Assumption, Checker, Config, Load, Names, Observed, Report};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -64,6 +66,8 @@ pub struct Checks {
     challenge: Challenge,
     /// The version of the sandbox. A run of version 1 is judged as it was then.
     version: u8,
+    /// Whether the run has the rules of a [Raft in Go](go).
+    is_course: bool,
     requests: Requests,
     /// The number of the latest event that was checked, for each server.
     events: Vec<u64>,
@@ -85,6 +89,7 @@ pub struct Checks {
     posts: posts::Posts,
     leaders: leaders::Leaders,
     log: log::Committed,
+    applied: applied::Applied,
 }
 
 impl Checks {
@@ -94,6 +99,11 @@ impl Checks {
 
     pub(super) const fn challenge(&self) -> Challenge {
         self.challenge
+    }
+
+    /// Returns the time within which work must get done once faults have stopped.
+    pub(super) const fn progress_us(&self) -> u64 {
+        if self.is_course { go::COURSE_PROGRESS_US } else { PROGRESS_US }
     }
 
     pub(super) fn findings(&self) -> &[Finding] {
@@ -185,6 +195,14 @@ impl Checks {
                 None
             }
             Challenge::Election => self.leaders.observe(id, server, self.servers(), self.version),
+            Challenge::RaftStore if self.is_course => {
+                let of_leaders = self.leaders.observe(id, server, self.servers(), self.version);
+                // The term can be shown late, after the votes in it have come.
+                let of_leaders =
+                    of_leaders.filter(|it| !matches!(it, Finding::MinorityLeader { .. }));
+                let of_log = self.log.observe_if_shown(id, world);
+                of_leaders.or(of_log).or(self.applied.observe(id, activity))
+            }
             Challenge::RaftStore => {
                 let of_leaders = self.leaders.observe(id, server, self.servers(), self.version);
                 of_leaders.or_else(|| self.log.observe(id, world, self.version))
@@ -239,7 +257,8 @@ impl Checks {
                 [self.history.observe(id, call, now_us), None]
             }
             Challenge::RaftStore => {
-                [self.history.observe(id, call, now_us), self.log.covers(id, call)]
+                let of_log = self.log.covers(id, call).filter(|_| !self.is_course);
+                [self.history.observe(id, call, now_us), of_log]
             }
             Challenge::Decision => [self.decision.observe(id, call), None],
             _ => [None, None],
@@ -260,10 +279,8 @@ impl Checks {
                 let up = clients.filter(|(id, _)| world.node(*id).up);
                 let (client, served) = up.min_by_key(|(_, served)| served.answered_us)?;
                 let down = self.servers().iter().filter(|id| !world.node(*id).up).collect();
-                Some((
-                    served.answered_us,
-                    Finding::Unserved { client, down, roles: leaders::roles(world) },
-                ))
+                let (roles, limit_us) = (leaders::roles(world), self.progress_us());
+                Some((served.answered_us, Finding::Unserved { client, down, roles, limit_us }))
             }
         }
     }
@@ -282,7 +299,7 @@ impl Checks {
         // In a run that has come to rest, unfinished work stays so, and no later step would say it.
         let is_at_rest = world.unchanged_until_us() == u64::MAX;
         if let Some((since_us, finding)) = work
-            && (is_at_rest || world.now_us() >= since_us.max(calm_us) + PROGRESS_US)
+            && (is_at_rest || world.now_us() >= since_us.max(calm_us) + self.progress_us())
         {
             self.report(self.explained(finding, since_us), report);
         }
@@ -295,6 +312,7 @@ impl Checker<Node> for Checks {
             names,
             challenge: Challenge::in_config(config).expect("the configuration has been checked"),
             version: config.program.as_ref().map_or(1, |program| program.sandbox),
+            is_course: go::is_course(config),
             requests: Requests::default(),
             events: vec![0; names.servers.into()],
             clients: vec![Served::default(); names.clients.into()],
@@ -310,6 +328,7 @@ impl Checker<Node> for Checks {
             posts: posts::Posts::new(names.servers),
             leaders: leaders::Leaders::new(names.servers),
             log: log::Committed::default(),
+            applied: applied::Applied::default(),
         }
     }
 
@@ -369,6 +388,8 @@ impl Checker<Node> for Checks {
             }
             Check::RightDeliveries => matches!(self.challenge, Broadcast | CausalOrder),
             Check::FieldsShown | Check::OneLeader => matches!(self.challenge, Election | RaftStore),
+            Check::LogSafe if self.is_course => self.log.is_shown(),
+            Check::SameApplied => self.is_course,
             Check::LogSafe => self.challenge == RaftStore,
             Check::Progress => self.challenge != Blank,
         }

@@ -7,6 +7,7 @@ use crate::lab::Names;
 use crate::labs::code::State;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::time::SECOND_US;
 
 impl Finding {
     /// Says in English what happened.
@@ -182,19 +183,22 @@ impl Finding {
                 };
                 language.sentences(&[posted, missed])
             }
-            Self::Unserved { client, down, roles } => {
-                let (client, servers) = (name(client), list(down));
+            Self::Unserved { client, down, roles, limit_us } => {
+                let (client, servers, seconds) = (name(client), list(down), limit_us / SECOND_US);
                 let unserved = if down.is_empty() {
                     say!(
                         language,
-                        "{client} got no reply for 5 s, with no faults and all servers up.",
-                        client
+                        "{client} got no reply for {seconds} s, with no faults and all servers up.",
+                        client,
+                        seconds
                     )
                 } else {
                     say!(
                         language,
-                        "{client} got no reply for 5 s, with no faults and only {servers} down.",
+                        "{client} got no reply for {seconds} s, with no faults and only {servers} \
+                         down.",
                         client,
+                        seconds,
                         servers
                     )
                 };
@@ -273,6 +277,30 @@ impl Finding {
                     index,
                     second,
                     other
+                )
+            }
+            Self::AppliedDiffer { index, entries: [(first, one), (second, other)] } => {
+                let (first, second) = (name(first), name(second));
+                // Translators: {first} and {second} are servers. {one} and {other} are entries.
+                say!(
+                    language,
+                    "{first} applied {one} at index {index}, and later {second} applied {other} \
+                     there.",
+                    first,
+                    one,
+                    index,
+                    second,
+                    other
+                )
+            }
+            Self::AppliedOutOfOrder { node, index, expected } => {
+                let node = name(node);
+                say!(
+                    language,
+                    "{node} applied index {index}, but index {expected} was next.",
+                    node,
+                    index,
+                    expected
                 )
             }
             Self::CommitWithoutLeader { node, index } => {

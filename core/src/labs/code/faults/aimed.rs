@@ -1,7 +1,7 @@
 //! Faults that follow an event of the code. Most bugs of consensus need two rare events to
 //! coincide, which faults at random times seldom achieve.
 
-use super::{DECIDING_US, Faults, LONGEST_US, Plot, percent, server};
+use super::{DECIDING_US, Faults, Plot, percent, server};
 use crate::lab::Choice;
 use crate::lab::faults::{LabRun, Rng};
 use crate::labs::code::{Challenge, State, Trigger};
@@ -124,12 +124,16 @@ impl Faults<'_> {
         let has_saved = run.world.node(node).disk.is_behind();
         let is_request =
             matches!(activity.trigger, Trigger::Message(Some(from), _) if from.0 >= self.servers);
+        // A Raft in Go need not show its log, but saves when it takes a request.
+        let has_new_entry =
+            old.log_length < now.log_length || server.is_go() && is_request && has_saved;
         let is_deciding = self.is_deciding(run);
         // A reply is a promise whether or not the server has saved it.
         let has_promised = has_saved || is_deciding && !activity.sent.is_empty() && !is_request;
         let (has_risen, can_reboot) = (old.term < now.term, self.challenge.has_restarts());
         let is_rebootable = has_promised && can_reboot;
-        if now.role.is_none() || has_risen {
+        // A Raft in Go gets no duplicates, so only delays give it a leader's outdated messages.
+        if now.role.is_none() || has_risen || server.is_go() && now.role == Some(State::Leader) {
             self.voting = self.voting.with(node);
         } else {
             self.voting = self.voting.without(node);
@@ -154,14 +158,12 @@ impl Faults<'_> {
                 let within_us = self.nemesis.rng.pick(&[MS, 100 * MS]);
                 let after_us = self.nemesis.rng.between(1, within_us);
                 match (self.happens(topples), self.challenge.has_restarts() && self.happens(50)) {
-                    (true, true) => self.crash(run, node, after_us, LONGEST_US),
+                    (true, true) => self.crash(run, node, after_us, self.longest_us()),
                     (true, false) => self.isolate(run, node, after_us),
                     (false, _) => {}
                 }
             }
-            (Some(State::Leader), _)
-                if old.log_length < now.log_length && self.happens(strands / 2) =>
-            {
+            (Some(State::Leader), _) if has_new_entry && self.happens(strands / 2) => {
                 self.isolate(run, node, soon_us / 3);
             }
             (None, _) if is_rebootable && self.happens(reboots / 2) => {

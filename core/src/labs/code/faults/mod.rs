@@ -16,7 +16,7 @@ mod plots;
 mod stale;
 
 use super::search::Answers;
-use super::{Challenge, Checks, Node, Parameter, State, Timer};
+use super::{Challenge, Checks, Node, Parameter, State, Timer, go};
 use crate::lab::declared::{Program, Request, checker};
 use crate::lab::faults::{Fault, LabRun, Nemesis, Rng};
 use crate::lab::machine::Ask;
@@ -34,8 +34,11 @@ use stale::Held;
 /// The longest that an aimed crash or isolation lasts.
 const LONGEST_US: u64 = 900 * MS;
 
-/// The longest fault-free period. Unfinished work is overdue before it ends.
-const MAX_FAULT_FREE_US: u64 = super::PROGRESS_US + 2 * SECOND_US;
+/// The time that a Go program's clock skips when its timer is fired early.
+const SKIPPED_US: u64 = 300 * MS;
+
+/// The time by which the longest fault-free period outlasts the limit on progress.
+const OVERDUE_US: u64 = 2 * SECOND_US;
 
 /// The longest wait for a further step after that. Clients pause for less.
 const MAX_SILENCE_US: u64 = 13 * SECOND_US;
@@ -88,7 +91,14 @@ pub(super) fn draw_config(challenge: Challenge, program: Program, rng: &mut Rng)
     };
     (config.sync_min_us, config.sync_max_us) = (MS / 5, MS);
     config.servers = rng.pick(&[3, 3, 5]);
+    let is_course = config.declared().is_some_and(go::is_course);
+    if is_course {
+        // The course's network makes no duplicates, and delays a request by at most 26 ms.
+        config.network.duplicate = Probability::NEVER;
+        config.network.delay_max_us = config.network.delay_max_us.min(13 * MS);
+    }
     let pause_ms = match challenge {
+        Challenge::RaftStore if is_course => rng.pick(&[200, 600, 1_000]),
         Challenge::RaftStore => rng.pick(&[100, 300, 800]),
         Challenge::Register => rng.pick(&[20, 60, 200]),
         _ => rng.pick(&[100, 300]),
@@ -106,6 +116,10 @@ pub(super) struct Faults<'a> {
     challenge: Challenge,
     /// The version of the test, which is that of the program's sandbox.
     version: u8,
+    /// The factor by which faults last longer, for a program with long timeouts.
+    slowness: u64,
+    /// The network of fault-free periods.
+    good_network: LinkSettings,
     servers: u8,
     aims: Aims,
     plot: Plot,
@@ -133,7 +147,15 @@ impl<'a> Faults<'a> {
     pub(super) fn new(nemesis: &'a mut Nemesis, challenge: Challenge) -> Self {
         let config = &nemesis.profile.config;
         let (servers, version) = (config.servers, config.program().map_or(1, |it| it.sandbox));
+        let (mut slowness, mut good_network) = (1, LabConfig::usual(Lab::Code).network);
+        if config.declared().is_some_and(go::is_course) {
+            // The course's reliable network has no delay.
+            (good_network.delay_min_us, good_network.delay_max_us) = (MS, 3 * MS);
+            slowness = go::COURSE_SLOWNESS;
+        }
         Self {
+            slowness,
+            good_network,
             aims: Aims::draw(challenge, &mut nemesis.rng),
             nemesis,
             challenge,
@@ -147,6 +169,10 @@ impl<'a> Faults<'a> {
             voting: NodeSet::EMPTY,
             has_killed: false,
         }
+    }
+
+    const fn longest_us(&self) -> u64 {
+        LONGEST_US * self.slowness
     }
 
     fn all_servers(&self) -> impl Iterator<Item = NodeId> + use<> {
@@ -181,7 +207,7 @@ impl<'a> Faults<'a> {
         let node = self.any_server();
         match self.nemesis.rng.between(0, 11) {
             0..2 if self.challenge.has_restarts() => self.crash(run, node, 0, 2 * MS),
-            2..4 if self.challenge.has_restarts() => self.crash(run, node, 0, LONGEST_US),
+            2..4 if self.challenge.has_restarts() => self.crash(run, node, 0, self.longest_us()),
             4 if self.challenge.has_restarts() => self.nemesis.inject(run, Fault::PowerFailure),
             5 | 6 if self.challenge == Challenge::Blank => {
                 let arguments = vec![self.nemesis.rng.between(0, 99)];
@@ -207,7 +233,7 @@ impl<'a> Faults<'a> {
     fn isolate(&mut self, run: &LabRun, node: NodeId, after_us: u64) {
         let others: Vec<_> = (0..self.servers).map(NodeId).filter(|it| *it != node).collect();
         if !others.is_empty() {
-            let until_us = after_us + self.nemesis.rng.between(1, LONGEST_US);
+            let until_us = after_us + self.nemesis.rng.between(1, self.longest_us());
             self.nemesis.later(run, after_us, Choice::Partition(vec![vec![node], others]));
             self.nemesis.later(run, until_us, Choice::HealAll);
         }
@@ -222,6 +248,11 @@ impl<'a> Faults<'a> {
             shared.filter(|timer| run.world.timer(node, *timer).is_some()).collect();
         if !running.is_empty() {
             let timer = self.nemesis.rng.pick(&running).number();
+            // A Go program's next timer mostly polls the clock, so the clock must have moved too.
+            if server.is_go() {
+                let by_us = (SKIPPED_US * self.slowness).cast_signed();
+                self.nemesis.later(run, after_us, Choice::ClockJump { node, by_us });
+            }
             self.nemesis.later(run, after_us, Choice::Fire { node, timer });
         }
     }
@@ -239,7 +270,7 @@ impl<'a> Faults<'a> {
         self.held.clear();
         let held = run.world.flights().filter(|flight| flight.held_us.is_some());
         let mut choices: Vec<_> = held.map(|flight| Choice::Deliver(flight.id)).collect();
-        choices.extend([Choice::HealAll, Choice::Network(LabConfig::usual(Lab::Code).network)]);
+        choices.extend([Choice::HealAll, Choice::Network(self.good_network)]);
         let down: Vec<_> = self.all_servers().filter(|node| !run.world.node(*node).up).collect();
         if self.challenge.has_restarts() {
             choices.extend(down.iter().copied().map(Choice::Restart));
@@ -260,7 +291,7 @@ impl<'a> Faults<'a> {
     /// Advances a fault-free run until its work is done or overdue. Then waits for up to
     /// `silence_us` for the step that judges it.
     fn settle_within(&mut self, run: &mut LabRun, silence_us: u64) {
-        let end_us = run.world.now_us() + MAX_FAULT_FREE_US;
+        let end_us = run.world.now_us() + checks(run).progress_us() + OVERDUE_US;
         while !checks(run).is_settled() && self.nemesis.step_before(run, end_us).is_some() {}
         // If the nodes have been silent since the work fell due, the next step judges it.
         if !checks(run).is_settled() {

@@ -18,7 +18,10 @@ const ASKING_US: u64 = 330 * MS;
 impl Faults<'_> {
     /// Sets the servers' clocks apart in half of the runs, so that a time orders nothing.
     pub(super) fn offset_clocks(&mut self, run: &mut LabRun) {
-        if self.servers >= 3 && self.challenge != Challenge::Blank && self.happens(50) {
+        // The clocks of a Go program are always apart.
+        let are_equal = self.nemesis.profile.config.go_hash().is_none();
+        if are_equal && self.servers >= 3 && self.challenge != Challenge::Blank && self.happens(50)
+        {
             for node in self.all_servers().skip(1) {
                 let by_us = self.nemesis.rng.scale(10 * MS, 60 * SECOND_US).cast_signed();
                 self.act(run, Choice::ClockJump { node, by_us });

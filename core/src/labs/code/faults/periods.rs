@@ -5,8 +5,8 @@
 //! longer than work may wait. So a program that passes has worked under faults.
 
 use super::{Aims, DECIDING_US, Faults, Plot, checks};
+use crate::lab::Choice;
 use crate::lab::faults::LabRun;
-use crate::lab::{Choice, Lab, LabConfig};
 use crate::labs::code::search::Answers;
 use crate::labs::code::{Challenge, PROGRESS_US};
 use crate::sim::time::{MILLISECOND_US as MS, SECOND_US};
@@ -61,7 +61,7 @@ impl Faults<'_> {
             }
             // The election's fault-free periods are long, since a leader must last for a second.
             let quarters = if self.challenge == Challenge::Election { 6 } else { 7 };
-            let longest_us = self.challenge.faults_us() * quarters / 4 / count;
+            let longest_us = self.challenge.faults_us() * self.slowness * quarters / 4 / count;
             let length_us = self.nemesis.rng.between(SHORTEST_US, longest_us);
             self.counted(run, |faults, run| faults.period(run, length_us, is_enough))?;
         }
@@ -88,8 +88,8 @@ impl Faults<'_> {
             down.into_iter().for_each(|node| self.act(run, Choice::Restart(node)));
         }
         // Some periods keep the good network, so that its delays do not give the faults away.
-        let networks = [&self.nemesis.profile.config, &LabConfig::usual(Lab::Code)];
-        let network = networks.map(|it| it.network)[usize::from(self.nemesis.rng.once_in(4))];
+        let networks = [self.nemesis.profile.config.network, self.good_network];
+        let network = networks[usize::from(self.nemesis.rng.once_in(4))];
         self.act(run, Choice::Network(network));
         self.check_going(run)
     }
@@ -118,7 +118,7 @@ impl Faults<'_> {
         while persists && end_us < last_us && checks(run).has_work_before(drawn_end_us) {
             end_us += EXTENSION_US;
             self.advance(run, end_us, is_enough)?;
-            if self.plot == Plot::None && self.nemesis.rng.once_in(3) {
+            if self.plot == Plot::None && self.nemesis.rng.once_in(3 * self.slowness) {
                 self.inject_at_random(run);
             }
         }
@@ -154,7 +154,7 @@ impl Faults<'_> {
     ) -> Result<(), Stop> {
         let (start_us, is_undecided) = (run.world.now_us(), self.is_undecided(run));
         let rng = &mut self.nemesis.rng;
-        let count = rng.pick(&[1, 3, 9]) * (end_us - start_us) / SECOND_US;
+        let count = rng.pick(&[1, 3, 9]) * (end_us - start_us) / SECOND_US / self.slowness;
         let mut times_us: Vec<_> = (0..count).map(|_| rng.between(start_us, end_us)).collect();
         if is_undecided {
             times_us.extend((0..count.min(3)).map(|_| start_us + rng.scale(MS / 2, DECIDING_US)));

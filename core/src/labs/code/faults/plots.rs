@@ -116,7 +116,7 @@ impl Faults<'_> {
         let Some(server) = server(run, node).filter(|it| it.activity.step == step) else { return };
         let (shown, activity) = (server.shown.clone(), server.activity.clone());
         let (now_us, leads) = (run.world.now_us(), shown.role == Some(State::Leader));
-        let until_us = now_us + STAGE_US;
+        let until_us = now_us + STAGE_US * self.slowness;
         match self.plot {
             Plot::Bridge { pivot, chance, reboots_left: left @ 1.. } if node == pivot => {
                 let Trigger::Message(Some(from), _) = activity.trigger else { return };
@@ -179,7 +179,7 @@ impl Faults<'_> {
             let others = NodeSet::first(self.servers).minus(company).without(leader);
             let few = self.some_of(others, company.len());
             self.cut_off(run, few.with(leader));
-            self.plot = Plot::Alone { until_us: run.world.now_us() + 200 * MS };
+            self.plot = Plot::Alone { until_us: run.world.now_us() + 200 * MS * self.slowness };
         }
     }
 

@@ -11,6 +11,9 @@ use crate::sim::process::NodeId;
 /// The most characters of a value.
 const MAX_CHARS: usize = 60;
 
+/// The most printed lines of a moment.
+const MAX_PRINTS: usize = 3;
+
 /// Writes a message as its type and its fields. A long array stands as its length.
 pub(super) fn text_of(message: &Message) -> String {
     let (json, fields) = (message.parsed(), message.fields());
@@ -93,6 +96,7 @@ impl Builder<'_> {
             remarks: Vec::new(),
             handler: None,
             line: None,
+            file: None,
             repeats: 1,
             is_key: pick.is_key,
             states: self.states(pick.index),
@@ -102,6 +106,7 @@ impl Builder<'_> {
             Kind::Lost(to, message, reason) => {
                 moment.deed = Deed::Loses(*to, *reason);
                 moment.details.push(("send", text_of(message)));
+                moment.file = message.file;
                 moment.line = Some(message.line).filter(|line| *line > 0);
             }
             Kind::Received(from, _) => moment.deed = Deed::Handles(Some(*from)),
@@ -157,7 +162,7 @@ impl Builder<'_> {
             let is_other = *to == event.node || !has_moment && !about.contains(to);
             (!is_client, !is_answer, is_other)
         };
-        let is_about_log = self.finding.check() == Check::LogSafe;
+        let is_about_log = matches!(self.finding.check(), Check::LogSafe | Check::SameApplied);
         let sent = event.sent().iter().filter(|(to, _)| !is_about_log || to.0 < self.trace.servers);
         let other = sent.min_by_key(rank);
         led.or(other.map(|(peer, message)| (Passage { peer: *peer, moment: None }, message)))
@@ -194,6 +199,9 @@ impl Builder<'_> {
                 |(name, values): &(&str, Vec<String>)| format!("{name}: {}", values.join(" → "));
             moment.details.push(("show", Vec::from_iter(fields.iter().map(field)).join(", ")));
         }
+        if let Some(printed) = activity.printed.chunks(MAX_PRINTS).next() {
+            moment.details.push(("print", printed.join(" ⏎ ")));
+        }
         moment.deed = self.deed(index, moment.sent);
         moment.handler = Some(activity.line).filter(|line| *line > 0);
         let sending = chosen.map(|(_, message)| message.line).filter(|line| *line > 0);
@@ -215,6 +223,11 @@ impl Builder<'_> {
             }
             _ => moment.handler.or(sending),
         };
+        moment.file = match (&moment.deed, self.finding) {
+            (Deed::Stops, Finding::Halted { halt, .. }) => halt.file,
+            _ if moment.line == moment.handler => activity.file,
+            _ => chosen.and_then(|(_, message)| message.file),
+        };
         if self.finding.check() == Check::Progress {
             moment.repeats = self.repeats(event).max(1);
         }
@@ -228,7 +241,7 @@ impl Builder<'_> {
         let asker = event.input().map(|(from, _)| from);
         let peer =
             sent.map(|it| it.peer).filter(|it| it.0 >= self.trace.servers || Some(*it) == asker);
-        let is_about_log = self.finding.check() == Check::LogSafe;
+        let is_about_log = matches!(self.finding.check(), Check::LogSafe | Check::SameApplied);
         match (&activity.trigger, now.role.zip(now.term)) {
             _ if is_last
                 && matches!(self.finding, Finding::Halted { node, .. } if *node == event.node) =>
@@ -244,6 +257,9 @@ impl Builder<'_> {
             }
             _ if old.commit < now.commit && (is_about_log || peer.is_none()) => {
                 Deed::Commits(now.commit.unwrap_or(0))
+            }
+            _ if let Some((index, _)) = activity.applied.last().filter(|_| is_about_log) => {
+                Deed::Applies(*index)
             }
             _ if let Some(value) = activity.delivered.last() => {
                 Deed::Delivers(shortened(value, MAX_CHARS))

@@ -42,6 +42,8 @@ pub struct KeyMoment {
     pub handler: Option<u32>,
     /// The line that it leads to. A crash has none.
     pub line: Option<u32>,
+    /// The file of that line, in a Go program.
+    pub file: Option<&'static str>,
     /// The number of events like it in the last 5 s, if the failure is one of progress; else 1.
     pub repeats: usize,
     /// Whether a reader should begin with it.
@@ -88,6 +90,8 @@ pub enum Deed {
     Loses(NodeId, LossReason),
     /// The work is overdue.
     Overdue,
+    /// The node applies up to this index.
+    Applies(i64),
 }
 
 /// A fact about a moment.

@@ -24,6 +24,9 @@ impl KeyMoment {
             Deed::Commits(index) => {
                 say!(language, "{node} commits up to entry {index}.", node, index)
             }
+            Deed::Applies(index) => {
+                say!(language, "{node} applies up to entry {index}.", node, index)
+            }
             Deed::Delivers(value) => say!(language, "{node} delivers {value}.", node, value),
             Deed::Answers(peer) => {
                 let peer = names.name(*peer);
@@ -61,7 +64,11 @@ impl KeyMoment {
     #[must_use]
     pub fn lines(&self, names: Names) -> Vec<String> {
         let repeats = if self.repeats > 1 { format!(" ×{}", self.repeats) } else { String::new() };
-        let line = self.line.map(|line| format!(" (line {line})")).unwrap_or_default();
+        let line = match (self.file, self.line) {
+            (Some(file), Some(line)) => format!(" ({file}:{line})"),
+            (None, Some(line)) => format!(" (line {line})"),
+            (_, None) => String::new(),
+        };
         let first =
             format!("{} ms: {}{repeats}{line}", self.time_us / 1_000, self.title(English, names));
         let details = self.details.iter().map(|(function, text)| format!("{function} {text}"));

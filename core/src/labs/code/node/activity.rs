@@ -15,10 +15,16 @@ pub struct Activity {
     pub trigger: Trigger,
     /// The line on which the handler begins, or on which `sleep` was called. 0 if there is none.
     pub line: u32,
+    /// The file of that line, in a Go program.
+    pub file: Option<&'static str>,
     /// The messages that the code sent, each with its receiver.
     pub sent: Vec<(NodeId, Message)>,
     /// The values that the code delivered, as JSON.
     pub delivered: Vec<Text>,
+    /// The entries that a Go program applied: each index, and the command as JSON.
+    pub applied: Vec<(i64, Text)>,
+    /// The lines that a Go program printed.
+    pub printed: Vec<Text>,
     /// The keys that the starting code did not find on the disk, each with the line of its `load`.
     pub missing: Vec<(Text, u32)>,
     /// The fields that changed.

@@ -25,7 +25,11 @@ const MESSAGE_COST: u64 = 1_000;
 /// The credit for messages that a server can take at once.
 const MESSAGE_BURST: u64 = 1_500 * MESSAGE_COST;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+/// The factor by which a Go program's fuel and messages count less. It encodes and collects garbage
+/// in metered code, and courses allow far more messages than the challenges do.
+const GO_DISCOUNT: u64 = 8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(in crate::labs::code) struct Budget {
     /// The fuel taken since the start of the run.
     pub(in crate::labs::code) total_fuel: u64,
@@ -34,9 +38,15 @@ pub(in crate::labs::code) struct Budget {
     fuel_debt: u64,
     message_debt: u64,
     refilled_us: u64,
+    discount: u64,
 }
 
 impl Budget {
+    pub(super) const fn new(is_go: bool) -> Self {
+        let discount = if is_go { GO_DISCOUNT } else { 1 };
+        Self { total_fuel: 0, messages: 0, fuel_debt: 0, message_debt: 0, refilled_us: 0, discount }
+    }
+
     /// Refills the buckets before an event.
     pub(super) fn refill(&mut self, now_us: u64) -> Result<(), Limit> {
         let passed_us = now_us - std::mem::replace(&mut self.refilled_us, now_us);
@@ -47,16 +57,16 @@ impl Budget {
 
     pub(super) const fn take_fuel(&mut self, fuel: u64) -> Result<(), Limit> {
         self.total_fuel += fuel;
-        self.fuel_debt += fuel;
+        self.fuel_debt += fuel / self.discount;
         if self.fuel_debt > FUEL_BURST {
             return Err(Limit::Work);
         }
-        if self.total_fuel > TOTAL_FUEL { Err(Limit::TotalWork) } else { Ok(()) }
+        if self.total_fuel > TOTAL_FUEL * self.discount { Err(Limit::TotalWork) } else { Ok(()) }
     }
 
     pub(super) const fn take_message(&mut self, bytes: usize) -> Result<(), Limit> {
         self.messages += 1;
-        self.message_debt += MESSAGE_COST + bytes as u64;
+        self.message_debt += (MESSAGE_COST + bytes as u64) / self.discount;
         if self.message_debt > MESSAGE_BURST { Err(Limit::Messages) } else { Ok(()) }
     }
 }

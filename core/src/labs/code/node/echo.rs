@@ -36,6 +36,7 @@ impl EchoServer {
         let json = format!(r#"{{"type":"echoed","id":{},"token":{token}}}"#, echo["id"]).into();
         self.echoes += 1;
         let (step, shape) = (context.event().step(), Shape::Diamond);
-        context.send(from, Message { kind: "echoed".into(), json, line: 0, step, shape });
+        context
+            .send(from, Message { kind: "echoed".into(), json, line: 0, file: None, step, shape });
     }
 }

@@ -4,6 +4,7 @@ use lockstep_sandbox::{Cause, Stop};
 use lockstep_words::{English, Translator, say, text};
 
 use super::Hint;
+use crate::labs::code::names;
 
 /// The stop of a server's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -12,6 +13,8 @@ pub struct Halt {
     pub reason: Reason,
     /// The line of the error. For a limit, it may be the first line of the handler that ran.
     pub line: Option<u32>,
+    /// The file of that line, in a Go program.
+    pub file: Option<&'static str>,
     /// The lines of the calls that led there, innermost first.
     pub callers: Vec<u32>,
     /// The cause behind the engine's words, if the error and its line show one.
@@ -45,8 +48,9 @@ pub enum Limit {
 }
 
 impl From<Stop> for Halt {
-    fn from(Stop { cause, line, callers }: Stop) -> Self {
-        Self { line, callers, ..Self::new(Reason::Sandbox(cause)) }
+    fn from(Stop { cause, line, file, callers }: Stop) -> Self {
+        let file = file.as_deref().map(names::stored);
+        Self { line, file, callers, ..Self::new(Reason::Sandbox(cause)) }
     }
 }
 
@@ -58,20 +62,24 @@ impl From<Limit> for Reason {
 
 impl Halt {
     pub(super) const fn new(reason: Reason) -> Self {
-        Self { reason, line: None, callers: Vec::new(), hint: None }
+        Self { reason, line: None, file: None, callers: Vec::new(), hint: None }
     }
 
     /// Tells whether both are the same error at the same line. The numbers in its text may differ.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         let words = |halt: &Self| halt.reason.predicate().replace(char::is_numeric, "");
-        self.line == other.line && words(self) == words(other)
+        (self.file, self.line) == (other.file, other.line) && words(self) == words(other)
     }
 
     /// Says how the code has stopped, as the rest of a sentence that begins with the server's name.
     #[must_use]
     pub fn wording(&self, language: impl Translator) -> String {
-        Self::wording_of(language, &self.reason.predicate(), self.line.map(u64::from))
+        let wording = |line| Self::wording_of(language, &self.reason.predicate(), line);
+        match self.file.zip(self.line) {
+            Some((file, line)) => format!("{} ({file}:{line})", wording(None)),
+            None => wording(self.line.map(u64::from)),
+        }
     }
 
     /// Does the same for a [predicate](Reason::predicate), which is all that a trace event has.
@@ -106,6 +114,11 @@ impl Reason {
             Self::Sandbox(Cause::NoEngine) => {
                 text!("could not start: the JavaScript engine is missing")
             }
+            Self::Sandbox(Cause::Busy) => {
+                text!("kept running without waiting, and time passes only while goroutines wait")
+            }
+            Self::Sandbox(Cause::GoMemory) => text!("used up its 64 MB of memory"),
+            Self::Sandbox(Cause::NoFile) => text!("could not start: its .wasm file is not open"),
             Self::Limit(Limit::Work) => text!("kept computing for too many events in a row"),
             Self::Limit(Limit::TotalWork) => text!("used up the work that a node has for one run"),
             Self::Limit(Limit::Messages) => {

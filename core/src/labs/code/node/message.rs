@@ -26,6 +26,8 @@ pub struct Message {
     pub json: Text,
     /// The line of the user's code that sent it, or 0.
     pub line: u32,
+    /// The file of that line, in a Go program.
+    pub file: Option<&'static str>,
     /// The step in which its sender made it. It can leave later, after a write.
     pub(in crate::labs::code) step: u64,
     pub(super) shape: Shape,
@@ -43,7 +45,7 @@ impl Message {
     pub(super) fn request(id: u64, rest: &str, step: u64) -> Self {
         let Label { name, look } = *MessageKind::Request.row();
         let json = format!(r#"{{"type":"{name}","id":{id},{rest}}}"#).into();
-        Self { kind: name.into(), json, line: 0, step, shape: look }
+        Self { kind: name.into(), json, line: 0, file: None, step, shape: look }
     }
 
     /// Returns the message inside one of the kernel.
@@ -67,12 +69,16 @@ impl Message {
         names::label(&self.kind, self.shape)
     }
 
-    /// Lists its fields in their own order, without `type`, and then [`LINE_FIELD`].
+    /// Lists its fields in their own order, without `type`, and for JavaScript then [`LINE_FIELD`].
     #[must_use]
     pub fn fields(&self) -> Fields {
         let mut reader = serde_json::Deserializer::from_str(&self.json);
         let fields = reader.deserialize_map(InOrder).unwrap_or_default();
-        if self.line == 0 { fields } else { fields.with(LINE_FIELD, self.line) }
+        if self.line == 0 || self.file.is_some() {
+            fields
+        } else {
+            fields.with(LINE_FIELD, self.line)
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 mod activity;
 mod budget;
 mod client;
+mod compiled;
 mod echo;
 mod effect;
 mod halt;

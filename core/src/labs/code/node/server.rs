@@ -1,23 +1,22 @@
 //! A server that runs the user's code: it passes events to the sandbox, and performs their effects.
 
-use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use lockstep_sandbox::{Cause, Heap, Stop};
+use lockstep_sandbox::{Cause, Heap};
 use serde_json::json;
 
 use super::budget::Budget;
-use super::effect::Effect;
+use super::compiled::Compiled;
+use super::effect::{Effect, file_and_line};
 use super::timers::Timers;
 use super::{
     Activity, Change, Context, Disk, Halt, Hint, Limit, Line, Message, Note, Reason, Shown,
     Trigger, shortened, unquoted,
 };
 use crate::lab::declared::{Fields, Names, Program};
-use crate::labs::code::names::Palette;
 use crate::labs::code::{Challenge, MessageKind, Timer};
 use crate::raft::store::Text;
 use crate::sim::digest::Digest;
@@ -34,31 +33,6 @@ const KEPT_LINES: usize = 100;
 
 /// The most characters of a console's line, or of a value in a trace event.
 const MAX_CHARS: usize = 400;
-
-/// A program, ready to start.
-struct Compiled {
-    program: Program,
-    heap: Result<Heap, Stop>,
-    palette: Palette,
-}
-
-thread_local! {
-    /// The program that was compiled last. A search starts it thousands of times.
-    static LATEST: RefCell<Option<Rc<Compiled>>> = const { RefCell::new(None) };
-}
-
-fn compiled(program: &Program) -> Rc<Compiled> {
-    LATEST.with_borrow_mut(|latest| {
-        let lacked_engine =
-            |it: &Compiled| matches!(&it.heap, Err(it) if it.cause == Cause::NoEngine);
-        latest.take_if(|it| it.program != *program || lacked_engine(it));
-        Rc::clone(latest.get_or_insert_with(|| {
-            let heap = Heap::compile_for(program.sandbox, &program.source);
-            let palette = Palette::of(&program.source);
-            Rc::new(Compiled { program: program.clone(), heap, palette })
-        }))
-    })
-}
 
 #[derive(Clone)]
 pub(in crate::labs::code) struct Server {
@@ -87,13 +61,13 @@ impl Server {
         Self {
             names,
             challenge,
-            compiled: program.map(compiled),
+            compiled: program.map(Compiled::of),
             heap: None,
             inputs: Digest::new(),
             timers: Timers::default(),
             given: SharedSet::default(),
             disk: Disk::default(),
-            budget: Budget::default(),
+            budget: Budget::new(program.is_some_and(|it| it.wasm.is_some())),
             shown: Shown::default(),
             halt: None,
             activity: Rc::default(),
@@ -108,6 +82,10 @@ impl Server {
 
     pub(in crate::labs::code) fn timer_name(&self, timer: Timer) -> Option<&'static str> {
         self.timers.name(timer)
+    }
+
+    pub(in crate::labs::code) fn is_go(&self) -> bool {
+        self.compiled.as_ref().is_some_and(|it| it.program.wasm.is_some())
     }
 
     /// Runs the code from the top.
@@ -156,7 +134,10 @@ impl Server {
 
     pub(super) fn timeout(&mut self, timer: Timer, context: &mut Context<'_>) {
         let Some(timer) = self.timers.expire(timer, context) else { return };
-        context.note(|| Note("timer_expired", Fields::new().with("timer", timer.name)));
+        // Most timers of a Go program only poll.
+        if !self.is_go() {
+            context.note(|| Note("timer_expired", Fields::new().with("timer", timer.name)));
+        }
         self.run(Trigger::Timer(timer.name), &format!(r#""timer",{}"#, timer.key), context);
     }
 
@@ -168,21 +149,25 @@ impl Server {
         let seed = context.random_between(0, 1, 2_147_483_646);
         let event = format!("[{},{seed},{event}]", context.now_us());
         let result = self.handle(heap, &event, &mut activity, context);
-        let handler = Some(activity.line).filter(|line| *line > 0);
-        self.activity = Rc::new(activity);
-        match result {
-            Ok(heap) => self.heap = Some(heap),
-            Err(halt) => self.stop(Halt { line: halt.line.or(handler), ..halt }, context),
+        // Any goroutine can reach a limit, so the handler of a Go program is no clue.
+        let handler = Some(activity.line).filter(|line| *line > 0 && !self.is_go());
+        let is_poll = self.is_go() && matches!(activity.trigger, Trigger::Timer(_));
+        if !is_poll || result != Ok(false) {
+            self.activity = Rc::new(activity);
+        }
+        if let Err(halt) = result {
+            self.stop(Halt { line: halt.line.or(handler), ..halt }, context);
         }
     }
 
+    /// Performs an event. Tells whether the code has done more than set its timers.
     fn handle(
         &mut self,
         heap: Heap,
         event: &str,
         activity: &mut Activity,
         context: &mut Context<'_>,
-    ) -> Result<Heap, Halt> {
+    ) -> Result<bool, Halt> {
         let halt = Halt::new;
         self.budget.refill(context.true_now_us()).map_err(|limit| halt(limit.into()))?;
         let handled = heap.handle(event);
@@ -193,8 +178,11 @@ impl Server {
         // The console shows what the code printed before an error. Its other effects are void.
         for effect in effects.iter().flatten() {
             match *effect {
-                Effect::Handler { line } => activity.line = line,
-                Effect::Print { text } => self.print(&unquoted(text), context),
+                Effect::Handler { place } => (activity.file, activity.line) = file_and_line(place),
+                Effect::Print { text } => {
+                    let text = self.print(&unquoted(text), context);
+                    activity.printed.extend(self.is_go().then_some(text));
+                }
                 _ => {}
             }
         }
@@ -202,13 +190,15 @@ impl Server {
         is_affordable.map_err(|limit| halt(limit.into()))?;
         let effects = effects.ok_or_else(|| halt(Reason::Sandbox(Cause::Trap)))?;
         self.write(&effects, context).map_err(|limit| halt(limit.into()))?;
+        let has_acted = !effects.iter().all(Effect::is_about_timer);
         let old_log = self.shown.log.clone();
         effects.into_iter().try_for_each(|it| self.perform(it, activity, context)).map_err(halt)?;
         for change in self.shown.log_changes(&old_log) {
             context.note(|| changed(&change));
             activity.changes.push(change);
         }
-        Ok(heap)
+        self.heap = Some(heap);
+        Ok(has_acted)
     }
 
     /// Writes an event's saves to the disk as one write. All messages of the event wait for it.
@@ -242,16 +232,17 @@ impl Server {
     ) -> Result<(), Reason> {
         match effect {
             Effect::Send { to: USER, json, .. } => {
-                self.print(&format!("→ {USER}: {json}"), context)
+                self.print(&format!("→ {USER}: {json}"), context);
             }
-            Effect::Send { to, line, kind, json } => {
+            Effect::Send { to, place, kind, json } => {
                 self.budget.take_message(json.len())?;
                 let to = to.parse().ok().and_then(|name| self.names.id(name));
                 let to = to.ok_or(Reason::Sandbox(Cause::Trap))?;
                 let kind: Text = unquoted(kind).into();
-                let shape = self.compiled.as_ref().map(|it| it.palette.shape(&kind));
+                let shape = self.compiled.as_ref().map(|it| it.shape(&kind));
                 let shape = shape.unwrap_or(MessageKind::Request.row().look);
-                let message = Message { kind, json: json.into(), line, step: activity.step, shape };
+                let ((file, line), step) = (file_and_line(place), activity.step);
+                let message = Message { kind, json: json.into(), line, file, step, shape };
                 activity.sent.push((to, message.clone()));
                 context.send(to, message);
             }
@@ -266,6 +257,7 @@ impl Server {
                 keep(&mut self.delivered, value.clone());
                 activity.delivered.push(value);
             }
+            Effect::Apply { index, command } => activity.applied.push((index, command.into())),
             Effect::ForgetFields => self.shown.forget_fields(),
             Effect::Field { name, value } => {
                 if let Some(change) = self.shown.set(name, value)? {
@@ -282,11 +274,13 @@ impl Server {
         Ok(())
     }
 
-    fn print(&mut self, text: &str, context: &mut Context<'_>) {
+    /// Adds a line to the console, and returns it as it is kept.
+    fn print(&mut self, text: &str, context: &mut Context<'_>) -> Text {
         let text = shortened(text, MAX_CHARS);
         context.note(|| Note("printed", Fields::new().with("text", &*text)));
         let (time_us, step) = (context.true_now_us(), context.event().step());
-        keep(&mut self.console, Line { time_us, step, text });
+        keep(&mut self.console, Line { time_us, step, text: text.clone() });
+        text
     }
 
     fn stop(&mut self, halt: Halt, context: &mut Context<'_>) {
@@ -296,7 +290,8 @@ impl Server {
             let fields = Fields::new().with("reason", halt.reason.predicate());
             Note("stopped", fields.with("line", halt.line))
         });
-        let hint = self.compiled.as_ref().and_then(|it| Hint::of(&halt, &it.program.source));
+        let script = self.compiled.as_ref().filter(|_| !self.is_go());
+        let hint = script.and_then(|it| Hint::of(&halt, &it.program.source));
         self.halt = Some(Halt { hint, ..halt });
     }
 }

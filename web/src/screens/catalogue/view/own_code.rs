@@ -1,5 +1,5 @@
-//! The ways to test one's own code, among the hits of a search: the editor for JavaScript, and the
-//! view of logs for any other language.
+//! The ways to test one's own code, among the hits of a search: the editor for JavaScript, the
+//! screen for Go, and the view of logs for any other language.
 
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
-/// Draws both links, if a search finds them.
+/// Draws the links, if a search finds them.
 pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
     let here = tr!(
         page.language,
@@ -27,6 +27,7 @@ pub(super) fn hit(query: &Query, page: &Page<Action>) -> Html {
             <div class="found-code">
                 <a class="button strong" {href}>{ title }</a>
                 <p>{ here }</p>
+                { list::go_link(page.language) }
                 { to_view(page, "button", Screen::Logs, logs.into()) }
                 <p>{ elsewhere }</p>
             </div>

@@ -78,6 +78,7 @@ impl Banner {
     fn passed(writing: &Writing, tally: Tally, language: Language) -> Self {
         let title = list::title(writing.challenge, language);
         let faults = tasks::task(writing.challenge, language).faults;
+        let faults = if writing.go.running.is_some() { "" } else { faults };
         let [headline, remark] = words::passed(language, tally, faults);
         Self { verdict: say!(language, "Passed: {title}"), headline, remark, kind: Kind::Passed }
     }
@@ -86,6 +87,7 @@ impl Banner {
         let (open, explain) =
             (tr!(page.language, "Open it now"), tr!(page.language, "Key moments"));
         let (class, ways) = match self.kind {
+            Kind::Passed if writing.go.running.is_some() => ("passed", Html::default()),
             Kind::Passed => ("passed", after_pass(writing, page)),
             Kind::Shrinking => ("failed", button(page, "button", open, Action::Stop)),
             Kind::Failed(step) if step == 0 || writing.explained().is_some() => {

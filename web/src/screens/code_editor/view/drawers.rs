@@ -10,7 +10,11 @@ use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
 
-pub(super) fn open(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
+pub(in crate::screens::code_editor) fn open(
+    writing: &Writing,
+    run: &Run,
+    page: &Page<Action>,
+) -> Html {
     let (Some(drawer), language) = (writing.drawer, page.language) else { return Html::default() };
     html! {
         <section class="drawer" tabindex="0" aria-label={words::drawer(language, drawer)}>
@@ -128,8 +132,11 @@ fn console(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
             </li>
         }
     };
-    let nothing =
-        tr!(language, "Nothing has been printed up to this moment. Use `console.log(…)`.");
+    let nothing = if writing.go.running.is_some() {
+        tr!(language, "Nothing has been printed up to this moment. Use `log.Printf(…)`.")
+    } else {
+        tr!(language, "Nothing has been printed up to this moment. Use `console.log(…)`.")
+    };
     html! {
         <div class="console">
             <div>{ choice(None) }{ for servers.iter().map(|it| choice(Some(it.node))) }</div>

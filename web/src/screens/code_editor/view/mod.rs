@@ -6,7 +6,7 @@
 //! - `moments`, `lanes`: the moments that lead to a failure, and their picture.
 
 pub(crate) mod banner;
-mod drawers;
+pub(super) mod drawers;
 mod foot;
 mod lanes;
 mod moments;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use crate::player::timeline::Timeline;
 use crate::screens::code_editor::marks::{Handler, Marks, Ran};
-use crate::screens::code_editor::{Action, Drawer, Problem, Writing, list, words};
+use crate::screens::code_editor::{Action, Drawer, Problem, Writing, go, list, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
@@ -36,6 +36,9 @@ pub(crate) struct Additions<'a> {
     /// Whether the window shows either the code or the run.
     pub(crate) is_narrow: bool,
 }
+
+/// A function that draws the column beside the run.
+pub(crate) type Pane = fn(&Writing, &Run, &Page<Action>, Additions<'_>) -> Html;
 
 /// Draws the menu of challenges.
 fn challenges(writing: &Writing, page: &Page<Action>, is_solved: &dyn Fn(&str) -> bool) -> Html {
@@ -59,12 +62,16 @@ fn challenges(writing: &Writing, page: &Page<Action>, is_solved: &dyn Fn(&str) -
         }
     };
     let item = |challenge: Challenge| {
+        let choose = match writing.go.running {
+            Some(_) => Action::Go(go::Action::Choose(challenge)),
+            None => Action::Choose(challenge),
+        };
         html! {
             <button
                 key={challenge.name()}
                 class="button"
                 aria-current={(challenge == writing.challenge).then_some("step")}
-                onclick={page.on::<MouseEvent>(Action::Choose(challenge))}
+                onclick={page.on::<MouseEvent>(choose)}
             >
                 { label(challenge) }
             </button>
@@ -94,7 +101,9 @@ pub(crate) fn instead_of_run(
     let is_shrinking = writing.test.as_ref().is_some_and(|test| test.finding.is_some());
     let body = match writing.explained() {
         _ if is_shrinking => Html::default(),
-        Some((failure, index)) => moments::list(&failure.moments, index, run, page, is_narrow),
+        Some((failure, index)) => {
+            moments::list(writing, &failure.moments, index, run, page, is_narrow)
+        }
         None => return None,
     };
     Some(html! {
@@ -144,12 +153,22 @@ pub(crate) fn pane(
     }
 }
 
-fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action) -> Html {
+pub(super) fn button(
+    page: &Page<Action>,
+    class: &'static str,
+    label: &str,
+    action: Action,
+) -> Html {
     html! { <button {class} onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
 }
 
 /// Draws the button that opens and closes a drawer.
-fn toggle(writing: &Writing, page: &Page<Action>, class: &'static str, drawer: Drawer) -> Html {
+pub(super) fn toggle(
+    writing: &Writing,
+    page: &Page<Action>,
+    class: &'static str,
+    drawer: Drawer,
+) -> Html {
     html! {
         <button
             {class}
@@ -162,7 +181,11 @@ fn toggle(writing: &Writing, page: &Page<Action>, class: &'static str, drawer: D
 }
 
 /// Draws the challenge and its task, a test's progress, and Run and Test.
-fn head(writing: &Writing, page: &Page<Action>, is_solved: &dyn Fn(&str) -> bool) -> Html {
+pub(super) fn head(
+    writing: &Writing,
+    page: &Page<Action>,
+    is_solved: &dyn Fn(&str) -> bool,
+) -> Html {
     let language = page.language;
     let run = tr!(language, "Run", context = "verb");
     let test = tr!(language, "Test", context = "verb");
@@ -173,13 +196,14 @@ fn head(writing: &Writing, page: &Page<Action>, is_solved: &dyn Fn(&str) -> bool
     html! {
         <div class="code-head">
             { challenges(writing, page, is_solved) }
-            { toggle(writing, page, "button", Drawer::Task) }
+            if writing.go.running.is_none() {
+                { toggle(writing, page, "button", Drawer::Task) }
+            }
             if let Some(test) = &writing.test {
                 <label>
-                    <progress
-                        max={test.all_seeds().to_string()}
-                        value={test.tally.seeds.to_string()}
-                    />
+                    if let Some(all) = test.all_seeds() {
+                        <progress max={all.to_string()} value={test.tally.seeds.to_string()} />
+                    }
                     { words::progress(language, test) }
                 </label>
             }

@@ -4,7 +4,7 @@ use lockstep_core::labs::code::moments::KeyMoment;
 use yew::prelude::*;
 
 use crate::screens::code_editor::view::{button, lanes};
-use crate::screens::code_editor::{Action, source_of};
+use crate::screens::code_editor::{Action, Writing, source_of};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::grouped;
@@ -20,6 +20,7 @@ pub(super) fn time(time_us: u64) -> String {
 
 /// Draws the moments, and below them the buttons that step through them.
 pub(super) fn list(
+    writing: &Writing,
     moments: &[KeyMoment],
     selected: usize,
     run: &Run,
@@ -38,7 +39,7 @@ pub(super) fn list(
     let next = tr!(language, "Next", context = "moment of a failure");
     let watch = tr!(language, "Watch from the start");
     let open = tr!(language, "Open the whole run");
-    let row = |(index, moment)| row(moment, index, index == selected, run, page);
+    let row = |(index, moment)| row(writing, moment, index, index == selected, run, page);
     html! {
         <>
             <div class="moments">
@@ -58,6 +59,7 @@ pub(super) fn list(
 }
 
 fn row(
+    writing: &Writing,
     moment: &KeyMoment,
     index: usize,
     is_selected: bool,
@@ -68,7 +70,11 @@ fn row(
     let detail = |(function, text): &(&'static str, String)| {
         html! { <code key={*function}><b>{ *function }</b>{ " " }{ text }</code> }
     };
-    let line = moment.line.map(|line| say!(language, "line {line}", context = "line of code"));
+    let line = moment.line.map(|line| match moment.file {
+        Some(file) => format!("{file}:{line}"),
+        None => say!(language, "line {line}", context = "line of code"),
+    });
+    let source = moment.file.map_or(source_of(run), |file| writing.go.source(file));
     let remark = moment.remark(language, names);
     let class = classes!(lanes::rows(index, index + 1), is_selected.then_some("selected"));
     html! {
@@ -90,8 +96,8 @@ fn row(
                     <em>{ remark }</em>
                 }
             </button>
-            if let Some(line) = moment.line.filter(|_| is_selected) {
-                { excerpt(source_of(run), line, moment.handler == Some(line)) }
+            if let Some(line) = moment.line.filter(|_| is_selected && !source.is_empty()) {
+                { excerpt(source, line, moment.handler == Some(line)) }
             }
         </li>
     }

@@ -45,11 +45,11 @@ pub(super) fn too_long(language: Language, bytes: usize) -> String {
 }
 
 pub(super) fn progress(language: Language, test: &Test) -> String {
-    let [done, all] = [test.tally.seeds, test.all_seeds()].map(grouped);
-    if test.is_shrinking() {
-        say!(language, "Shortening …")
-    } else {
-        say!(language, "{done} of {all} runs passed …")
+    let done = grouped(test.tally.seeds);
+    match test.all_seeds().map(grouped) {
+        _ if test.is_shrinking() => say!(language, "Shortening …"),
+        Some(all) => say!(language, "{done} of {all} runs passed …"),
+        None => say!(language, "Runs passed: {done} …"),
     }
 }
 

@@ -4,6 +4,7 @@
 //! fewer than four, the causes of the first are added, and up to three its node's earlier events.
 
 mod answers;
+mod applied;
 mod progress;
 mod raft;
 
@@ -60,6 +61,7 @@ impl<'a> Selector<'a> {
             }
             Finding::CommitBeyondLog { node, commit: index, .. }
             | Finding::CommitWithoutLeader { node, index } => self.unfounded_commit(index, node),
+            Finding::AppliedDiffer { index, ref entries } => self.different_applies(index, entries),
             Finding::WriteNotCommitted { client, .. } => self.uncommitted_write(client),
             Finding::NotLinearizable { ref wrong, ref others } => self.wrong_answer(wrong, others),
             Finding::TotalTooHigh { ref wrong, .. } => self.wrong_answer(wrong, &[]),
@@ -87,6 +89,7 @@ impl<'a> Selector<'a> {
                 self.add(self.latest(node)).map(drop)
             }
             Finding::Halted { node, .. }
+            | Finding::AppliedOutOfOrder { node, .. }
             | Finding::FieldMissing { node, .. }
             | Finding::NeverPosted { node, .. }
             | Finding::TermBehindLog { node, .. } => self.own_event(node),

@@ -1,0 +1,71 @@
+//! Runs a Go program, built for `wasip1`, as a [`Heap`].
+//!
+//! The program exports one function, [`STEP`], by Go's `//go:wasmexport`. That function reads from
+//! a descriptor which becomes readable only when all goroutines wait, so one call handles one
+//! event. Go keeps its goroutines' stacks in its memory, so between calls a node is again a value.
+//!
+//! - `file`: a program's file, its hash, and the sections that Lockstep appends;
+//! - `meter`: refuses a file of another shape, and writes the limits into the others;
+//! - `system`: the few calls of WASI that a program gets;
+//! - `lines`: translates Maelstrom's lines of JSON to and from the sandbox's events and effects;
+//! - `process`: one event, and the program's clock;
+//! - `crash`: finds the message and the place of a panic.
+
+mod crash;
+pub mod file;
+mod lines;
+#[cfg(feature = "go-meter")]
+pub mod meter;
+mod process;
+mod system;
+
+use std::sync::OnceLock;
+
+pub use crate::memory::{Bytes, Memory};
+pub use process::heap;
+pub use system::{Call, System};
+
+use crate::{Counters, Heap};
+
+/// The name of the exported function, in a program and in its metered form.
+pub const STEP: &str = "lockstep_step";
+
+/// The oldest minor version of Go 1 that has `//go:wasmexport`.
+pub const OLDEST_MINOR: u32 = 24;
+
+/// The limit on a file.
+pub const FILE_BYTES: usize = 24 << 20;
+
+/// The limit on a node's memory.
+pub const MEMORY_BYTES: usize = 64 << 20;
+
+/// The limit on the fuel of one event, with the garbage collections in it.
+pub const FUEL: i32 = 100_000_000;
+
+/// An instance of a metered program, with its own memory.
+pub trait Machine: Memory {
+    /// Calls [`STEP`], and lets `system` answer the imports. Returns `false` if it traps.
+    fn step(&mut self, system: &mut System) -> bool;
+
+    /// Returns the counters.
+    fn counters(&mut self) -> Counters;
+}
+
+static HOST: OnceLock<fn(&str) -> Option<Heap>> = OnceLock::new();
+
+/// Installs the function that [`find`] calls. Only the first call has an effect.
+pub fn install(find: fn(&str) -> Option<Heap>) {
+    let _ = HOST.set(find);
+}
+
+/// Returns the [`heap`] of the program with this hash, if the host has loaded its file.
+#[must_use]
+pub fn find(hash: &str) -> Option<Heap> {
+    HOST.get()?(hash)
+}
+
+/// Returns the minor number of a version such as `go1.24.3`, which may stand among other words.
+#[must_use]
+pub fn minor_version(version: &str) -> Option<u32> {
+    version.split_once("go1.")?.1.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
+}

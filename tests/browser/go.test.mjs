@@ -1,0 +1,53 @@
+// A Go program in the page: its test, its failure beside its code, and the same digest everywhere.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { failingBroadcast } from "../go/support.mjs";
+import { browsers, until } from "./drivers.mjs";
+import { assertAccessible, open, seek, shoot, site, state, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
+
+const { folder, failure, digest } = failingBroadcast();
+
+test("@quick a Go program is tested, and its failure is saved with it", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    const button = (name) => page.getByRole("button", { name, exact: true });
+    await open(page, { fragment: "#go", told: true });
+    await page.getByRole("heading", { name: "Test a Go program" }).waitFor();
+    await assertAccessible(page);
+    await page.locator(".go-drop input").setInputFiles(folder.file("broadcast.wasm"));
+    await page.locator(".moments").waitFor({ timeout: 180_000 });
+    assert.equal(await page.locator("#headline").innerText(), failure.finding);
+    assert.match(await page.locator(".go-source [aria-current]").innerText(), /panic\("seen/);
+    await button("Console").click();
+    await page.locator(".console").getByText(/^learned a/).first().waitFor();
+    await assertAccessible(page);
+    await shoot(page, "go-failed");
+
+    await seek(page, 0);
+    await seek(page, failure.time_us / 1e6);
+    assert.equal((await state(page)).digest, digest);
+    await button("File").click();
+    const [download] = await Promise.all([page.waitForEvent("download"), button("Save the run with its program").click()]);
+    await download.saveAs(folder.file(download.suggestedFilename()));
+    assert.equal(JSON.parse(folder.lockstep("run broadcast-run.wasm", { status: 1 })).digest, digest);
+  }));
+
+for (const { name, skip, withBrowser } of browsers.filter((it) => variants(["Firefox"], ["Chromium", "WebKit"]).includes(it.name))) {
+  test(`in ${name}, a link asks for its program, and then has the native digest`, { skip }, () =>
+    withBrowser(async (browser) => {
+      await browser.open(site.url + failure.link);
+      await until(() => browser.run(() => document.querySelector(".go-request h2")?.textContent === "This run needs its program"));
+      const choose = (base64) => {
+        const [input, chosen] = [document.querySelector(".go-drop input"), new DataTransfer()];
+        chosen.items.add(new File([Uint8Array.from(atob(base64), (it) => it.charCodeAt(0))], "broadcast.wasm"));
+        input.files = chosen.files;
+        input.dispatchEvent(new Event("change", { bubbles: true }));
+      };
+      await browser.run(choose, readFileSync(folder.file("broadcast.wasm"), "base64"));
+      await until(() => browser.run(() => document.querySelector(".code-pane") !== null));
+      assert.equal(await until(() => browser.run(() => document.querySelector(".moments") && window.lockstep.state().digest)), digest);
+    }),
+  );
+}
