@@ -54,6 +54,7 @@ test("the stand-in serves the store, fails only once its leader dies, and keeps 
   assert.deepEqual(files(), before);
   const events = restarted(folder, 0);
   assert.match(events, /restart[^]*starting c\d[^]*client_answered/);
+  assert.ok(events.includes("args.Log.len"), "a reply describes its request");
   assert.ok(events.includes("code_same_applied") && !events.includes("code_log_safe"));
 });
 

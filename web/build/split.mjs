@@ -19,6 +19,9 @@ const PROGRAM = "lockstep-web";
 // A part is often needed by two others and small. Dozens of requests keep a slow phone busy, so all that are smaller than
 // this come in one file. Every link waits for that file, so the limit is low.
 const PACKED_BYTES = 8_000;
+// The limit for a part that only these chunks need, since no link to a story or a protocol's run waits for them.
+const LATE_PACKED_BYTES = 1_000;
+const LATE = ["lazy_ui", "judge", "classroom", "comparison", "practice", "recordings", "code", "write", "go"];
 
 const staged = process.env.TRUNK_STAGING_DIR;
 const run = (program, ...options) =>
@@ -104,7 +107,9 @@ try {
   // The browser may paint, and listen to the person, between making a part and starting it.
   replace("await callee();", "await callee();\n            await new Promise((done) => setTimeout(done));");
 
-  const small = apart.filter((name) => name.startsWith("chunk_") && statSync(join(staged, `${stem}_${name}`)).size < PACKED_BYTES);
+  const usersOf = (name) => /^split_(\w+)/.exec(name)?.[1] ?? parted.match(`/\\* ([\\w, ]+) \\*/\\s*const __${name.replace(".wasm", "")} `)[1];
+  const limitOf = (name) => (usersOf(name).split(", ").every((user) => LATE.includes(user)) ? LATE_PACKED_BYTES : PACKED_BYTES);
+  const small = apart.filter((name) => name.startsWith("chunk_") && statSync(join(staged, `${stem}_${name}`)).size < limitOf(name));
   // The loader's entries for the small parts would add 7 KB to a first visit, so they become the index of their file.
   const [index, packed] = [[], []];
   for (const name of small) {
@@ -121,7 +126,6 @@ try {
   // web/runtime/parts.js asks early for the files that an address is sure to need.
   replace("fetch(new URL(", "fetchPart(new URL(");
   const filesOf = (...chunks) => {
-    const usersOf = (name) => /^split_(\w+)/.exec(name)?.[1] ?? parted.match(`/\\* ([\\w, ]+) \\*/\\s*const __${name.replace(".wasm", "")} `)[1];
     const isNeeded = (name) => !small.includes(name) && usersOf(name).split(", ").some((user) => chunks.includes(user));
     return JSON.stringify(apart.filter(isNeeded).map((name) => `${stem}_${name}`));
   };

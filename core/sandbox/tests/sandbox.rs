@@ -20,7 +20,12 @@ fn stop_of(body: &str) -> Stop {
 }
 
 fn thrown(text: &str, line: u32) -> Stop {
-    Stop { cause: Cause::Thrown(text.to_owned()), line: Some(line), callers: Vec::new() }
+    Stop {
+        file: None,
+        cause: Cause::Thrown(text.to_owned()),
+        line: Some(line),
+        callers: Vec::new(),
+    }
 }
 
 #[test]

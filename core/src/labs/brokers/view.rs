@@ -130,6 +130,9 @@ pub struct ConsumerView {
     /// The first processed message whose acknowledgement no broker has confirmed yet.
     #[serde(skip)]
     pub unconfirmed: Option<String>,
+    /// The poison message that has crashed it, if its last finished attempt ended so.
+    #[serde(skip)]
+    pub crashed_on: Option<String>,
 }
 
 /// A message that a consumer has.
@@ -422,7 +425,11 @@ fn consumer_view(
         body: held.content.draft.body.clone(),
     });
     let under_way = consumer.run().filter(|run| run.outcome == Outcome::Working);
+    let runs = consumer.runs();
+    let finished = runs.len().checked_sub(1 + usize::from(under_way.is_some()));
+    let crash = finished.and_then(|it| runs.get(it)).filter(|run| run.outcome == Outcome::Killed);
     ConsumerView {
+        crashed_on: crash.map(|run| id_name(run.id, names)),
         node,
         name,
         up: seat.up,

@@ -87,6 +87,7 @@ fn is_expected(screen: &Screen, shortcut: Shortcut) -> bool {
         | Screen::Exercises
         | Screen::Practice
         | Screen::Marking
+        | Screen::Go(_)
         | Screen::List(_) => false,
     }
 }
@@ -126,6 +127,7 @@ fn every_shortcut_on_every_screen() {
         "marking",
         "compare",
         "logs",
+        "go",
         &list.link(),
     ];
     let covers = covers.map(|fragment| Screen::of_fragment(fragment).unwrap());

@@ -55,6 +55,7 @@ fn a_picture_shows_what_its_sentence_says() {
         ("bug-late-reply-mistimed", 2, ".of-heartbeat", "heartbeat 10"),
         ("q4-wrong-next-index", 1, ".log-table", "nextIndex 4"),
         ("pbft-bug-view-timer-starts-early", 1, ".picture-text", "waits for A"),
+        ("queue-poison", 2, ".stage", "crashed on"),
         ("queue-owner-down", 3, ".stage", "n1: not in ring"),
         ("commit-bug-abort-presumed-early", 3, ".stage", "disk: no longer needed"),
         ("queue-bug-one-copy-enough", 1, ".producer", "1 confirmed"),

@@ -64,7 +64,8 @@ pub(crate) fn go_goal(language: Language) -> &'static str {
 
 /// Draws the link to the screen for Go, and a sentence about it.
 pub(crate) fn go_link(language: Language) -> Html {
-    html! { <><a class="button" href="#go">{ go_title(language) }</a><p>{ go_goal(language) }</p></> }
+    let (title, goal) = (go_title(language), go_goal(language));
+    html! { <><a class="button" href="#go">{ title }</a><p>{ goal }</p></> }
 }
 
 /// Returns the key under which the user's progress records a pass.

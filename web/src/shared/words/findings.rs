@@ -91,7 +91,7 @@ mod tests {
     use crate::shared::words::assert_translated;
 
     fn halt_at(reason: Reason, line: Option<u32>) -> Halt {
-        Halt { reason, line, callers: Vec::new(), hint: None }
+        Halt { reason, line, file: None, callers: Vec::new(), hint: None }
     }
 
     #[test]
@@ -164,7 +164,9 @@ mod tests {
             let loss = (count > 0).then_some(Loss { node, time_us: 5_000, is_restart: is_odd });
             all.extend([
                 Finding::NoStableLeader(roles.clone()),
-                Finding::Unserved { client, down: nodes, roles },
+                Finding::Unserved { client, down: nodes, roles, limit_us: 5_000_000 },
+                Finding::AppliedDiffer { index: 1, entries: [(node, a()), (origin, a())] },
+                Finding::AppliedOutOfOrder { node, index: 3, expected: 1 },
                 Finding::NotDelivered { node, value: a(), origin, has_crashed: is_odd, by: nodes },
                 Finding::MinorityLeader { node, term: 2, heard: nodes },
                 Finding::CommitCanBeLost {

@@ -12,6 +12,9 @@ use crate::sim::shared::SharedList;
 /// The most characters of a command that are compared.
 const MAX_CHARS: usize = 200;
 
+/// The most entries that are kept for comparison.
+const MAX_ENTRIES: usize = 100_000;
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Applied {
     /// The server that has applied each index first, and its command.
@@ -42,7 +45,9 @@ impl Applied {
         *highest = index.max(*highest);
         let own = (node, shortened(command, MAX_CHARS));
         let Some(first) = self.entries.get(index - 1) else {
-            self.entries.push(own);
+            if index <= MAX_ENTRIES {
+                self.entries.push(own);
+            }
             return None;
         };
         // State machine safety: no two servers apply different entries at an index (figure 3).

@@ -11,9 +11,6 @@ use crate::sim::process::NodeId;
 /// The most characters of a value.
 const MAX_CHARS: usize = 60;
 
-/// The most printed lines of a moment.
-const MAX_PRINTS: usize = 3;
-
 /// Writes a message as its type and its fields. A long array stands as its length.
 pub(super) fn text_of(message: &Message) -> String {
     let (json, fields) = (message.parsed(), message.fields());
@@ -199,8 +196,8 @@ impl Builder<'_> {
                 |(name, values): &(&str, Vec<String>)| format!("{name}: {}", values.join(" → "));
             moment.details.push(("show", Vec::from_iter(fields.iter().map(field)).join(", ")));
         }
-        if let Some(printed) = activity.printed.chunks(MAX_PRINTS).next() {
-            moment.details.push(("print", printed.join(" ⏎ ")));
+        if !activity.printed.is_empty() {
+            moment.details.push(("print", activity.printed.join(" ⏎ ")));
         }
         moment.deed = self.deed(index, moment.sent);
         moment.handler = Some(activity.line).filter(|line| *line > 0);

@@ -23,7 +23,7 @@ pub struct Activity {
     pub delivered: Vec<Text>,
     /// The entries that a Go program applied: each index, and the command as JSON.
     pub applied: Vec<(i64, Text)>,
-    /// The lines that a Go program printed.
+    /// The first lines that a Go program printed.
     pub printed: Vec<Text>,
     /// The keys that the starting code did not find on the disk, each with the line of its `load`.
     pub missing: Vec<(Text, u32)>,

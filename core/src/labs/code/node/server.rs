@@ -31,6 +31,9 @@ const MAX_DISK_BYTES: usize = 1 << 20;
 /// The number of the console's latest lines, and of the latest delivered values, that are kept.
 const KEPT_LINES: usize = 100;
 
+/// The number of an event's printed lines that a failure's moment shows.
+const MOMENT_LINES: usize = 3;
+
 /// The most characters of a console's line, or of a value in a trace event.
 const MAX_CHARS: usize = 400;
 
@@ -181,7 +184,9 @@ impl Server {
                 Effect::Handler { place } => (activity.file, activity.line) = file_and_line(place),
                 Effect::Print { text } => {
                     let text = self.print(&unquoted(text), context);
-                    activity.printed.extend(self.is_go().then_some(text));
+                    if self.is_go() && activity.printed.len() < MOMENT_LINES {
+                        activity.printed.push(text);
+                    }
                 }
                 _ => {}
             }

@@ -167,8 +167,12 @@ impl Picture<'_> {
         }
     }
 
-    /// Quotes the payload of a consumer's only message, or else counts its processed messages.
+    /// Names the message that has crashed a consumer, else quotes the payload of its only message,
+    /// else counts its processed messages.
     fn detail(&self, consumer: &ConsumerView, card: Area) -> String {
+        if let Some(message) = consumer.crashed_on.as_ref().map(|it| short(self.names, it)) {
+            return say!(self.language, "crashed on {message}");
+        }
         match (&consumer.pocket[..], consumer.works) {
             ([held], _) => {
                 // An order's payload begins with its name, which the envelope has already.

@@ -13,8 +13,8 @@ use crate::shared::run::{Run, Selection};
 /// The most lines of a file that are drawn.
 const MAX_LINES: usize = 10_000;
 
-/// Returns the file and line of the selected moment. Without one, they are those of the last event of
-/// the selected server, or of any. A playing run has none, since the text would keep jumping.
+/// Returns the file and line of the selected moment. Without one, they are those of the last event
+/// of the selected server, or of any. A playing run has none, since the text would keep jumping.
 pub(super) fn place(writing: &Writing, run: &Run) -> Option<(&'static str, u32)> {
     if let Some((failure, index)) = writing.explained() {
         return failure.moments[index].file.zip(failure.moments[index].line);

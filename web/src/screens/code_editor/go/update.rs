@@ -11,8 +11,8 @@ use crate::screens::code_editor::update::scenario;
 use crate::shared::worker::Answer;
 use crate::shared::worker::futures::unpack;
 
-/// Applies an action. `awaited` is the link that asks for a file, or empty, and `shown` the challenge
-/// on the screen.
+/// Applies an action. `awaited` is the link that asks for a file, or empty, and `shown` the
+/// challenge on the screen.
 pub(crate) fn update(
     state: &mut State,
     action: Action,
@@ -73,7 +73,7 @@ fn refuse(state: &mut State, problem: Problem) -> Option<Request> {
     None
 }
 
-/// Completes a file's record from the web worker's answer. An awaited run goes before the file's own.
+/// Completes a file's record from the web worker's answer. An awaited run goes before its own.
 fn fill(binary: &mut Binary, mut bytes: Vec<u8>, answer: Answer) -> Result<Task, Problem> {
     let contents = match answer {
         Err(reason) if !reason.is_empty() => return Err(Problem::Refused(reason)),

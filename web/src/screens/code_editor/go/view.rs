@@ -36,11 +36,12 @@ pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Ht
     let status = arriving.map(|Binary { name, .. }| say!(language, "Opening {name} …"));
     let refused = state.and_then(|state| state.refused.as_ref());
     let refused = refused.map(|(name, it)| language.with_label(name, &problem(language, it)));
+    let reason = hash_in(link).map_or_else(|| steps(language), |it| awaited(language, short(&it)));
     let private = tr!(language, "The file stays on this computer.");
     html! {
         <main class="go-request">
             <div>
-                { hash_in(link).map_or_else(|| steps(language), |it| awaited(language, short(&it))) }
+                { reason }
                 <div class="go-drop">
                     { chooser(page, "button strong") }
                     <p>{ tr!(language, "Or drop it anywhere on this page.") }{ " " }{ private }</p>
@@ -152,8 +153,8 @@ pub(crate) fn pane(writing: &Writing, run: &Run, page: &Page, _: Additions<'_>) 
     }
 }
 
-/// Draws the names of the source files, and one of them: the user's choice, else that to which the run
-/// leads, else the longest.
+/// Draws the names of the source files, and one of them: the user's choice, else that to which
+/// the run leads, else the longest.
 fn code(writing: &Writing, binary: &Binary, run: &Run, page: &Page) -> Html {
     let (place, step) = (place(writing, run), run.scene.steps());
     let chosen = writing.go.chosen_file.filter(|(_, at)| *at == step || place.is_none());

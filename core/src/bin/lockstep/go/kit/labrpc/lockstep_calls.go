@@ -56,7 +56,7 @@ func (end *ClientEnd) Call(method string, args any, reply any) bool {
 	openCalls[id] = answer
 	defer delete(openCalls, id)
 	place := callerPlace()
-	send(end.Name, place, LastMethod, reflect.ValueOf(args), "msg_id", id)
+	send(end.Name, place, LastMethod, encodeBody(reflect.ValueOf(args)), "msg_id", id)
 
 	timeout := time.NewTimer(timeoutsMs[id%int64(len(timeoutsMs))] * time.Millisecond)
 	defer timeout.Stop()
@@ -85,8 +85,9 @@ func Receive(server any, from string, body Body) {
 	go func() {
 		args, reply := reflect.New(method.Type().In(1)), reflect.New(method.Type().In(2).Elem())
 		decodeBody(body, args)
+		request := describeRequest(args.Elem())
 		method.Call([]reflect.Value{reflect.ValueOf(server), args.Elem(), reply})
-		send(from, place, name+"Reply", reply, "in_reply_to", Integer(body["msg_id"]))
+		send(from, place, name+"Reply", encodeBody(reply)+request, "in_reply_to", Integer(body["msg_id"]))
 	}()
 }
 
@@ -102,8 +103,8 @@ func methodNamed(server any, name string) reflect.Value {
 	return methods[name]
 }
 
-func send(to, place, kind string, value reflect.Value, idName string, id int64) {
-	Emit(`{"dest":"`, to, `","at":`, place, `,"body":{"type":`, Quote(kind), ",", encodeBody(value),
+func send(to, place, kind, members, idName string, id int64) {
+	Emit(`{"dest":"`, to, `","at":`, place, `,"body":{"type":`, Quote(kind), ",", members,
 		`"`, idName, `":`, strconv.FormatInt(id, 10), "}}")
 }
 

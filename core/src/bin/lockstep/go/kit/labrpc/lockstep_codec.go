@@ -69,6 +69,23 @@ func encodeBody(value reflect.Value) string {
 	return `"value":` + string(appendValue(nil, value)) + ","
 }
 
+// describeRequest returns members with a request's numbers and the lengths of its slices. They stand in
+// the reply only for its reader, because a late reply's meaning depends on them.
+func describeRequest(args reflect.Value) string {
+	members, args := "", reflect.Indirect(args)
+	if !args.IsValid() {
+		return ""
+	}
+	for _, field := range fieldsOf(args.Type()) {
+		if value := args.Field(field.Index[0]); value.CanInt() {
+			members += `"args.` + field.Name + `":` + strconv.FormatInt(value.Int(), 10) + ","
+		} else if value.Kind() == reflect.Slice {
+			members += `"args.` + field.Name + `.len":` + strconv.Itoa(value.Len()) + ","
+		}
+	}
+	return members
+}
+
 func appendFields(text []byte, value reflect.Value) []byte {
 	for _, field := range fieldsOf(value.Type()) {
 		text = append(append(append(text, '"'), field.Name...), '"', ':')
