@@ -155,7 +155,7 @@ fn parser() -> clap::Command {
         let has_value = !argument.is_positional() && argument.get_action().takes_values();
         if has_value { argument.allow_hyphen_values(true) } else { argument }
     };
-    let program = Arg::new(PROGRAM).long(PROGRAM).value_name("FILE.wasm");
+    let program = Arg::new(PROGRAM).long(PROGRAM).value_name("WASM");
     let program = program.help("The Go program that the scenario names by its hash");
     let add_program = |command: clap::Command| match command.get_name() {
         "run" | "log" | "export" | "metrics" | "odds" | "random" => command.arg(&program),

@@ -122,7 +122,8 @@ fn times(story: &str, step: u8) -> Vec<String> {
 fn a_story_about_timeouts_draws_them_beside_the_delays() {
     let world = ["round trip 300–400 ms", "timeout 150–300 ms", "150–200 ms"];
     assert_eq!(times("q5-across-the-world", 1), world);
-    assert_eq!(times("tuned-crash", 1), ["round trip 10–30 ms", "timeout 150–300 ms", "5–15 ms"]);
+    let tuned = ["round trip 10–30 ms", "timeout 150–300 ms", "heartbeat 50 ms", "5–15 ms"];
+    assert_eq!(times("tuned-crash", 1), tuned);
     assert_ne!(times("tuned-crash", 2)[1], "timeout 150–300 ms");
 }
 

@@ -52,7 +52,6 @@ fn a_picture_shows_what_its_sentence_says() {
         ("paxos-bug-vote-keeps-promise", 4, ".picture-text", "n2 voted X and lost that vote"),
         ("old-term-counted", 3, ".picture-text", "index 2, term 2, committed"),
         ("bug-one-heartbeat-per-timeout", 2, ".of-heartbeat", "heartbeat 2"),
-        ("bug-late-reply-mistimed", 2, ".of-heartbeat", "heartbeat 10"),
         ("q4-wrong-next-index", 1, ".log-table", "nextIndex 4"),
         ("pbft-bug-view-timer-starts-early", 1, ".picture-text", "waits for A"),
         ("queue-poison", 2, ".stage", "crashed on"),
