@@ -151,6 +151,8 @@ test("a phone finds the editor, edits, and watches the failure", () =>
     await replaceCode(page, '\nthrow new Error("<b>oops</b>");');
     await button(page, "Uji").tap();
     await banner(page, "<b>oops</b>");
+    // That sentence comes before shrinking has ended, and so before the failing run is open.
+    await banner(page, "Ini gagal tanpa gangguan");
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing is too wide");
     await shoot(page, "write-phone-run");
 

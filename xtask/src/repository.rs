@@ -144,7 +144,7 @@ fn only_a_released_command_line_needs_npm_to_build() {
         &["npm ci", "--features embedded-engine,compiled-engine", "challenge echo", "licenses.mjs"],
     );
     let installed = tree("--edges=normal --package=lockstep-core --features=cli");
-    assert!(installed.contains("lockstep_sandbox [meter,native]"), "{installed}");
+    assert!(installed.contains("lockstep_sandbox [go-meter,meter,native]"), "{installed}");
 }
 
 #[test]
