@@ -2,7 +2,7 @@
 
 use js_sys::{Array, Promise, Reflect, Uint8Array};
 use lockstep_sandbox::Counters;
-use lockstep_sandbox::go::{self, Bytes, Call, FILE_BYTES, Machine, Memory, System};
+use lockstep_sandbox::go::{self, Bytes, Call, FILE_BYTES, Machine, Memory, Wasi};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Worker;
@@ -98,11 +98,11 @@ impl Memory for LockstepGo {
 }
 
 impl Machine for LockstepGo {
-    fn step(&mut self, system: &mut System) -> bool {
+    fn step(&mut self, wasi: &mut Wasi) -> bool {
         let mut memory = self.clone();
         self.run(&mut |index, a, b, c, d| {
             let call = Call::KNOWN.get(index).map_or(Call::Unknown, |(_, call)| *call);
-            system.answer(call, [a, b, c, d], &mut memory).unwrap_or(-1)
+            wasi.answer(call, [a, b, c, d], &mut memory).unwrap_or(-1)
         })
     }
 

@@ -6,7 +6,7 @@
 //!
 //! - `file`: a program's file, its hash, and the sections that Lockstep appends;
 //! - `meter`: refuses a file of another shape, and writes the limits into the others;
-//! - `system`: the few calls of WASI that a program gets;
+//! - `wasi`: the few calls of WASI that a program gets;
 //! - `lines`: translates Maelstrom's lines of JSON to and from the sandbox's events and effects;
 //! - `process`: one event, and the program's clock;
 //! - `crash`: finds the message and the place of a panic.
@@ -17,13 +17,13 @@ mod lines;
 #[cfg(feature = "go-meter")]
 pub mod meter;
 mod process;
-mod system;
+mod wasi;
 
 use std::sync::OnceLock;
 
 pub use crate::memory::{Bytes, Memory};
 pub use process::heap;
-pub use system::{Call, System};
+pub use wasi::{Call, Wasi};
 
 use crate::{Counters, Heap};
 
@@ -44,8 +44,8 @@ pub const FUEL: i32 = 100_000_000;
 
 /// An instance of a metered program, with its own memory.
 pub trait Machine: Memory {
-    /// Calls [`STEP`], and lets `system` answer the imports. Returns `false` if it traps.
-    fn step(&mut self, system: &mut System) -> bool;
+    /// Calls [`STEP`], and lets `wasi` answer the imports. Returns `false` if it traps.
+    fn step(&mut self, wasi: &mut Wasi) -> bool;
 
     /// Returns the counters.
     fn counters(&mut self) -> Counters;

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::lines::{Event, Lines, print};
-use super::{FUEL, Machine, System, crash};
+use super::{FUEL, Machine, Wasi, crash};
 use crate::heap::Code;
 use crate::image::Image;
 use crate::limits::OUTPUT_BYTES;
@@ -72,9 +72,9 @@ impl Clock {
     }
 
     /// Sets the node's timer for the program's next one, unless it is set for that time.
-    fn set_timer(&mut self, system: &System, effects: &mut String) {
-        self.now_ns = system.now_ns;
-        match (self.wake_ns, system.wake_ns) {
+    fn set_timer(&mut self, wasi: &Wasi, effects: &mut String) {
+        self.now_ns = wasi.now_ns;
+        match (self.wake_ns, wasi.wake_ns) {
             (None, None) => {}
             // Each event computes the time again, from another reading of the clock.
             (Some(old_ns), Some(new_ns)) if old_ns.abs_diff(new_ns) < 2_000 => {}
@@ -104,34 +104,34 @@ impl Code for Process {
         if input.len() < MAX_UNREAD_BYTES {
             input.extend(event.input.bytes());
         }
-        let mut system =
-            System { now_ns: clock.now_ns, random_state: event.seed, input, ..System::default() };
+        let mut wasi =
+            Wasi { now_ns: clock.now_ns, random_state: event.seed, input, ..Wasi::default() };
         let memory = memory.run(|machine| {
-            let has_returned = machine.step(&mut system);
+            let has_returned = machine.step(&mut wasi);
             let counters = machine.counters();
-            system.fuel += u64::from(FUEL.abs_diff(counters.fuel.max(0)));
-            if has_returned { Ok(()) } else { Err(stop(&system, counters)) }
+            wasi.fuel += u64::from(FUEL.abs_diff(counters.fuel.max(0)));
+            if has_returned { Ok(()) } else { Err(stop(&wasi, counters)) }
         });
 
-        let (mut effects, console) = (String::new(), String::from_utf8_lossy(&system.console));
+        let (mut effects, console) = (String::new(), String::from_utf8_lossy(&wasi.console));
         let skipped = console.lines().count().saturating_sub(MAX_PRINTED_LINES);
         console.lines().skip(skipped).for_each(|line| print(line, &mut effects));
-        let translated = lines.translate(&system.output, &mut effects);
-        clock.set_timer(&system, &mut effects);
-        let unread = system.input.split_off(system.read_bytes);
+        let translated = lines.translate(&wasi.output, &mut effects);
+        clock.set_timer(&wasi, &mut effects);
+        let unread = wasi.input.split_off(wasi.read_bytes);
         let heap = memory.and_then(|memory| {
             translated.map(|()| Heap::of(Self { memory, clock, unread, lines }))
         });
-        Handled { heap, effects, fuel: system.fuel }
+        Handled { heap, effects, fuel: wasi.fuel }
     }
 }
 
 /// Finds the reason for a trap. Hosts word their traps differently, so it does not come from them.
-fn stop(system: &System, counters: Counters) -> Stop {
-    match (&system.limit, counters) {
+fn stop(wasi: &Wasi, counters: Counters) -> Stop {
+    match (&wasi.limit, counters) {
         (Some(limit), _) => limit.clone().into(),
         (_, Counters { fuel: ..0, .. }) => Cause::Busy.into(),
         (_, Counters { depth: ..0, .. }) => Cause::Depth.into(),
-        _ => crash::stop(&String::from_utf8_lossy(&system.console), system.exit_code),
+        _ => crash::stop(&String::from_utf8_lossy(&wasi.console), wasi.exit_code),
     }
 }

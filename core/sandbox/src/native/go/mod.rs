@@ -46,11 +46,11 @@ fn factory(metered: &[u8]) -> Option<Factory> {
 /// share no trait.
 macro_rules! hosted {
     ($runtime:ident, $error:path) => {
-        use $crate::go::{Bytes, Call, Machine, Memory, STEP, System};
+        use $crate::go::{Bytes, Call, Machine, Memory, STEP, Wasi};
         use $runtime::{Caller, Extern, Func, Global, Store, TypedFunc, Val};
 
         /// The data of a store. Imports are called only once the memory is known.
-        type Data = (System, Option<$runtime::Memory>);
+        type Data = (Wasi, Option<$runtime::Memory>);
 
         struct Hosted {
             store: Store<Data>,
@@ -65,8 +65,8 @@ macro_rules! hosted {
             let body = move |mut caller: Caller<'_, Data>, given: &[Val], results: &mut [Val]| {
                 let argument = |index| given.get(index).and_then(Val::i32).unwrap_or(0);
                 let memory = caller.data().1.expect("the meter allows no start function");
-                let (bytes, (system, _)) = memory.data_and_store_mut(&mut caller);
-                let result = system.answer(call, std::array::from_fn(argument), bytes);
+                let (bytes, (wasi, _)) = memory.data_and_store_mut(&mut caller);
+                let result = wasi.answer(call, std::array::from_fn(argument), bytes);
                 results.fill(Val::I32(result.ok_or_else(|| $error("the program ends"))?));
                 Ok(())
             };
@@ -120,10 +120,10 @@ macro_rules! hosted {
         }
 
         impl Machine for Hosted {
-            fn step(&mut self, system: &mut System) -> bool {
-                std::mem::swap(&mut self.store.data_mut().0, system);
+            fn step(&mut self, wasi: &mut Wasi) -> bool {
+                std::mem::swap(&mut self.store.data_mut().0, wasi);
                 let has_returned = self.step.call(&mut self.store, ()).is_ok();
-                std::mem::swap(&mut self.store.data_mut().0, system);
+                std::mem::swap(&mut self.store.data_mut().0, wasi);
                 has_returned
             }
 

@@ -1,7 +1,7 @@
 //! A Go program in place of the editor's text. Its test and its failures are the editor's.
 //!
 //! A file is read by the page, metered by the web worker and compiled by the browser. The page
-//! keeps one program, and stores none. A run names its program by a hash, so a link asks for the file.
+//! keeps one program, and stores none. A link has only its hash, and so asks for the file.
 //!
 //! `update`, `view` and `source` are in a chunk of their own.
 

@@ -82,7 +82,7 @@ impl Call {
 
 /// The world of a program during one event.
 #[derive(Debug, Default)]
-pub struct System {
+pub struct Wasi {
     pub(super) now_ns: u64,
     pub(super) random_state: u64,
     /// Standard input, of which [`Self::read_bytes`] have been read.
@@ -115,7 +115,7 @@ fn buffer(memory: &(impl Bytes + ?Sized), list: u32) -> Option<(u32, usize)> {
     Some((u32::from_le_bytes(words[0]), u32::from_le_bytes(words[1]) as usize))
 }
 
-impl System {
+impl Wasi {
     /// Answers a call, given its first four arguments; a missing one, or one of 64 bits, is 0.
     /// Returns its result, or `None` if the host must trap.
     pub fn answer(
