@@ -87,14 +87,6 @@ test("on the timeline, a lock's states have other colours than Raft's roles", ()
     assert.equal(new Set(fills).size, 4);
   }));
 
-test("a cut names its peer in the page's language", () =>
-  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=system-tour-5&step=2", told: true });
-    await chooseLanguage(page, "简体中文");
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.locator("[data-node=c1]", { hasText: "数据库" }).waitFor();
-  }));
-
 test("in a narrow window, a legend is no column of single words, and a formula stays whole", () =>
   withPage({ width: 1000, height: 680, fresh: true }, async (page) => {
     await open(page, { fragment: "#story=commit-not-all-voted&step=3", told: true });
@@ -102,4 +94,13 @@ test("in a narrow window, a legend is no column of single words, and a formula s
     assert.ok((await page.locator(".foot .letters").boundingBox()).height < 50);
     await tell(page, "write-just-too-late");
     assert.equal(await page.locator(".sentence .equals").evaluate((sign) => getComputedStyle(sign).whiteSpace), "nowrap");
+  }));
+
+// Last, because a page in another language cannot be shared.
+test("a cut names its peer in the page's language", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=system-tour-5&step=2", told: true });
+    await chooseLanguage(page, "简体中文");
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator("[data-node=c1]", { hasText: "数据库" }).waitFor();
   }));

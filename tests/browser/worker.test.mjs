@@ -65,7 +65,7 @@ test("the worker is asked for by the hash of its folder's files, not by the page
     await page.evaluate((text) => globalThis.lockstep.open(text), file);
     await opened(page, "file");
     const hash = createHash("sha256");
-    const names = ["engine.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "worker.js"];
+    const names = ["engine.js", "go.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "worker.js"];
     assert.deepEqual([...asked.keys()].sort(), names);
     // The camera, the editor and the engine live there too.
     for (const name of ["camera.js", "editor.js", "engine.wasm", "still.js", "video.js", ...names].sort()) {
