@@ -74,6 +74,19 @@ test("a node shows how silent the others are, and the table who thinks what", ()
     await shoot(page, "detectors-opinions");
   }));
 
+for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]]) {
+  test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
+    withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
+      await load(page);
+      await seek(page, 2.3);
+      await assertAccessible(page);
+      const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+      assert.ok(over <= 0, "nothing sticks out to the right");
+      await shoot(page, `detectors-${theme}`);
+    }));
+}
+
+// Last, because a page with a route cannot be shared.
 test("what other settings cost is found out while one watches, and can be stopped", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
@@ -92,15 +105,3 @@ test("what other settings cost is found out while one watches, and can be stoppe
     assert.match(await panel.locator(".tradeoff .unseen li").first().innerText(), /timeout/);
     await shoot(page, "detectors-cost");
   }));
-
-for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]]) {
-  test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
-    withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
-      await load(page);
-      await seek(page, 2.3);
-      await assertAccessible(page);
-      const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-      assert.ok(over <= 0, "nothing sticks out to the right");
-      await shoot(page, `detectors-${theme}`);
-    }));
-}
