@@ -98,6 +98,8 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
     await page.goto(`${site.url}#story=lock-opposite-order`);
     await started(page);
     await page.waitForLoadState("networkidle");
+    // Each part that arrives tries the lab again, and may still be compiling when the network is idle.
+    await settled(page);
     const again = page.getByRole("button", { name: "Try again" });
     await again.waitFor();
     await page.unroute(/_split_locks/);
