@@ -52,6 +52,9 @@ const withFirefox = (use) => {
   return withDriver(geckodriver, capabilities, process.env, use);
 };
 
+// With its optimising compiler for WebAssembly, WebKitGTK 2.50 stops the page at random: see docs/contributing.md.
+const WITHOUT_OPTIMISER = { JSC_useOMGJIT: "0" };
+
 // WebKitGTK draws nothing without a screen.
 const withWebKit = async (use) => {
   const screen = spawn("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24", "-nolisten", "tcp"], {
@@ -59,7 +62,7 @@ const withWebKit = async (use) => {
   });
   try {
     const [number] = await once(screen.stdio[3], "data");
-    const env = { ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
+    const env = { ...WITHOUT_OPTIMISER, ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
     const capabilities = new Capabilities({ browserName: "MiniBrowser" });
     return await withDriver(webkitDriver, capabilities, env, use);
   } finally {
@@ -82,13 +85,14 @@ const withChromium = (use) =>
 
 // Asks until the answer is another than nothing, and gives it.
 export async function until(ask) {
+  let lastError;
   for (let time_ms = 0; time_ms < 30_000; time_ms += 100) {
     // A frame that is still being loaded answers nothing at all.
-    const answer = await ask().catch(() => null);
+    const answer = await ask().catch((error) => void (lastError = error));
     if (answer) return answer;
     await pause(100);
   }
-  assert.fail(`nothing came of ${ask}`);
+  assert.fail(`nothing came of ${ask}; last error: ${lastError ?? "none"}`);
 }
 
 // The browsers that there are here, and why one is left out.
