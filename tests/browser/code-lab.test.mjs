@@ -83,9 +83,9 @@ test("markup in names, values, console lines and errors stays text", () =>
     assert.equal(await page.locator("#evil").count(), 0);
   }));
 
-test("an engine that does not come is asked for again", () =>
+test("an engine that does not come is asked for again, and outlasts the loading of the host of Go programs", () =>
   withOwnPage({}, async (page, complaints) => {
-    const { link } = await runOf(GOSSIP);
+    const { link, digest } = await runOf(GOSSIP);
     await open(page);
     for (const name of [/engine\.js/, /engine\.wasm/]) await page.route(name, (route) => route.abort(), { times: 1 });
     await page.evaluate((link) => globalThis.lockstep.open(link), link);
@@ -94,4 +94,9 @@ test("an engine that does not come is asked for again", () =>
     await again.click();
     await page.locator(".coded").first().waitFor();
     complaints.length = 0;
+    await page.evaluate(() => (location.hash = "#go"));
+    await page.getByRole("heading", { name: "Test a Go program" }).waitFor();
+    await page.evaluate((link) => globalThis.lockstep.open(link), link);
+    await seek(page, 0.3);
+    assert.equal((await state(page)).digest, digest);
   }));

@@ -59,6 +59,8 @@ export class Metered {
   }
 }
 
+globalThis.LockstepMetered = Metered;
+
 /** An instance of the engine. Its imports do nothing, so the code inside reaches nothing. */
 globalThis.LockstepEngine = class extends Metered {
   #functions;

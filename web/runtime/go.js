@@ -1,6 +1,10 @@
 // A user's Go program, under the browser's own WebAssembly. web/src/browser/go.rs is its only caller.
 // The page compiles the metered module once, and shares it with its web workers.
-import { Metered } from "./engine.js";
+
+// After a failed request the page loads engine.js from another address. A static import would then run it again, and lose the engine.
+if (!("LockstepMetered" in globalThis)) await import("./engine.js");
+/** @type {typeof import("./engine.js").Metered} */
+const Metered = Reflect.get(globalThis, "LockstepMetered");
 
 /** @typedef {{ hash: string, module: WebAssembly.Module }} Program */
 /** @typedef {(call: number, a: number, b: number, c: number, d: number) => number} Answer A negative result ends the program. */
