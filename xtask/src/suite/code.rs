@@ -75,8 +75,9 @@ pub(super) fn test(extent: Extent) -> Result<Notes> {
         times.extend(time_of_test(line));
         line.starts_with("test ") && line.contains(" ... FAILED")
     });
-    // Doctests run separately, because rustdoc warns if its tests have a runner.
-    tested.and(run_cargo("test --doc --no-fail-fast")).and(test_scripts())?;
+    // Doctests run separately, because rustdoc warns if its tests have a runner. Only their names
+    // have `.rs`. With `--doc`, cargo would compile the page again, although it has no doctests.
+    tested.and(run_cargo("test --quiet --no-fail-fast .rs")).and(test_scripts())?;
     Ok(report::slowest(times))
 }
 
