@@ -51,6 +51,8 @@ struct Tab {
     shelf: Shelf,
     /// The jobs that no web worker has done yet.
     jobs: Vec<Job>,
+    /// The number of times that the busy web workers were terminated.
+    stops: usize,
     /// The last file that was saved.
     download: Vec<u8>,
 }
@@ -59,7 +61,8 @@ impl Tab {
     fn at(address: &str, memory: &Memory) -> Self {
         lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
         let (memory, shelf) = (memory.clone(), Shelf::default());
-        let mut tab = Self { model: page(), memory, shelf, jobs: Vec::new(), download: Vec::new() };
+        let (jobs, download) = (Vec::new(), Vec::new());
+        let mut tab = Self { model: page(), memory, shelf, jobs, stops: 0, download };
         tab.send(PageAction::Open(Open::Visit(None, address.to_owned())));
         tab
     }
@@ -89,10 +92,8 @@ impl Tab {
                     self.act(Action::Go(go::Action::Compiled(true)))
                 }
                 Task::Go(go::Task::Download { bytes, .. }) => self.download = bytes,
-                Task::Go(go::Task::Read(_))
-                | Task::LoadEditor
-                | Task::AwaitRest
-                | Task::StopWork => {}
+                Task::StopWork => self.stops += 1,
+                Task::Go(go::Task::Read(_)) | Task::LoadEditor | Task::AwaitRest => {}
             }
         }
         settle(&mut self.model);

@@ -356,11 +356,14 @@ fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
     };
     match test.record(&job.work, reply) {
         Progress::Going(jobs) => {
-            if test.is_shrinking() && test.finding.is_none() {
+            let begins_shrinking = test.is_shrinking() && test.finding.is_none();
+            // Each queued run of a Go program would delay the shrinking by seconds.
+            let stop = (begins_shrinking && test.program.wasm.is_some()).then_some(Task::StopWork);
+            if begins_shrinking {
                 test.finding = test.found.as_ref().and_then(|found| finding_in(&found.link));
                 writing.show_run();
             }
-            work(jobs).collect()
+            stop.map(Request::Browser).into_iter().chain(work(jobs)).collect()
         }
         Progress::Passed => writing.test.take().map(|test| pass(writing, test)).unwrap_or_default(),
         Progress::Shrunk(found) => {

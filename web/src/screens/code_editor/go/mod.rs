@@ -3,9 +3,8 @@
 //! A file is read by the page, metered by the web worker and compiled by the browser. The page
 //! keeps one program, and stores none. A link has only its hash, and so asks for the file.
 //!
-//! `update`, `view` and `source` are in a chunk of their own.
+//! `update` and `view` are in a chunk of their own.
 
-mod source;
 pub(crate) mod update;
 pub(crate) mod view;
 

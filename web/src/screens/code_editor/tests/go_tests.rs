@@ -51,6 +51,18 @@ fn a_dropped_program_is_tested_and_its_next_build_gets_its_failure_first() {
 }
 
 #[test]
+fn shrinking_does_not_wait_for_the_queued_runs() {
+    let mut tab = Tab::at("go", &Memory::default());
+    tab.drop_file(file("broadcast", WRONG));
+    assert_eq!(tab.stops, 0);
+    tab.work();
+    assert!(matches!(tab.jobs[0].work, Work::Shorten(_)));
+    assert_eq!(tab.stops, 1);
+    tab.work();
+    assert_eq!(tab.stops, 1, "the second stage keeps its web worker");
+}
+
+#[test]
 fn the_test_goes_on_until_stop() {
     let mut tab = Tab::echo();
     tab.drop_file(file("blank", "quiet"));
@@ -58,6 +70,20 @@ fn the_test_goes_on_until_stop() {
     assert_eq!(tab.text(".code-head > label"), "Runs passed: 3 …");
     tab.act(Action::Stop);
     assert_eq!(tab.text("#headline"), "No check failed in 3 runs. That is no proof.");
+}
+
+#[test]
+fn a_pass_says_that_an_earlier_failure_was_repeated() {
+    let mut tab = Tab::at("go", &Memory::default());
+    tab.drop_file(file("blank", r#"{"dest":7}"#));
+    while !tab.jobs.is_empty() {
+        tab.work();
+    }
+    tab.drop_file(file("blank", "fixed"));
+    (0..2).for_each(|_| tab.work());
+    tab.act(Action::Stop);
+    let remark = tab.text(".test-remark");
+    assert!(remark.ends_with("1 of them had the faults of an earlier failure."), "{remark}");
 }
 
 #[test]

@@ -101,7 +101,16 @@ pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 
         "No check failed in {runs} runs. That is no proof."
     );
     let tried = say!(language, "They had {steps} steps, with {faults} faults and repairs.");
-    [headline, sentences([tried.as_str(), kinds])]
+    let repeated = match tally.earlier {
+        0 => String::new(),
+        count => plural!(
+            language,
+            count,
+            "{count} of them had the faults of an earlier failure.",
+            "{count} of them had the faults of earlier failures."
+        ),
+    };
+    [headline, sentences([tried.as_str(), &repeated, kinds])]
 }
 
 /// Labels an earlier version. Index 0 is the newest.

@@ -1,19 +1,16 @@
-//! Draws the screen that asks for a file, and the column beside a Go program's run.
+//! Draws the column beside a Go program's run.
 
 use lockstep_core::labs::code::{Challenge, Check};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::screens::code_editor::go::source::{Source, place};
-use crate::screens::code_editor::go::update::hash_in;
-use crate::screens::code_editor::go::{Action, Binary, Problem, State};
+use crate::screens::code_editor::go::view::source::{Source, place};
+use crate::screens::code_editor::go::view::{Page, chooser, short};
+use crate::screens::code_editor::go::{Action, Binary};
 use crate::screens::code_editor::view::{Additions, button, drawers, head, toggle};
 use crate::screens::code_editor::{self, Drawer, Writing, list, words};
 use crate::shared::run::Run;
 use crate::shared::ui::dropdown::Dropdown;
-use crate::shared::words::{Language, say, tr};
-
-type Page = crate::shared::ui::Page<code_editor::Action>;
+use crate::shared::words::{Language, tr};
 
 /// The method that switches the checks of the log on.
 const LOG_METHOD: &str = "\
@@ -23,101 +20,6 @@ func (rf *Raft) LockstepLog(entry func(int, interface{})) int {
 \t}
 \treturn rf.commitIndex
 }";
-
-/// Returns the digits by which a person tells two hashes apart.
-fn short(hash: &str) -> &str {
-    hash.get(..12).unwrap_or(hash)
-}
-
-/// Draws the screen that asks for the program of `link`, or for any.
-pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Html) -> Html {
-    let language = page.language;
-    let arriving = state.and_then(|state| state.arriving.as_ref());
-    let status = arriving.map(|Binary { name, .. }| say!(language, "Opening {name} …"));
-    let refused = state.and_then(|state| state.refused.as_ref());
-    let refused = refused.map(|(name, it)| language.with_label(name, &problem(language, it)));
-    let reason = hash_in(link).map_or_else(|| steps(language), |it| awaited(language, short(&it)));
-    let private = tr!(language, "The file stays on this computer.");
-    html! {
-        <main class="go-request">
-            <div>
-                { reason }
-                <div class="go-drop">
-                    { chooser(page, "button strong") }
-                    <p>{ tr!(language, "Or drop it anywhere on this page.") }{ " " }{ private }</p>
-                    <p role="status">{ status.unwrap_or_default() }</p>
-                    <p role="alert">{ refused.unwrap_or_default() }</p>
-                </div>
-            </div>
-            { notice }
-        </main>
-    }
-}
-
-fn steps(language: Language) -> Html {
-    let build =
-        tr!(language, "Build it with Lockstep's command line. Your files stay as they are.");
-    let test = tr!(language, "Open the .wasm file here. It runs under faults until a check fails.");
-    let study = tr!(language, "Step through the failure beside your code and your prints.");
-    html! {
-        <>
-            <h2>{ list::go_title(language) }</h2>
-            <p>{ list::go_goal(language) }</p>
-            <ol>
-                <li>{ build }<pre>{ "lockstep go 6.5840/ --build-only" }</pre></li>
-                <li>{ test }</li>
-                <li>{ study }</li>
-            </ol>
-        </>
-    }
-}
-
-fn awaited(language: Language, hash: &str) -> Html {
-    let reason = say!(
-        language,
-        "A link is too short for a Go program. Open the .wasm file whose SHA-256 hash begins with \
-         {hash}."
-    );
-    html! {
-        <>
-            <h2>{ tr!(language, "This run needs its program") }</h2>
-            <p>{ reason }</p>
-            <p><a href="#go">{ tr!(language, "Test another program instead") }</a></p>
-        </>
-    }
-}
-
-fn problem(language: Language, problem: &Problem) -> String {
-    match problem {
-        Problem::Refused(reason) => reason.clone(),
-        Problem::NoWorker => words::problem(language, code_editor::Problem::NoWorker),
-        Problem::NotCompiled => {
-            say!(language, "This browser cannot run the program. The command line may.")
-        }
-        Problem::OtherProgram(hash) => {
-            let hash = short(hash);
-            say!(language, "The run is not one of this program, whose hash begins with {hash}.")
-        }
-    }
-}
-
-fn chooser(page: &Page, class: &'static str) -> Html {
-    let dispatch = page.dispatch.clone();
-    let onchange = move |event: Event| {
-        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            dispatch.emit(code_editor::Action::Go(Action::Open(file)));
-        }
-        // The next build has the same name, and would be no change.
-        input.set_value("");
-    };
-    html! {
-        <label class={classes!(class, "file-button")}>
-            { tr!(page.language, "Open a .wasm file…") }
-            <input type="file" accept=".wasm" {onchange} />
-        </label>
-    }
-}
 
 /// Draws the column beside the run.
 pub(crate) fn pane(writing: &Writing, run: &Run, page: &Page, _: Additions<'_>) -> Html {
