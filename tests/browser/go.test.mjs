@@ -25,6 +25,15 @@ test("@quick a Go program is tested, and its failure is saved with it", () =>
     await assertAccessible(page);
     await shoot(page, "go-failed");
 
+    // In a low window the moments scroll, and follow the selection.
+    await page.setViewportSize({ width: 800, height: 520 });
+    await page.locator(".moments li > button").first().click();
+    while (!(await button("Next").getAttribute("aria-disabled"))) await button("Next").click();
+    const [frame, last] = [await page.locator(".moments").boundingBox(), await page.locator(".moments li.selected").boundingBox()];
+    assert.ok(await page.locator(".moments").evaluate((it) => it.scrollTop > 0));
+    assert.ok(last.y + Math.min(last.height, frame.height) <= frame.y + frame.height + 1);
+    await page.setViewportSize({ width: 1280, height: 720 });
+
     await seek(page, 0);
     await seek(page, failure.time_us / 1e6);
     assert.equal((await state(page)).digest, digest);

@@ -1,6 +1,7 @@
 //! Draws the moments that lead to a failure, each in a row beside the [`lanes`].
 
 use lockstep_core::labs::code::moments::KeyMoment;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::screens::code_editor::view::{button, lanes};
@@ -42,12 +43,12 @@ pub(super) fn list(
     let row = |(index, moment)| row(writing, moment, index, index == selected, run, page);
     html! {
         <>
-            <div class="moments">
+            <Frame {selected}>
                 <ol aria-label={tr!(language, "Key moments")}>
                     { for moments.iter().enumerate().map(row) }
                 </ol>
                 { lanes::draw(moments, selected, run.session.names(), is_narrow) }
-            </div>
+            </Frame>
             <div class="moments-foot">
                 { step(previous, selected.checked_sub(1)) }
                 { step(next, Some(selected + 1)) }
@@ -56,6 +57,31 @@ pub(super) fn list(
             </div>
         </>
     }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct FrameProps {
+    selected: usize,
+    children: Html,
+}
+
+/// Draws the frame of the moments, which scrolls to the selected one.
+#[component]
+fn Frame(props: &FrameProps) -> Html {
+    let frame = use_node_ref();
+    let scrolled = frame.clone();
+    use_effect_with(props.selected, move |_| _ = scroll_to_selected(&scrolled));
+    html! { <div class="moments" ref={frame}>{ props.children.clone() }</div> }
+}
+
+/// Scrolls as little as possible. Of a moment that is higher than the frame, the top is shown.
+fn scroll_to_selected(frame: &NodeRef) -> Option<()> {
+    let frame: Element = frame.cast()?;
+    let row = frame.query_selector("li.selected").ok()??.get_bounding_client_rect();
+    let room = frame.get_bounding_client_rect();
+    let distance = (row.bottom() - room.bottom()).max(0.0).min(row.top() - room.top());
+    frame.scroll_by_with_x_and_y(0.0, distance);
+    Some(())
 }
 
 fn row(

@@ -106,11 +106,11 @@ pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 
         count => plural!(
             language,
             count,
-            "{count} of them had the faults of an earlier failure.",
-            "{count} of them had the faults of earlier failures."
+            "The run that failed before now passes.",
+            "The {count} runs that failed before now pass."
         ),
     };
-    [headline, sentences([tried.as_str(), &repeated, kinds])]
+    [headline, sentences([&repeated, tried.as_str(), kinds])]
 }
 
 /// Labels an earlier version. Index 0 is the newest.
