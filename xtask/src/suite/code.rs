@@ -67,7 +67,7 @@ pub(super) fn doc() -> Result<()> {
 
 /// Runs all Rust tests and those of the build's scripts, and lists the slowest Rust tests.
 pub(super) fn test(extent: Extent) -> Result<Notes> {
-    // No packages and no features are selected, so plain `cargo test NAME` reuses this build.
+    // No packages and no features are selected, so `cargo test -- NAME` reuses this build.
     let mut test = cargo(&["test", "--tests", "--no-fail-fast", "--config", REPORT_TIMES])?;
     extent.tell(&mut test);
     let mut times = Vec::new();
@@ -76,8 +76,8 @@ pub(super) fn test(extent: Extent) -> Result<Notes> {
         line.starts_with("test ") && line.contains(" ... FAILED")
     });
     // Doctests run separately, because rustdoc warns if its tests have a runner. Only their names
-    // have `.rs`. With `--doc`, cargo would compile the page again, although it has no doctests.
-    tested.and(run_cargo("test --quiet --no-fail-fast .rs")).and(test_scripts())?;
+    // have `.rs`. Cargo compiles the page again for `--doc`, and the core for a name before `--`.
+    tested.and(run_cargo("test --no-fail-fast -- --quiet .rs")).and(test_scripts())?;
     Ok(report::slowest(times))
 }
 

@@ -210,7 +210,7 @@ fn code_that_waits_for_the_faults_to_end_is_flagged_under_both_versions_of_the_t
     let source = include_str!("../../../../tests/challenges/echo/wrong-waits.js");
     let mut model = page_with_code(source);
     finish(&mut model, Action::Drawn(Challenge::Echo, 7));
-    finish(&mut model, Action::TypeRuns("3".to_owned()));
+    finish(&mut model, Action::TypeRuns("21".to_owned()));
     for (action, outcome) in [(Action::UseSeeds, "failed"), (Action::UseVersion(1), "passed")] {
         finish(&mut model, action);
         let row = &state(&model).table.rows[0];
