@@ -83,7 +83,7 @@ fn a_pass_says_that_an_earlier_failure_was_repeated() {
     (0..2).for_each(|_| tab.work());
     tab.act(Action::Stop);
     let remark = tab.text(".test-remark");
-    assert!(remark.starts_with("The run that failed before now passes."), "{remark}");
+    assert!(remark.ends_with("The run that failed before now passes."), "{remark}");
 }
 
 #[test]

@@ -110,7 +110,7 @@ pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 
             "The {count} runs that failed before now pass."
         ),
     };
-    [headline, sentences([&repeated, tried.as_str(), kinds])]
+    [headline, sentences([tried.as_str(), &repeated, kinds])]
 }
 
 /// Labels an earlier version. Index 0 is the newest.
