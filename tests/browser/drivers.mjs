@@ -52,8 +52,8 @@ const withFirefox = (use) => {
   return withDriver(geckodriver, capabilities, process.env, use);
 };
 
-// With its optimising compiler for WebAssembly, WebKitGTK 2.50 stops the page at random: see docs/contributing.md.
-const WITHOUT_OPTIMISER = { JSC_useOMGJIT: "0" };
+// With its compilers for WebAssembly, WebKitGTK 2.50 stops the page at random: see docs/contributing.md.
+const INTERPRETER_ONLY = { JSC_useBBQJIT: "0", JSC_useOMGJIT: "0" };
 
 // WebKitGTK draws nothing without a screen.
 const withWebKit = async (use) => {
@@ -62,7 +62,7 @@ const withWebKit = async (use) => {
   });
   try {
     const [number] = await once(screen.stdio[3], "data");
-    const env = { ...WITHOUT_OPTIMISER, ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
+    const env = { ...INTERPRETER_ONLY, ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
     const capabilities = new Capabilities({ browserName: "MiniBrowser" });
     return await withDriver(webkitDriver, capabilities, env, use);
   } finally {
