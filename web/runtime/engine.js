@@ -59,6 +59,7 @@ export class Metered {
   }
 }
 
+// go.js builds on this class.
 globalThis.LockstepMetered = Metered;
 
 /** An instance of the engine. Its imports do nothing, so the code inside reaches nothing. */
