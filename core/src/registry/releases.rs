@@ -98,7 +98,7 @@ pub(crate) struct Release {
 }
 
 /// All releases, the oldest first.
-pub(crate) static RELEASES: [Release; 5] = [
+pub(crate) static RELEASES: [Release; 6] = [
     Release {
         engine: 1,
         labs: 3,
@@ -293,6 +293,29 @@ pub(crate) static RELEASES: [Release; 5] = [
         ],
         has_more_overdue: true,
         added: &["cassandra", "extend", "rush", "wasm", "write_back_to"],
+    },
+    Release {
+        engine: 5,
+        labs: 12,
+        assumptions: 52,
+        protocols: &[
+            (First::RAFT, 28, 36),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 32),
+            (First::DETECTOR, 21, 25),
+            (First::SHOP, 10, 11),
+            (Lab::Paxos.first(), 9, 12),
+            (Lab::Commit.first(), 9, 11),
+            (Lab::Pbft.first(), 6, 15),
+            (Lab::Code.first(), 9, 0),
+            (Lab::Quorums.first(), 6, 6),
+        ],
+        changed: &[],
+        changed_declared: &[],
+        has_more_overdue: true,
+        added: &[],
     },
 ];
 
