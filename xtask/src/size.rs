@@ -26,21 +26,21 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The budget for a first visit, with gzip.
-const BUDGET_BYTES: usize = 305_000;
+const BUDGET_BYTES: usize = 334_000;
 /// The budget for all that another language adds to a first visit, with gzip.
 const LANGUAGE_BUDGET_BYTES: usize = 30_000;
 /// The budget for a link to a story, with gzip.
-const STORY_BUDGET_BYTES: usize = 962_000;
+const STORY_BUDGET_BYTES: usize = 1_057_000;
 /// The budget for a link to a run in the laboratory, with gzip.
-const RUN_BUDGET_BYTES: usize = 1_088_000;
+const RUN_BUDGET_BYTES: usize = 1_180_000;
 /// The target for opening a lab, with Brotli. The lock, cache and queue labs do not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
-const LAB_BUDGET_BYTES: usize = 150_000;
+const LAB_BUDGET_BYTES: usize = 157_000;
 /// The budget for opening the lock lab, which has two pictures and a state machine.
-const LOCKS_BUDGET_BYTES: usize = 165_000;
+const LOCKS_BUDGET_BYTES: usize = 178_000;
 /// The budget for all that writing code adds to the whole page, with gzip.
-const CODE_BUDGET_BYTES: usize = 700_000;
+const CODE_BUDGET_BYTES: usize = 752_000;
 
 /// The parts for writing code: the lab, and the page around the editor.
 const FOR_CODE: [&str; 2] = ["code", WRITE];
