@@ -136,7 +136,12 @@ fn every_result_has_its_cause_and_attention_comes_first() {
         ("Paused", "move not allowed", "This kind of move is not allowed: pause n1 at 200ms."),
         ("Twice", "too many moves", "2 moves; the limit is 1."),
         ("Unnumbered", "no student number", "The link belongs to no student's variant."),
-        ("Cut", "damaged link", "The link is cut short or garbled. Ask for it again."),
+        (
+            "Cut",
+            "damaged link",
+            "The link is cut short or garbled. If it is from a PDF, copy the link's address \
+             there, not its text. Otherwise ask for it again.",
+        ),
         ("Photo", "unreadable", ": this is a picture; the link is needed as text."),
         ("Chatty", "no link", "The hand-in holds no Lockstep link."),
         ("Absent", "nothing handed in", ""),

@@ -116,3 +116,93 @@ fn javascript_files_are_hand_ins() {
     let too_large = Outcome::Missing(Missing::Unreadable(Unreadable::TooLarge));
     assert_eq!(row(&table, "Dewi").outcome, too_large);
 }
+
+const ECHO: &str = include_str!("../challenges/echo/right-async.js");
+
+/// Marks a folder for the challenge `echo`.
+fn marked_folder(files: &[(&str, &str)]) -> Table {
+    let files = Vec::from_iter(files.iter().map(|(path, text)| (*path, text.as_bytes())));
+    let entries =
+        read_folder("class", &files, &[]).unwrap().submissions.into_iter().map(Entry::from);
+    marked(&CodeTest { challenge: Challenge::Echo, ..TEST }, entries.collect())
+}
+
+/// Lists each student's name, and whether the code has passed.
+fn passes(table: &Table) -> Vec<(&str, bool)> {
+    let has_passed = |row: &Row| row.code().is_some_and(|code| code.failure.is_none());
+    let mut rows = Vec::from_iter(table.rows.iter().map(|row| (&*row.entry.name, has_passed(row))));
+    rows.sort_unstable();
+    rows
+}
+
+#[test]
+fn a_repository_is_one_student_and_a_section_is_not() {
+    let repositories = marked_folder(&[
+        ("arum/.git/HEAD", "ref: refs/heads/main"),
+        ("arum/README.md", "# Echo"),
+        ("arum/node_modules/left/echo.js", THROWS),
+        ("arum/src/echo.js", ECHO),
+        ("arum/test/echo.test.js", THROWS),
+        ("bagas/.eslintrc.js", ECHO),
+        ("bagas/main.js", SILENT),
+        ("citra/README.md", "# Echo"),
+    ]);
+    assert_eq!(passes(&repositories), [("arum", true), ("bagas", false), ("citra", false)]);
+    assert!(repositories.rows.iter().all(|row| row.doubts.is_empty()));
+    for paths in [
+        ["A/arum.js", "A/budi.js", "B/budi.js"],
+        ["A/arum/echo.js", "A/budi/echo.js", "B/citra/echo.js"],
+    ] {
+        assert_eq!(marked_folder(&paths.map(|path| (path, SILENT))).rows.len(), 3, "{paths:?}");
+    }
+}
+
+#[test]
+fn the_script_named_after_the_challenge_counts_and_otherwise_a_flag_names_the_files() {
+    let table = marked_folder(&[
+        ("Arum_1_assignsubmission_file/echo.js", ECHO),
+        ("Arum_1_assignsubmission_file/election.js", SILENT),
+        ("Arum_1_assignsubmission_file/test.js", THROWS),
+        ("Bagas_2_assignsubmission_file/mine.js", ECHO),
+        ("Bagas_2_assignsubmission_file/try.js", SILENT),
+    ]);
+    assert_eq!(passes(&table), [("Arum", true), ("Bagas", false)]);
+    assert_eq!(row(&table, "Arum").doubts, []);
+    assert!(
+        table
+            .to_code_csv(&TEST)
+            .contains("Has several scripts: try.js was tested, and not mine.js.")
+    );
+}
+
+#[test]
+fn gradescopes_metadata_names_the_students() {
+    let metadata = "---
+submission_190200311:
+  :submitters:
+  - :name: Arum
+    :sid: '2301140701'
+    :email: arum@example.edu
+  - :name: Bagas
+    :sid:
+  :created_at: &1 2026-11-03 06:50:05.746365000 Z
+  :history:
+  - :submitters:
+    - :name: Nobody
+submission_190200312:
+  :submitters:
+  - :name: Citra
+  :created_at: *1
+";
+    let table = marked_folder(&[
+        ("export/submission_190200311/echo.js", ECHO),
+        ("export/submission_metadata.yml", metadata),
+    ]);
+    assert_eq!(passes(&table), [("Arum", true), ("Bagas", true), ("Citra", false)]);
+    let [arum, bagas, citra] = ["Arum", "Bagas", "Citra"].map(|name| &row(&table, name).entry);
+    assert_eq!([arum.number(), bagas.number()], [Some("2301140701"), None]);
+    assert_eq!(
+        [arum, citra].map(|it| it.time.map(|time| (time.day, time.minute))),
+        [Some((3, 50)); 2]
+    );
+}

@@ -53,6 +53,9 @@ pub struct Entry {
     pub precisions: Vec<Precision>,
     /// The encoding that the name was read in, if that is a guess.
     pub guessed_encoding: Option<Encoding>,
+    /// The names of its JavaScript files, if several could be the answer. The last one counts.
+    #[serde(default)]
+    pub rival_scripts: Vec<String>,
 }
 
 /// A link that opens, and what it says of itself. None of this is verified.
@@ -123,6 +126,7 @@ impl Entry {
 
 impl From<Submission> for Entry {
     fn from(submission: Submission) -> Self {
+        let rival_scripts = submission.rival_scripts();
         let Submission { name, id, login, student_number, source, content, .. } = submission;
         let link_count = content.links().len();
         let links = &Vec::from_iter(content.links().iter().flat_map(Link::parts));
@@ -156,6 +160,7 @@ impl From<Submission> for Entry {
             has_unread_file: submission.has_unread_file || content.is_unreadable(),
             precisions: submission.precisions,
             guessed_encoding: submission.guessed_encoding,
+            rival_scripts,
         }
     }
 }

@@ -225,7 +225,7 @@ fn causes(row: &Row, exercise: &Assignment) -> Vec<String> {
 
 fn flags(row: &Row) -> Vec<String> {
     let flags = row.flags.iter().map(ToString::to_string);
-    flags.chain(row.doubts.iter().map(ToString::to_string)).collect()
+    flags.chain(super::wording::doubts(lockstep_words::English, row)).collect()
 }
 
 fn yes_or_no(is_so: bool) -> String {

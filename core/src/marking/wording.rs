@@ -126,7 +126,11 @@ fn missing_cause(language: impl Translator, row: &Row, missing: Missing) -> Opti
 
 pub(super) fn damage(language: impl Translator, damage: Damage) -> String {
     match damage {
-        Damage::Incomplete => say!(language, "The link is cut short or garbled. Ask for it again."),
+        Damage::Incomplete => say!(
+            language,
+            "The link is cut short or garbled. If it is from a PDF, copy the link's address \
+             there, not its text. Otherwise ask for it again."
+        ),
         Damage::CutByWorkbook => say!(
             language,
             "The workbook has only 255 characters of the link: LibreOffice cuts links when it \
@@ -165,6 +169,24 @@ pub fn flag(language: impl Translator, flag: &Flag) -> String {
         sentence.pop();
     }
     sentence
+}
+
+/// States the doubts about a row, and names the scripts that its student has left a choice between.
+#[must_use]
+pub fn doubts(language: impl Translator, row: &Row) -> Vec<String> {
+    let state = |it: &Doubt| match (it, row.entry.rival_scripts.split_last()) {
+        (Doubt::RivalLinks, Some((tested, others))) => {
+            let others = others.join(", ");
+            say!(
+                language,
+                "Has several scripts: {tested} was tested, and not {others}.",
+                tested,
+                others
+            )
+        }
+        _ => doubt(language, *it),
+    };
+    row.doubts.iter().map(state).collect()
 }
 
 /// States a doubt.

@@ -110,8 +110,17 @@ impl<'a> Archive<'a> {
     }
 }
 
-/// Tells whether an operating system or an office program has made a file for itself.
-pub(super) fn is_litter(path: &str) -> bool {
+/// Tells whether a file is nobody's work: an operating system or an office program has made it for
+/// itself, or it is among a repository's hidden files and installed packages.
+#[must_use]
+pub fn is_litter(path: &str) -> bool {
+    let is_hidden = |part: &str| part.starts_with('.') && !matches!(part, "." | "..");
+    let (folders, file) = path.rsplit_once('/').unwrap_or(("", path));
+    if folders.split('/').any(|it| is_hidden(it) || it == "node_modules")
+        || is_hidden(file) && file.ends_with("js")
+    {
+        return true;
+    }
     path.split('/').any(|part| {
         matches!(part, "__MACOSX" | ".DS_Store" | "Thumbs.db" | "desktop.ini")
             || ["._", "~$", ".~lock."].iter().any(|start| part.starts_with(start))

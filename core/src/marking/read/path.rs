@@ -29,7 +29,7 @@ impl<'a> Owner<'a> {
         if let Some(owner) = Self::of_teams(path) {
             return Some(owner);
         }
-        let forms = [moodle, blackboard, brightspace, canvas_quiz, canvas, sakai];
+        let forms = [moodle, blackboard, brightspace, canvas_quiz, canvas, sakai, gradescope];
         let mut folder_len = 0;
         for part in path.split('/') {
             if let Some((student, time, len)) = forms.iter().find_map(|parse| parse(part)) {
@@ -109,6 +109,11 @@ fn brightspace(part: &str) -> Option<Parsed> {
         rest.split(" - ").next().filter(|it| it.contains(|it: char| it.is_ascii_digit()))?;
     let student = Student { id: Some(id.to_owned()), ..Student::named(name) };
     Some((student, time::parse(stamp).certain(), part.len() - rest.len() + stamp.len()))
+}
+
+/// Parses the folder `submission_ID`. The export's metadata names its students.
+fn gradescope(part: &str) -> Option<Parsed> {
+    is_digits(part.strip_prefix("submission_")?).then(|| (Student::named(part), None, part.len()))
 }
 
 /// Parses the folder `Surname, Name(username)`.

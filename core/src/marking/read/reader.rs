@@ -6,6 +6,7 @@ use super::archive::{Archive, Budget, is_litter};
 use super::content::has_several_students;
 use super::delimited::Delimited;
 use super::folders::{self, Loose};
+use super::gradescope::{self, Metadata};
 use super::grid::Grid;
 use super::header::Header;
 use super::office::{self, Office, Sheet};
@@ -26,6 +27,7 @@ pub(super) struct Reader<'a> {
     versions: BTreeMap<usize, u32>,
     /// The files that are one answer each, and whose paths follow no course system's form.
     loose: Vec<Loose>,
+    gradescope: Metadata,
     budget: Budget,
 }
 
@@ -77,6 +79,10 @@ impl Place {
         }
     }
 
+    fn is_script(&self) -> bool {
+        bytes::has_extension(&self.label, &["js", "mjs"])
+    }
+
     fn stem(&self) -> &str {
         self.label.rsplit_once('.').map_or(&self.label, |(stem, _)| stem)
     }
@@ -88,8 +94,8 @@ impl Place {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(corrections: &'a [Correction]) -> Self {
-        let (reading, owners, versions, loose, budget) = Default::default();
-        Self { corrections, reading, owners, versions, loose, budget }
+        let (reading, owners, versions, loose, gradescope, budget) = Default::default();
+        Self { corrections, reading, owners, versions, loose, gradescope, budget }
     }
 
     /// Reads a file that the lecturer has given.
@@ -123,6 +129,8 @@ impl<'a> Reader<'a> {
 
     fn finish(mut self) -> Result<Reading, ReadError> {
         folders::join(&mut self.reading.submissions, &self.loose);
+        self.reading.submissions.iter_mut().for_each(Submission::choose_scripts);
+        self.reading.submissions = self.gradescope.apply(self.reading.submissions)?;
         self.reading.submissions.iter_mut().for_each(Submission::prefer_linked_number);
         if self.reading.submissions.is_empty() { Err(ReadError::Empty) } else { Ok(self.reading) }
     }
@@ -133,7 +141,11 @@ impl<'a> Reader<'a> {
             let (text, text_encoding) =
                 bytes::text(&place.label, bytes).map_err(ReadError::Unreadable)?;
             let place = &Place { text_encoding, ..place.clone() };
-            if bytes::has_extension(&place.label, &["js", "mjs"]) {
+            let is_metadata = place.label.ends_with(gradescope::FILE) && place.owner().is_none();
+            if is_metadata && self.gradescope.read(&text, &place.source).is_some() {
+                return Ok(());
+            }
+            if place.is_script() {
                 return self.add_file(place, "", "", Content::of_code(&text));
             }
             if !html::is_document(&place.label, &text) {
@@ -270,10 +282,13 @@ impl<'a> Reader<'a> {
         content: Content,
     ) -> Result<(), ReadError> {
         let (source, next) = (place.source.clone(), self.reading.submissions.len());
+        let script = content.links().first().filter(|_| place.is_script());
+        let script = script.map(|link| (source.clone(), link.clone()));
         let Some(owner) = place.owner() else {
             self.loose.push(Loose { index: next, path: [&*place.outer, &place.label].concat() });
             let mut submission = Student::named(place.stem()).submission(source, content);
             submission.note_encoding(place.path_encoding);
+            submission.scripts.extend(script);
             return self.extend([submission]);
         };
         let index = *self.owners.entry(owner.prefix.to_owned()).or_insert(next);
@@ -301,9 +316,11 @@ impl<'a> Reader<'a> {
             // A later version replaces the links of the earlier ones.
             if owner.version > newest {
                 (submission.content, submission.has_rival_links) = (Content::Nothing, false);
+                submission.scripts.clear();
             }
             self.versions.insert(index, owner.version);
         }
+        submission.scripts.extend(script);
         if submission.merge(content) {
             submission.source = source;
         }

@@ -42,6 +42,8 @@ pub struct Submission {
     pub precisions: Vec<Precision>,
     /// The encoding that the name was read in, if its file states none and is not UTF-8.
     pub guessed_encoding: Option<Encoding>,
+    /// The JavaScript files among its links.
+    pub scripts: Vec<(Source, Link)>,
 }
 
 /// The facts of a date's text that its [`Timestamp`] does not hold.

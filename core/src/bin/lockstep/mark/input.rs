@@ -9,7 +9,8 @@ use std::path::Path;
 
 use lockstep_core::encoding;
 use lockstep_core::marking::read::{
-    Content, Correction, MAX_ENTRIES, MAX_FILE_BYTES, ReadError, Reading, read_file, read_folder,
+    Content, Correction, MAX_ENTRIES, MAX_FILE_BYTES, ReadError, Reading, is_litter, read_file,
+    read_folder,
 };
 
 use crate::source;
@@ -61,6 +62,10 @@ fn files_in(root: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     while let Some(path) = pending.pop() {
         let inner = path.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
         let at_path = |error: io::Error| format!("{inner}: {error}");
+        // A repository's history and packages would use up the limits.
+        if path.is_dir() && is_litter(&format!("{inner}/")) {
+            continue;
+        }
         // A symbolic link to a folder could lead in a circle.
         if path.is_dir() && (path == root || !path.is_symlink()) {
             for child in fs::read_dir(&path).map_err(at_path)?.take(MAX_ENTRIES + 1) {

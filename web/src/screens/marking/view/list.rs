@@ -98,7 +98,7 @@ fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
             None => words::row::code_cause(language, cell),
         };
         let flags = cell.flags.iter().map(|flag| wording::flag(language, flag));
-        let doubts = cell.doubts.iter().map(|doubt| wording::doubt(language, *doubt));
+        let doubts = wording::doubts(language, cell);
         flags.chain(doubts).chain(cause).chain(wording::encoding(language, cell)).collect()
     };
     let own = row.flags.iter().map(|flag| wording::flag(language, flag));

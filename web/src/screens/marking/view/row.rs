@@ -168,7 +168,7 @@ fn remarks(row: &Row, task: &Task, language: Language) -> Html {
     let cause =
         cause.into_iter().chain(is_also_reached.then(|| words::row::reaches_goal(language)));
     let flags = row.flags.iter().map(|flag| wording::flag(language, flag));
-    let flags = flags.chain(row.doubts.iter().map(|doubt| wording::doubt(language, *doubt)));
+    let flags = flags.chain(wording::doubts(language, row));
     let quiet = unmet.into_iter().chain(wording::notes(language, row));
     let all = (flags.map(|it| ("mark-flag", it)))
         .chain(cause.map(|it| ("mark-cause", it)))
