@@ -51,4 +51,4 @@ pub use setting::{Setting, Switches};
 pub use stall::{Stall, StallKind};
 pub use timeouts::Timeouts;
 pub use trial::{CRASHES, Crash};
-pub use verdict::{Objection, Verdict};
+pub use verdict::{Aspect, Objection, Verdict};

@@ -79,6 +79,12 @@ pub struct Report {
     /// The index of a setting that cures a trouble of the recommended one, or else of the present
     /// one, but has a cost. It is known once the search is done.
     pub trade_off: Option<usize>,
+    /// The aspects in which that point beats the recommended setting, or else the present one.
+    #[serde(default)]
+    pub gains: Vec<verdict::Aspect>,
+    /// The aspects in which it did worse.
+    #[serde(default)]
+    pub costs: Vec<verdict::Aspect>,
     /// The index of a setting that keeps the leader in the [deposing stall](Self::deposing_stall),
     /// whatever its outage. It is known once the search is done.
     pub keeps_leader: Option<usize>,
@@ -141,8 +147,18 @@ impl Search {
         settings.extend(grid::coarse(&plan).into_iter().map(Setting::from));
         settings.extend(switched(&plan, plan.present));
         let (stage, points) = (Stage::Grid, Vec::new());
-        let (trade_off, keeps_leader) = (None, None);
-        let report = Report { plan, stage, percent: 0, steps: 0, points, trade_off, keeps_leader };
+        let (trade_off, gains, costs, keeps_leader) = Default::default();
+        let report = Report {
+            plan,
+            stage,
+            percent: 0,
+            steps: 0,
+            points,
+            trade_off,
+            gains,
+            costs,
+            keeps_leader,
+        };
         let mut search =
             Self { report, jobs: Vec::new(), results: Vec::new(), present: Vec::new() };
         search.try_new(settings, usize::MAX);
@@ -316,14 +332,17 @@ impl Search {
             .or_else(|| verdict::best(sound.clone().filter(keeps).collect()))
             .and_then(index)
             .filter(|_| self.report.deposing_stall().is_some());
-        let steadier = sound.filter(|result| verdict::is_steadier(&result.trials, chosen));
-        let trade_off = verdict::best(steadier.collect()).and_then(index);
+        let curing = sound.filter(|result| verdict::cures_a_trouble(&result.trials, chosen));
+        let trade_off = verdict::best(curing.collect());
+        let aspects = trade_off.map(|it| verdict::gains_and_costs(&it.trials, chosen));
+        let trade_off = trade_off.and_then(index);
         let verdict = match recommended.and_then(index) {
             Some(index) => Verdict::Recommended(index),
             None if points[0].metrics().failed_runs > 0 => Verdict::NoneElects,
             None => Verdict::KeepPresent,
         };
         (self.report.trade_off, self.report.keeps_leader) = (trade_off, keeps_leader);
+        (self.report.gains, self.report.costs) = aspects.unwrap_or_default();
         verdict
     }
 }

@@ -44,6 +44,45 @@ pub enum Objection {
     Script,
 }
 
+/// A result in which a trade-off is better or worse.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Aspect {
+    /// Runs in which some majority elects no leader, or the cluster is stuck.
+    Failures,
+    /// Elections without a fault.
+    NeedlessElections,
+    /// Elections in the whole script.
+    Elections,
+    /// Requests that time out.
+    TimedOut,
+    /// The time without a leader in the whole script.
+    Leaderless,
+    /// The outage after a leader's crash.
+    Outage,
+}
+
+/// Lists the aspects in which a setting beats `other` beyond noise, and those in which it did worse.
+pub(super) fn gains_and_costs(trials: &[Trial], other: &[Trial]) -> (Vec<Aspect>, Vec<Aspect>) {
+    let aspects: [(Aspect, &[Cost]); 6] = [
+        (Aspect::Failures, &[FAILED, MAJORITY_FAILED, STUCK]),
+        (Aspect::NeedlessElections, &[NEEDLESS]),
+        (Aspect::Elections, &[ELECTIONS]),
+        (Aspect::TimedOut, &[TIMED_OUT]),
+        (Aspect::Leaderless, &[LEADERLESS]),
+        (Aspect::Outage, &[OUTAGE]),
+    ];
+    let (mut gains, mut costs) = (Vec::new(), Vec::new());
+    for (aspect, measures) in aspects {
+        if measures.iter().any(|it| is_lower(trials, other, *it)) {
+            gains.push(aspect);
+        } else if measures.iter().any(|it| total(trials, *it) > total(other, *it)) {
+            costs.push(aspect);
+        }
+    }
+    (gains, costs)
+}
+
 /// Returns the objection to a setting, given the present one's trials on the same seeds.
 pub(super) fn objection(plan: &Plan, result: &Measurement, present: &[Trial]) -> Option<Objection> {
     let trials = &result.trials;
@@ -94,7 +133,7 @@ pub fn is_better(trials: &[Trial], present: &[Trial]) -> bool {
 }
 
 /// Tells whether a setting cures a trouble that `other` has, whatever its outage.
-pub(super) fn is_steadier(trials: &[Trial], other: &[Trial]) -> bool {
+pub(super) fn cures_a_trouble(trials: &[Trial], other: &[Trial]) -> bool {
     let gains = |cost| is_lower(trials, other, cost);
     // Long timeouts sit out any one fault, so they must save more than one election in a run.
     let runs = total(trials, |trial| trial.replay().runs);

@@ -55,9 +55,21 @@ fn tune_case(name: &str, options: &[&str]) -> String {
 #[test]
 fn a_leader_that_keeps_changing_is_told_the_quiet_setting_and_its_cost() {
     let table = tune_case("leader-keeps-changing", &[]);
-    let (_, steadier) = table.split_once("\nSteadier, for ").expect(&table);
-    assert!(steadier.contains("ms more outage: \"election_timeout\""), "{table}");
-    assert!(steadier.contains("needless elections: 0 in"), "{table}");
+    let (_, trade_off) = table.split_once("\nTrade-off (better: ").expect(&table);
+    let (gains, costs) = trade_off.split_once("; worse: ").expect(&table);
+    assert!(gains.contains("needless elections"), "{table}");
+    assert!(costs.contains("outage): \"election_timeout\""), "{table}");
+    assert!(costs.contains("needless elections: 0 in"), "{table}");
+}
+
+#[test]
+fn a_setting_with_more_elections_names_them_as_its_cost() {
+    let table = tune_case("shorter-but-noisier", &[]);
+    let (gains, costs) = table.split_once("; worse: ").expect(&table);
+    assert!(
+        gains.contains("Trade-off (better: ") && costs.starts_with("needless elections"),
+        "{table}"
+    );
 }
 
 #[test]

@@ -4,8 +4,8 @@ use lockstep_core::lab::Names;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 use lockstep_core::tuning::{
-    CRASHES, Crash, Metrics, Objection, Plan, Point, Report, Setting, Stage, Stall, StallKind,
-    Timeouts, Unsearchable, Verdict,
+    Aspect, CRASHES, Crash, Metrics, Objection, Plan, Point, Report, Setting, Stage, Stall,
+    StallKind, Timeouts, Unsearchable, Verdict,
 };
 
 use crate::shared::words::number::grouped;
@@ -206,17 +206,29 @@ fn stall_advice(language: Language, report: &Report, stall: Stall) -> String {
     sentences([cause, risk, cure, cost])
 }
 
-/// Names a setting that is steadier than the recommended or the present one, with its cost.
+/// Names a trade-off, with its gains and costs against the recommended or the present setting.
 fn trade_off(language: Language, report: &Report, index: usize) -> String {
-    let (point, other) = (&report.points[index], &report.points[report.recommended().unwrap_or(0)]);
+    let point = &report.points[index];
     let setting = setting(language, point.setting());
-    let outages_us = point.metrics().outage_us.zip(other.metrics().outage_us);
-    let more_us = outages_us.and_then(|(own, other)| own.checked_sub(other));
-    let steadier = match more_us.map(milliseconds) {
-        Some(time) => say!(language, "Steadier, for {time} more outage: {setting}."),
-        None => say!(language, "Steadier, at a cost: {setting}."),
-    };
-    sentences([steadier, with_it(language, point)])
+    let [gains, costs] = [&report.gains, &report.costs].map(|it| aspects(language, it));
+    let named = say!(language, "A trade-off: {setting}. Better: {gains}. Worse: {costs}.");
+    sentences([named, with_it(language, point)])
+}
+
+fn aspects(language: Language, aspects: &[Aspect]) -> String {
+    let names = aspects.iter().map(|aspect| match aspect {
+        Aspect::Failures => tr!(language, "failed runs"),
+        Aspect::NeedlessElections => tr!(language, "needless elections"),
+        Aspect::Elections => tr!(language, "elections"),
+        Aspect::TimedOut => tr!(language, "timed-out requests"),
+        Aspect::Leaderless => tr!(language, "time without a leader"),
+        Aspect::Outage => tr!(language, "outage"),
+    });
+    if aspects.is_empty() {
+        tr!(language, "nothing measured").to_owned()
+    } else {
+        Vec::from_iter(names).join(", ")
+    }
 }
 
 /// Describes the results of a setting that the previous sentence has named.

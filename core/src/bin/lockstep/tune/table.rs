@@ -4,7 +4,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::text::{duration, unscaled};
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
 use lockstep_core::tuning::{
-    CRASHES, Metrics, Objection, Point, Report, Stage, Stall, StallKind, Verdict,
+    Aspect, CRASHES, Metrics, Objection, Point, Report, Stage, Stall, StallKind, Verdict,
 };
 
 const HEADINGS: [&str; 7] =
@@ -180,6 +180,22 @@ fn stall_advice(report: &Report, stall: Stall) -> String {
     )
 }
 
+fn aspects(aspects: &[Aspect]) -> String {
+    let names = aspects.iter().map(|aspect| match aspect {
+        Aspect::Failures => "failed runs",
+        Aspect::NeedlessElections => "needless elections",
+        Aspect::Elections => "elections",
+        Aspect::TimedOut => "timed-out requests",
+        Aspect::Leaderless => "time without a leader",
+        Aspect::Outage => "outage",
+    });
+    if aspects.is_empty() {
+        "nothing measured".to_owned()
+    } else {
+        Vec::from_iter(names).join(", ")
+    }
+}
+
 fn verdict(report: &Report) -> String {
     let headline = match report.stage {
         Stage::Done(Verdict::Recommended(index)) => proposal("Recommended", report, index),
@@ -192,13 +208,8 @@ fn verdict(report: &Report) -> String {
     };
     let mut lines = vec![headline, format!("  yours:   {}", summary(&report.points[0]))];
     lines.extend(report.trade_off.map(|index| {
-        let outage = |at: usize| report.points[at].metrics().outage_us;
-        let other_us = outage(report.recommended().unwrap_or(0));
-        let cost = match outage(index).zip(other_us).and_then(|(own, it)| own.checked_sub(it)) {
-            Some(more_us) => format!("{} more outage", rounded(Some(more_us))),
-            None => "a cost".to_owned(),
-        };
-        proposal(&format!("Steadier, for {cost}"), report, index)
+        let [gains, costs] = [&report.gains, &report.costs].map(|it| aspects(it));
+        proposal(&format!("Trade-off (better: {gains}; worse: {costs})"), report, index)
     }));
     lines.extend(report.deposing_stall().map(|stall| stall_advice(report, stall)));
     if report.recommended().or(report.trade_off).or(report.keeps_leader).is_some() {
