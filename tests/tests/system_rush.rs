@@ -1,4 +1,4 @@
-//! The rush in the whole system: it meets the four targets, loses no order, and is judged by the
+//! The rush in the whole system: it meets three targets, loses no order, and is judged by the
 //! shop's checks.
 
 use lockstep_core::check::{Check, Verdict};
@@ -15,7 +15,7 @@ use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_tests::faults::detected;
 use lockstep_tests::sample::is_long_sample;
 
-/// A rush from 1 s to 5 s, in the configuration that meets the targets.
+/// A rush from 1 s to 5 s, in the configuration of the preset.
 const RUSH: &str = include_str!("../../docs/examples/rush.json");
 /// The part of that rush that is measured. Both ends are boundaries of the metrics' buckets.
 const MEASURED_US: (u64, u64) = (1 << 20, 4 << 20);
@@ -71,7 +71,7 @@ fn the_file_has_the_equipment_of_the_preset() {
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
-fn a_rush_meets_the_four_targets_without_a_backlog() {
+fn a_rush_meets_three_targets_without_a_backlog() {
     let (from_us, to_us) = MEASURED_US;
     for seed in 0..if is_long_sample() { 40 } else { 6 } {
         let session = played(&Scenario { seed, ..scenario(RUSH) }, 6 * SECOND_US);
@@ -81,12 +81,12 @@ fn a_rush_meets_the_four_targets_without_a_backlog() {
         let record = survey.record();
         let growth = |name, line| record.growth(series(record, name), line, from_us, to_us);
 
-        let sent = [0, 1, 2].map(|it| growth("messages_sent", it) * SECOND_US / (to_us - from_us));
+        let shipped = growth("shop_parcels", 0) * SECOND_US / (to_us - from_us);
         let [hits, misses] = [0, 1].map(|line| growth("cache_accesses", line));
         let hit_percent = 100 * hits / (hits + misses);
         let lock_us = record.spread(series(record, "lock_wait"), from_us, to_us).p50_us;
-        println!("seed {seed}: {sent:?} messages/s, lock {lock_us} µs, {hit_percent} % hits");
-        assert!(sent.iter().all(|sent| *sent >= 1_000), "seed {seed}: {sent:?}");
+        println!("seed {seed}: {shipped} orders/s, lock {lock_us} µs, {hit_percent} % hits");
+        assert!(shipped >= 40, "seed {seed}: {shipped}");
         assert!((10_000..=50_000).contains(&lock_us), "seed {seed}: {lock_us}");
         assert!((85..95).contains(&hit_percent), "seed {seed}: {hit_percent}");
         let (elections, took_us) = series(record, "election_duration").total();

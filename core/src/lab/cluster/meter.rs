@@ -3,8 +3,10 @@
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, Note, What};
 use crate::raft::log::Index;
+use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::random::Probability;
 
 static ELECTED: Metric = Metric::count("elections", "Elections that were won.");
 static ELECTION: Metric =
@@ -13,7 +15,7 @@ static TERM: Metric = Metric::level("term", "The highest term that a server is i
 static COMMIT_INDEX: Metric =
     Metric::level("commit_index", "The highest index that any server has committed.");
 static LEADERLESS: Metric =
-    Metric::age("leaderless_time", "Total time in which no leader was followed by a majority.");
+    Metric::age("leaderless_time", "Total time in which no leader could commit.");
 static COMMIT: Metric = Metric::duration(
     "commit_latency",
     "Time from an entry's being in the leader's log to its being committed.",
@@ -105,17 +107,24 @@ impl Meter for ClusterMeter {
     }
 }
 
-/// Tells whether a leader is up and a majority of its cluster, itself included, follows it.
-pub(crate) fn has_leader(run: &Run) -> bool {
-    let up = run.world.nodes().iter().filter(|node| node.up);
-    let servers = up.filter_map(|node| node.process.server());
-    servers.clone().filter(|server| server.is_leader()).any(|leader| {
+/// Tells whether each cluster has a leader that could commit: it and a majority that follows it run,
+/// have disks that do not hang, and reach each other.
+pub(crate) fn has_leader(Run { world, monitor, .. }: &Run) -> bool {
+    let working = world.nodes().iter().filter(|it| it.runs() && it.disk.speed() != DiskSpeed::Hung);
+    let servers = working.filter_map(|node| node.process.server());
+    let reaches = |from, to| match world.link(from, to) {
+        link if link.up => link.settings.loss != Probability::ALWAYS,
+        _ => world.has_route(from, to),
+    };
+    let leaders = servers.clone().filter(|server| server.is_leader()).filter(|leader| {
         let followers = servers.clone().filter(|server| {
             server.current_term() == leader.current_term() && server.leader() == Some(leader.id())
         });
-        let followers: NodeSet = followers.map(|server| server.id()).collect();
+        let is_linked = |id: &NodeId| reaches(leader.id(), *id) && reaches(*id, leader.id());
+        let followers: NodeSet = followers.map(|server| server.id()).filter(is_linked).collect();
         leader.configuration().reached(followers.with(leader.id()))
-    })
+    });
+    leaders.count() >= monitor.commits().len()
 }
 
 /// The meter for the key-value store's clients.

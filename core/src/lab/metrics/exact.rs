@@ -26,7 +26,7 @@ impl Exact {
         Self { has_raft, leaderless_us, sent: vec![0; servers], fewest_sent: Vec::new() }
     }
 
-    /// Lists the intervals, in microseconds, in which no Raft leader was followed by a majority.
+    /// Lists the intervals, in microseconds, in which no Raft leader could commit.
     /// One that is not over ends at `u64::MAX`.
     #[must_use]
     pub fn leaderless_us(&self) -> &[Range<u64>] {
@@ -47,10 +47,11 @@ impl Exact {
         }
     }
 
-    /// Counts a message that a server has sent.
+    /// Counts a message that a server has sent to another node.
     pub(super) fn see(&mut self, event: &Event) {
-        if let (What::Sent { .. }, Some(sent)) =
+        if let (What::Sent { id, .. }, Some(sent)) =
             (&event.what, self.sent.get_mut(event.node.index()))
+            && id.from != id.to
         {
             *sent += 1;
         }

@@ -6,6 +6,8 @@ use crate::sim::event::LossReason;
 use crate::sim::node_set::NodeSet;
 
 static SENT: Metric = Metric::rate("messages_sent", "Messages that left a node.").by_node();
+static LOCAL: Metric =
+    Metric::rate("messages_local", "Messages that a node sent to itself.").by_node();
 static LOST: Metric = Metric::count("messages_lost", "Messages that did not arrive.").by(
     "reason",
     &[
@@ -29,12 +31,13 @@ pub(super) struct Kernel {
 
 impl Meter for Kernel {
     fn metrics(&self) -> Vec<&'static Metric> {
-        vec![&SENT, &LOST, &WRITTEN, &CRASHED]
+        vec![&SENT, &LOST, &WRITTEN, &CRASHED, &LOCAL]
     }
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         let node = event.node.index();
         match &event.what {
+            What::Sent { id, .. } if id.from == id.to => record.count(&LOCAL, node),
             What::Sent { .. } => record.count(&SENT, node),
             What::Lost { reason, .. } => record.count(&LOST, *reason as usize),
             What::Synced => record.count(&WRITTEN, node),

@@ -9,8 +9,10 @@ static ACCESSES: Metric = Metric::share("cache_accesses", "Reads and writes that
     .by("result", &["hit", "miss"]);
 static MISSES: Metric = Metric::count("cache_misses", "Reads and writes that missed.")
     .by("cause", &["cold", "capacity", "dropped", "coherence", "false_sharing"]);
-static ACCESS: Metric =
-    Metric::duration("cache_access_latency", "Time that a read or a write takes, hits too.");
+static ACCESS: Metric = Metric::duration(
+    "cache_access_latency",
+    "Time that a read or a write takes, hits too, without its wait behind earlier ones.",
+);
 static INVALIDATIONS: Metric =
     Metric::rate("cache_invalidations", "Copies that another node's request has taken away.");
 static WRITE_BACKS: Metric =

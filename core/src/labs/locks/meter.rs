@@ -4,12 +4,16 @@ use super::metrics::got;
 use crate::lab::machine::Own;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, Note, What};
-use crate::labs::locks::protocol::client::record::Outcome;
-use crate::labs::locks::protocol::command::Cause;
+use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::command::{Ask, Cause};
 use crate::labs::locks::protocol::note::Note as LockNote;
 
 static WAIT: Metric =
     Metric::duration("lock_wait", "Time from a client's asking for a lock to its having it.");
+static FAILED_WAIT: Metric = Metric::duration(
+    "lock_failed_wait",
+    "Time from a client's asking for a lock to its refusal, timeout or abort.",
+);
 static WAITERS: Metric = Metric::level("lock_waiters", "Requests that wait for a lock.");
 static GRANTS: Metric = Metric::rate("lock_grants", "Locks that were granted.");
 static ABORTS: Metric = Metric::count("transaction_aborts", "Transactions that were aborted.").by(
@@ -32,7 +36,7 @@ pub(super) struct LockMeter {
 
 impl Meter for LockMeter {
     fn metrics(&self) -> Vec<&'static Metric> {
-        vec![&WAIT, &WAITERS, &GRANTS, &ABORTS]
+        vec![&WAIT, &FAILED_WAIT, &WAITERS, &GRANTS, &ABORTS]
     }
 
     fn see(&mut self, event: &Event, record: &mut Record) {
@@ -50,11 +54,27 @@ impl Meter for LockMeter {
         let clients = clients.filter_map(|party| party.client()).enumerate();
         for (nth, client) in clients {
             let done = self.done.of(nth, client.record(), |one| one.outcome != Outcome::Pending);
-            done.filter_map(got).for_each(|(took_us, _)| record.took(&WAIT, took_us));
+            for operated in done {
+                if let Some(waited_us) = waited_us(operated) {
+                    record.took(
+                        if got(operated).is_some() { &WAIT } else { &FAILED_WAIT },
+                        waited_us,
+                    );
+                }
+            }
         }
         let tables = super::view::tables(&run.world);
         let queues = tables.iter().flat_map(|(_, table)| table.locks());
         let waiters = queues.map(|(_, lock)| u64::from(lock.queue_length())).sum();
         record.set(&WAITERS, 0, waiters);
     }
+}
+
+/// Returns the duration of an operation that asked for a lock, whatever its outcome.
+fn waited_us(operated: &Operated) -> Option<u64> {
+    let Operation::Call { ask: Ask::Acquire { .. } | Ask::Upgrade { .. }, .. } = operated.operation
+    else {
+        return None;
+    };
+    Some(operated.completed_us? - operated.invoked_us)
 }

@@ -58,7 +58,7 @@ impl Customers {
 }
 
 impl LabConfig {
-    /// Gives the system the goods, caches and network with which a rush meets all four targets:
+    /// Gives the system the goods, caches and network with which a rush is measured:
     /// eight items in large stock, caches that hold seven prices, and delays of 1 to 3 ms.
     ///
     /// # Panics

@@ -179,7 +179,7 @@ fn each_sentence_about_a_figure_agrees_with_its_card() {
     let mut model = visit(model, "demo");
     let steps = Scene::Figures.steps(&model.run.told_on(0));
     let claims = [
-        ("more than 1,000 messages", 1_001.0..1_500.0),
+        ("about 45 orders", 41.0..50.0),
         ("about a hundredth of a second", 10.0..13.0),
         ("almost nine of ten", 86.0..90.0),
         ("a quarter of a second", 0.2..0.25),
@@ -195,7 +195,7 @@ fn each_sentence_about_a_figure_agrees_with_its_card() {
         number.retain(|letter| letter.is_ascii_digit() || letter == '.');
         assert!(shown.text("#sentence").contains(claim), "{claim}");
         assert!(number.parse().is_ok_and(|it: f64| range.contains(&it)), "{claim}: {number}");
-        assert!(shown.texts(".key-verdict").iter().all(|verdict| verdict.starts_with("Met")));
+        assert_eq!(shown.texts(".key-verdict b"), ["Met", "Met", "Below", "Met"]);
     }
 }
 

@@ -46,9 +46,8 @@ impl Card<'_> {
         let column = |(nth, side): (usize, &Measured<'_>)| {
             let reading = if nth == 0 { own } else { figure.read(side) };
             let chart = has_chart.then(|| {
-                let mut drawing = drawing(figure, side, &marks[nth], (scale, unit), reading.value);
-                let explain = figure.explain.filter(|_| is_missed(reading));
-                let reason = explain.and_then(|explain| explain(run, side.branch, side.time_us));
+                let mut drawing = drawing(figure, side, &marks[nth], (scale, unit));
+                let reason = figure.remark.filter(|_| is_missed(reading));
                 drawing.reason = reason.map(|reason| page.language.translate(reason));
                 plot(side, &title, drawing)
             });

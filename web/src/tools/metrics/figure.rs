@@ -5,15 +5,14 @@ use std::ops::Range;
 use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
 use lockstep_core::sim::time::SECOND_US;
 
-use crate::shared::run::Run;
 use crate::shared::words::Text;
 use crate::tools::metrics::view::Measured;
 
 /// The number of figures that the metrics open with.
 const FIGURES: usize = 4;
 
-/// A function that explains why a figure misses its target, given a branch and a time on it.
-pub(crate) type Explain = fn(&Run, usize, u64) -> Option<Text>;
+/// The fewest events of its metric in the last second for which a target gets a verdict.
+const MIN_LOAD: u64 = 5;
 
 /// The definition of a figure.
 #[derive(Clone, Copy, Debug)]
@@ -24,7 +23,8 @@ pub(crate) struct Figure {
     /// The title, unless it follows from the metric and the measure.
     pub(super) title: Option<Text>,
     pub(super) target: Option<Target>,
-    pub(super) explain: Option<Explain>,
+    /// A sentence that is shown while the target is missed.
+    pub(super) remark: Option<Text>,
 }
 
 /// A way to summarize a metric.
@@ -32,8 +32,8 @@ pub(crate) struct Figure {
 pub(crate) enum Measure {
     /// The longest time without a leader.
     Leaderless,
-    /// The highest number of messages that every server has sent within one whole second.
-    Quietest,
+    /// The number of events in the last second.
+    Rate,
     /// The median of all durations.
     Median,
     /// The share of all events that have the label's first value.
@@ -65,13 +65,14 @@ pub(crate) enum Target {
     Below(u64),
     /// Both bounds are included.
     Between(u64, u64),
-    AtLeast(u64),
+    /// At least so many messages.
+    Messages(u64),
 }
 
 /// The relation of a figure to its target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
-    /// The run has no data to decide it.
+    /// The run has no data to decide it, or does too little work now.
     Unknown,
     Met,
     Below,
@@ -92,7 +93,7 @@ impl Target {
         match self {
             Self::Below(limit) => [None, Some(limit)],
             Self::Between(min, max) => [Some(min), Some(max)],
-            Self::AtLeast(min) => [Some(min), None],
+            Self::Messages(min) => [Some(min), None],
         }
     }
 
@@ -100,7 +101,7 @@ impl Target {
         match self {
             Self::Below(limit) if value >= limit => Verdict::Above,
             Self::Between(_, max) if value > max => Verdict::Above,
-            Self::Between(min, _) | Self::AtLeast(min) if value < min => Verdict::Below,
+            Self::Between(min, _) | Self::Messages(min) if value < min => Verdict::Below,
             _ => Verdict::Met,
         }
     }
@@ -109,11 +110,9 @@ impl Target {
 impl Figure {
     /// The longest time without a leader, in a lab that runs Raft.
     pub(crate) const LEADERLESS: Self = Self::new(Measure::Leaderless, "leaderless_time");
-    /// The messages of the quietest server, in the best whole second.
-    pub(crate) const QUIETEST: Self = Self::new(Measure::Quietest, "messages_sent");
 
     pub(crate) const fn new(measure: Measure, metric: &'static str) -> Self {
-        Self { metric, measure, title: None, target: None, explain: None }
+        Self { metric, measure, title: None, target: None, remark: None }
     }
 
     /// Returns the figure that suits a metric's type.
@@ -137,14 +136,14 @@ impl Figure {
         Self { target: Some(target), ..self }
     }
 
-    pub(crate) const fn explained_by(self, explain: Explain) -> Self {
-        Self { explain: Some(explain), ..self }
+    pub(crate) const fn with_remark(self, remark: Text) -> Self {
+        Self { remark: Some(remark), ..self }
     }
 
     pub(super) const fn unit(&self, metric: &Metric) -> Unit {
         match (self.measure, metric.kind) {
             (Measure::Leaderless, _) => Unit::Seconds,
-            (Measure::Quietest, _) => Unit::PerSecond,
+            (Measure::Rate, _) => Unit::PerSecond,
             (Measure::Share, _) => Unit::PerMille,
             (_, Kind::Age | Kind::Duration) => Unit::Time,
             _ => Unit::Count,
@@ -154,12 +153,18 @@ impl Figure {
     /// Returns the value and the verdict at the time of the numbers.
     pub(super) fn read(&self, measured: &Measured<'_>) -> Reading {
         let time_us = measured.time_us;
-        let value =
-            measured.series(self.metric).and_then(|series| self.value(measured, series, time_us));
+        let series = measured.series(self.metric);
+        // Earlier work says nothing about a system that is idle or stuck now.
+        let is_idle = || {
+            let load = series.and_then(|series| rate(measured.record, series, time_us));
+            self.measure != Measure::Leaderless && load < Some(MIN_LOAD)
+        };
+        let value = series.and_then(|series| self.value(measured, series, time_us));
         // The first election can miss its target before it is over, but cannot meet it.
         let is_open = self.measure == Measure::Leaderless
             && measured.exact.leaderless_us().first().is_none_or(|first| first.end > time_us);
         let judge = |target: Target| match value.map(|value| target.judge(value)) {
+            _ if is_idle() => Verdict::Unknown,
             Some(Verdict::Met) if is_open => Verdict::Unknown,
             verdict => verdict.unwrap_or(Verdict::Unknown),
         };
@@ -178,7 +183,7 @@ impl Figure {
         let sum = || (0..series.lines()).map(at).sum::<u64>();
         match self.measure {
             Measure::Leaderless => leaderless(measured, time_us).map(|it| it.end - it.start).max(),
-            Measure::Quietest => whole_seconds(measured, time_us).iter().copied().max(),
+            Measure::Rate => rate(record, series, time_us),
             Measure::Median => {
                 let spread = record.spread(series, 0, time_us + record.width_us());
                 (spread.count > 0).then_some(spread.p50_us)
@@ -202,11 +207,17 @@ pub(super) fn leaderless<'a>(
     begun.map(move |it| it.start..it.end.min(until_us))
 }
 
-/// Returns the quietest server's messages in each second that has ended by `until_us`.
-pub(super) fn whole_seconds<'a>(measured: &Measured<'a>, until_us: u64) -> &'a [u64] {
-    let all = measured.exact.fewest_sent();
-    let ended = usize::try_from(until_us / SECOND_US).unwrap_or(usize::MAX);
-    all.get(..ended).unwrap_or(all)
+/// Returns a metric's events a second, over the last whole buckets that span a second before
+/// `time_us`. Returns `None` in the run's first second.
+fn rate(record: &Record, series: &Series, time_us: u64) -> Option<u64> {
+    let span_us = SECOND_US.next_multiple_of(record.width_us());
+    let to_us = time_us - time_us % record.width_us();
+    let from_us = to_us.checked_sub(span_us)?;
+    let count = match series.metric().kind {
+        Kind::Duration => record.spread(series, from_us, to_us).count,
+        _ => (0..series.lines()).map(|line| record.growth(series, line, from_us, to_us)).sum(),
+    };
+    Some((count * SECOND_US + span_us / 2) / span_us)
 }
 
 /// Returns the four figures of a run: those that its lab has `listed`, and then its first other

@@ -3,19 +3,16 @@
 //! Samples are merged into columns, so a path's length does not grow with the run.
 
 use lockstep_core::lab::metrics::Series;
-use lockstep_core::sim::time::SECOND_US;
 
 use crate::player::timeline::strokes;
 use crate::shared::words::number::{microseconds, real};
 use crate::tools::metrics::chart::{HEIGHT, WIDTH, column_us, round};
-use crate::tools::metrics::figure::{Figure, Measure, Target, Unit, leaderless, whole_seconds};
+use crate::tools::metrics::figure::{Figure, Measure, Target, Unit, leaderless};
 use crate::tools::metrics::plot::{Drawing, x_of};
 use crate::tools::metrics::view::Measured;
 
 /// The minimum number of columns of dots, and of a line.
 const COLUMNS: u64 = 100;
-/// The maximum number of bars of seconds.
-const MAX_BARS: u64 = 60;
 /// The minimum width of a bar, in SVG units.
 const MIN_BAR_WIDTH: f64 = 4.0;
 /// The minimum distance between two labels of the value axis, in SVG units.
@@ -38,10 +35,7 @@ pub(super) fn marks(figure: &Figure, measured: &Measured<'_>, series: &Series) -
     let (record, axis) = (measured.record, measured.axis);
     let end_us = measured.end_us.min(axis.to_us);
     let mut marks: Vec<Mark> = Vec::new();
-    let width_us = match figure.measure {
-        Measure::Quietest => (axis.length_us() / SECOND_US / MAX_BARS + 1) * SECOND_US,
-        _ => column_us(record, COLUMNS, axis),
-    };
+    let width_us = column_us(record, COLUMNS, axis);
     // Of the bars that begin in one column, the highest stands for all.
     let mut add_bar = |from_us: u64, to_us: u64, value: u64| match marks.last_mut() {
         _ if to_us <= axis.from_us || from_us > end_us => {}
@@ -55,11 +49,6 @@ pub(super) fn marks(figure: &Figure, measured: &Measured<'_>, series: &Series) -
         Measure::Leaderless => {
             for time in leaderless(measured, measured.end_us) {
                 add_bar(time.start, time.end, time.end - time.start);
-            }
-        }
-        Measure::Quietest => {
-            for (second, sent) in (0..).zip(whole_seconds(measured, measured.end_us)) {
-                add_bar(second * SECOND_US, (second + 1) * SECOND_US, *sent);
             }
         }
         _ => {
@@ -133,13 +122,12 @@ fn log2(value: u64) -> f64 {
     f64::from(exponent) + real(value) / real(1 << exponent) - 1.0
 }
 
-/// Draws a figure's marks. `value` is its number, and the first bar of that height stands out.
+/// Draws a figure's marks.
 pub(super) fn drawing(
     figure: &Figure,
     measured: &Measured<'_>,
     marks: &[Mark],
     (scale, unit): (Scale, Unit),
-    mut value: Option<u64>,
 ) -> Drawing {
     let label = |value| measured.page.language.short_amount(unit, value);
     let mut drawing = Drawing::default();
@@ -157,12 +145,6 @@ pub(super) fn drawing(
                     free_from = right + LABEL_WIDTH;
                 }
             }
-            Measure::Quietest => {
-                let is_peak = value.take_if(|value| *value == mark.value).is_some();
-                let gap = ((right - left) / 8.0).min(MIN_BAR_WIDTH);
-                let path = if is_peak { &mut strong } else { &mut faint };
-                strokes::frame(path, [left + gap, y, right - gap, HEIGHT], false);
-            }
             Measure::Median => {
                 strokes::mark(&mut strong, (right, y), "h.01");
                 if mark.high > mark.value {
@@ -176,7 +158,7 @@ pub(super) fn drawing(
         }
     }
     let classes = match figure.measure {
-        Measure::Leaderless | Measure::Quietest => ["plot-bars faint", "plot-bars"],
+        Measure::Leaderless => ["plot-bars faint", "plot-bars"],
         Measure::Median => ["plot-dots faint", "plot-dots"],
         _ => ["plot-line faint", "plot-line"],
     };

@@ -66,7 +66,7 @@ pub(crate) fn differing(
 /// then its throughput and tail latencies, and last the traffic that every lab counts.
 fn rank(metric: &Metric, line: usize) -> usize {
     match metric.kind {
-        _ if matches!(metric.name, "messages_sent" | "messages_lost" | "disk_writes") => 3,
+        _ if metric.name.starts_with("messages_") || metric.name == "disk_writes" => 3,
         Kind::Count | Kind::Level | Kind::Age | Kind::Share => 0,
         Kind::Duration if line == 0 => 1,
         Kind::Duration | Kind::Rate => 2,

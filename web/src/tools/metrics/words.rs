@@ -26,6 +26,7 @@ impl Language {
     fn known_metric(self, lab: Lab, name: &str) -> Option<&'static str> {
         Some(match name {
             "messages_sent" => tr!(self, "Messages sent"),
+            "messages_local" => tr!(self, "Messages within a node"),
             "messages_lost" => tr!(self, "Messages lost"),
             "disk_writes" => tr!(self, "Disk writes"),
             "crashes" => tr!(self, "Crashes", context = "metric"),
@@ -77,11 +78,10 @@ impl Language {
         let name = self.metric(lab, metric.name);
         match figure.measure {
             Measure::Leaderless => tr!(self, "Longest time without a leader").to_owned(),
-            Measure::Quietest => tr!(self, "Messages of the quietest machine, peak").to_owned(),
             Measure::Median => say!(self, "{name}, median"),
             Measure::Share | Measure::Total => say!(self, "{name}, so far"),
             Measure::Highest if metric.split != Split::Whole => say!(self, "{name}, highest"),
-            Measure::Highest | Measure::Sum => name.to_owned(),
+            Measure::Highest | Measure::Sum | Measure::Rate => name.to_owned(),
         }
     }
 
@@ -116,7 +116,10 @@ impl Language {
                 let limit = self.short_amount(unit, limit);
                 return say!(self, "target: below {limit}");
             }
-            Target::AtLeast(min) => self.short_amount(unit, min),
+            Target::Messages(min) => {
+                let count = self.short_amount(unit, min);
+                return say!(self, "target: {count} messages");
+            }
             Target::Between(min, max) => {
                 format!("{}–{}", self.amount(unit, min, false).0, self.short_amount(unit, max))
             }
@@ -127,7 +130,7 @@ impl Language {
     /// Names a figure's verdict.
     pub(super) fn figure_verdict(self, verdict: Verdict) -> &'static str {
         match verdict {
-            Verdict::Unknown => tr!(self, "No data yet"),
+            Verdict::Unknown => tr!(self, "Not judged"),
             Verdict::Met => tr!(self, "Met", context = "a target"),
             Verdict::Below => tr!(self, "Below", context = "a target"),
             Verdict::Above => tr!(self, "Above", context = "a target"),
@@ -149,7 +152,7 @@ impl Language {
         let headline = match met {
             _ if all == 0 => return None,
             _ if is_measuring => tr!(self, "Measuring the run …").to_owned(),
-            _ if unknown == all => tr!(self, "No target has data yet.").to_owned(),
+            _ if unknown == all => tr!(self, "No target can be judged now.").to_owned(),
             _ if met == all => say!(self, "All {all} targets are met."),
             _ => plural!(
                 self,
@@ -159,7 +162,12 @@ impl Language {
             ),
         };
         let remark = (unknown > 0 && unknown < all && !is_measuring).then(|| {
-            plural!(self, unknown, "{unknown} has no data yet.", "{unknown} have no data yet.")
+            plural!(
+                self,
+                unknown,
+                "Too little work is done to judge {unknown} more.",
+                "Too little work is done to judge {unknown} others."
+            )
         });
         let crashes = (crashes > 0 && !is_measuring).then(|| {
             plural!(self, crashes, "{crashes} crash so far.", "{crashes} crashes so far.")

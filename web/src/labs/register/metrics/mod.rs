@@ -5,15 +5,12 @@
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::labs::system::protocol::rules::Setting;
+use lockstep_core::lab::Lab;
 use lockstep_core::sim::time::SECOND_US;
 
-use crate::shared::run::Run;
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, Text, plural, say, text, tr};
-use crate::tools::metrics::figure::Measure::{Highest, Median, Share, Sum, Total};
+use crate::shared::words::{Language, plural, say, text, tr};
+use crate::tools::metrics::figure::Measure::{Highest, Median, Rate, Share, Sum, Total};
 use crate::tools::metrics::figure::{Figure, Target};
 use crate::tools::metrics::groups::Grouping;
 
@@ -27,7 +24,10 @@ const SYSTEM: &[Figure] = &[
         .titled(text!("Longest election (time without a leader)"))
         .with_target(Target::Below(SECOND_US)),
     LOCK_WAIT.with_target(Target::Between(10_000, 50_000)),
-    Figure::QUIETEST.with_target(Target::AtLeast(1_000)).explained_by(without_rush),
+    Figure::new(Rate, "shop_parcels")
+        .titled(text!("Orders shipped"))
+        .with_target(Target::Messages(1_000))
+        .with_remark(text!("An order is one message.")),
     HIT_RATE.with_target(Target::Between(850, 950)),
 ];
 const RAFT: &[Figure] = &[
@@ -118,23 +118,6 @@ pub(crate) const fn figures(lab: Lab) -> &'static [Figure] {
         Lab::Code => CODE,
         #[allow(unreachable_patterns, reason = "there may be no other declared lab")]
         _ => &[],
-    }
-}
-
-/// Explains too few messages, if the rush has not been on up to `time_us`, or the run lacks the
-/// network that a rush needs.
-fn without_rush(run: &Run, branch: usize, time_us: u64) -> Option<Text> {
-    let rush = AnySetting::Shop(Setting::Rush);
-    let start = Choice::Set { setting: rush.number(), value: 1 };
-    let mut choices = run.session.choices_of(branch).iter();
-    let has_rushed = run.session.config().setting(rush) == Some(1)
-        || choices.any(|(at, choice)| at.time_us <= time_us && *choice == start);
-    let mut equipped = run.session.config().clone();
-    equipped.equip_for_rush();
-    let is_slower = run.session.config().network.delay_max_us > equipped.network.delay_max_us;
-    match has_rushed {
-        false => Some(text!("The rush is off.")),
-        true => is_slower.then_some(text!("This needs the preset “Rush”.")),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Tests of the labs' figures, on the rendered page.
 
-use lockstep_core::lab::{Lab, What};
+use lockstep_core::lab::Lab;
 
 use super::figures;
 use crate::app::action::{Action, Open};
@@ -8,7 +8,6 @@ use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, open_requests, page, seek};
 use crate::app::view::rendered::Rendered;
 use crate::shared::geometry::Form;
-use crate::shared::words::number::grouped;
 use crate::tools::metrics::{self, InStory};
 
 /// Goes to `time_us`, and sends frames until the run is measured.
@@ -66,37 +65,38 @@ fn a_target_has_no_verdict_without_data_and_a_miss_has_its_reason() {
     let verdicts = [
         "Met target: below 1 s",
         "Met target: 10–50 ms",
-        "Below target: 1\u{2009}000",
+        "Below target: 1\u{2009}000 messages",
         "Met target: 85–95 %",
     ];
     assert_eq!(shown.texts(".key-verdict"), verdicts);
     assert_eq!(shown.texts(".key-number")[0], "0.25 s");
-    assert_eq!(shown.text(".plot-reason"), "The rush is off.");
+    assert_eq!(shown.text(".plot-reason"), "An order is one message.");
 
     measure(&mut model, 100_000);
     let shown = Rendered::of(&model);
-    assert_eq!(shown.text("#headline"), "No target has data yet.");
+    assert_eq!(shown.text("#headline"), "No target can be judged now.");
     assert_eq!(shown.texts(".key-number"), ["0.1 s", "– ", "– ", "– "]);
     assert!(shown.texts(".plot-reason").is_empty());
     measure(&mut model, 999_000);
-    assert_eq!(Rendered::of(&model).texts(".key-verdict b")[2], "No data yet");
+    assert_eq!(Rendered::of(&model).texts(".key-verdict b")[2], "Not judged");
 }
 
 #[test]
-fn messages_are_those_of_the_quietest_machine_in_a_whole_second() {
-    let model = system(r#"{ "at": "1s", "set": "rush", "to": true }"#, 2_500_000);
-    let session = &model.run.session;
-    let mut sent = [0; 3];
-    for event in session.events(0, session.steps()) {
-        let is_sent = matches!(event.what, What::Sent { .. }) && event.time_us / 1_000_000 == 1;
-        if let Some(count) = sent.get_mut(event.node.index()).filter(|_| is_sent) {
-            *count += 1;
-        }
-    }
-    let (shown, fewest) = (Rendered::of(&model), sent.into_iter().min().unwrap_or(0));
-    assert!(sent.iter().any(|count| *count > fewest), "{sent:?}");
-    assert_eq!(shown.texts(".key-number b")[2], grouped(fewest));
-    assert_eq!(shown.text(".plot-reason"), "This needs the preset “Rush”.");
+fn throughput_is_the_orders_shipped_in_the_last_second() {
+    let shipped = |model: &Model| model.run.session.view(0).system().unwrap().shop.shipped;
+    let mut model = system("", 1_500_000);
+    let before = shipped(&model);
+    measure(&mut model, 2_500_000);
+    let shown: u64 = Rendered::of(&model).texts(".key-number b")[2].parse().unwrap();
+    assert!(shown > 5 && shown.abs_diff(shipped(&model) - before) <= 1, "{shown}");
+}
+
+#[test]
+fn a_system_that_stands_still_meets_no_target() {
+    let pauses = ["n1", "n2", "n3"].map(|node| format!(r#"{{ "at": "2s", "pause": "{node}" }}"#));
+    let shown = Rendered::of(&system(&pauses.join(","), 3_500_000));
+    assert_eq!(shown.text("#headline"), "0 of 4 targets are met.");
+    assert_eq!(shown.texts(".key-verdict b"), ["Above", "Not judged", "Not judged", "Not judged"]);
 }
 
 #[test]
@@ -106,7 +106,10 @@ fn an_election_that_never_ends_misses_its_target_and_all_charts_mark_the_faults(
     let shown = Rendered::of(&system(crashes, 3_500_000));
     assert_eq!(shown.texts(".key-number")[0], "1.5 s");
     assert_eq!(shown.texts(".key-verdict b")[0], "Above");
-    assert_eq!(shown.text(".situation .subline"), "3 crashes so far.");
+    assert_eq!(
+        shown.text(".situation .subline"),
+        "Too little work is done to judge 3 others. 3 crashes so far."
+    );
     assert_eq!(shown.texts(".plot-fault"), ["n3 down ×", "× n1 down"].repeat(4));
 }
 
