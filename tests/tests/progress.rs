@@ -7,7 +7,7 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::result_json;
+use lockstep_core::scenario::{event_json, result_json};
 use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -25,7 +25,7 @@ fn pass(session: &mut Session, duration_us: u64) {
     session.go(Goal::Moment(Moment::after(session.moment().time_us + duration_us)));
 }
 
-fn played(file: &str) -> Session {
+pub(crate) fn played(file: &str) -> Session {
     let scenario = Scenario::from_json(file).expect("a scenario");
     let mut session = scenario.open();
     session.go(Goal::Moment(scenario.end()));
@@ -33,7 +33,7 @@ fn played(file: &str) -> Session {
 }
 
 /// Returns a check's verdict, or the broken assumption if it is void.
-fn verdict(session: &Session, check: &str) -> &'static str {
+pub(crate) fn verdict(session: &Session, check: &str) -> &'static str {
     let report = session.checks().into_iter().find(|it| it.check.name() == check).expect(check);
     assert_eq!(session.answer(&format!("check {check}")), report.verdict.name());
     report.verdict.assumption().map_or(report.verdict.name(), |assumption| assumption.name())
@@ -168,6 +168,83 @@ fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
             }
         }
         assert!(stuck_runs > 0, "{lab:?} was never stuck");
+    }
+}
+
+/// The trace events with which the labs' clients end a request.
+const ENDINGS: [&str; 4] =
+    ["transaction_ended", "operation_finished", "message_stored", "client_told"];
+
+/// Labs with two clients: the lab, the letter of its clients, a request, and the checks about it.
+const TWO_CLIENTS: [(&str, &str, &str, &[&str]); 5] = [
+    ("lab: 'locks'", "c", "run: 'lock stock s; read'", &["clients_agree"]),
+    ("lab: 'cache', config: { caches: 2 }", "n", "write: ['x', 1]", &["answered"]),
+    ("lab: 'queue', config: { producers: 2 }", "p", "put: 'job'", &["clients_answered"]),
+    (
+        "lab: 'commit', config: { clients: 2 }",
+        "c",
+        "spread: { from: 'n1', amount: 2 }",
+        &["commits_unhindered"],
+    ),
+    (
+        "lab: 'system', config: { shops: 2, pieces: { book: 99, pen: 99 } }",
+        "c",
+        "run: 'lock ITEM x; ask price ITEM; write below 99; ask send'",
+        &["shipped_in_time", "sold_is_shipped", "shop_recovers"],
+    ),
+];
+
+/// Tells whether `client` has recorded the end of a request in the second half of the run.
+fn is_served_lately(session: &Session, client: &str) -> bool {
+    let (names, half_us) = (session.names(), session.moment().time_us / 2);
+    let mut earlier = session.clone();
+    earlier.go(Goal::Moment(Moment::after(half_us)));
+    let events = session.events(earlier.steps(), session.steps()).into_iter();
+    let own = events.filter(|event| names.name(event.node).to_string() == client);
+    let mut kinds = own.map(|event| event_json(&event, names)["note"].clone());
+    kinds.any(|kind| ENDINGS.iter().any(|ending| kind == *ending))
+}
+
+#[test]
+fn no_check_holds_while_one_client_waits_and_the_other_is_served() {
+    for (lab, letter, request, checks) in TWO_CLIENTS {
+        let requests = (0..24).map(|index| {
+            let (number, request) =
+                (1 + index % 2, request.replace("ITEM", ["book", "pen"][index % 2]));
+            format!(
+                "{{ at: '{}ms', client: '{letter}{number}', {request} }},",
+                1_000 + 1_500 * index
+            )
+        });
+        let (requests, client) = (requests.collect::<String>(), format!("{letter}2"));
+        let run = |faults: &str| {
+            played(&format!(
+                "{{ lockstep: 1, {lab}, until: '37s', choices: [{requests} {faults}] }}"
+            ))
+        };
+        let healthy = run("");
+        assert!(is_served_lately(&healthy, &client), "{lab}");
+        assert!(checks.iter().all(|check| holding(&healthy).contains(check)), "{lab}");
+
+        // The client loses its link to each kind of node in turn.
+        let others = healthy.names().nodes().map(|(_, name)| name.to_string());
+        let others = Vec::from_iter(others.filter(|name| *name != client));
+        let mut stuck_runs = 0;
+        for peers in others.chunk_by(|one, next| one[..1] == next[..1]) {
+            for fault in ["cut:", "network: { loss: 1 }, on:"] {
+                let choice = |peer| format!("{{ at: '11s', {fault} ['{client}', '{peer}'] }},");
+                let session = run(&peers.iter().map(choice).collect::<String>());
+                if !is_served_lately(&session, &client) {
+                    stuck_runs += 1;
+                    let held = holding(&session);
+                    assert!(
+                        checks.iter().all(|it| !held.contains(it)),
+                        "{lab}, {fault} {peers:?}: {held:?}"
+                    );
+                }
+            }
+        }
+        assert!(stuck_runs > 0, "{lab} was never stuck");
     }
 }
 

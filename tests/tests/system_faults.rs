@@ -30,10 +30,12 @@ fn no_check_fails_without_a_bug() {
 
 #[test]
 fn each_bug_of_the_shop_is_detected_by_its_check() {
-    for (bug, check) in Bug::ALL.into_iter().zip(ShopCheck::ALL) {
+    // The last check has its bug in `recovery`.
+    let [checks @ .., _] = ShopCheck::ALL;
+    for (bug, check) in Bug::ALL.into_iter().zip(checks) {
         assert_eq!(detecting(bug.into()), Some(check.into()), "{bug:?}");
     }
-    assert_eq!(Bug::ALL[ShopCheck::ALL.len()..], [Bug::HomeMovesEarly]);
+    assert_eq!(Bug::ALL[checks.len()..], [Bug::HomeMovesEarly]);
     assert_eq!(detecting(Bug::HomeMovesEarly.into()).map(Check::lab), Some(Lab::Cache));
 }
 

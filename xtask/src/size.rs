@@ -372,9 +372,9 @@ mod tests {
             let loads = loads(&weights, &format!("fetch(new URL(\"./{lab}\"))"));
             judge(&weights, &loads).map_err(|error| error.to_string())
         };
-        assert_eq!(verdict(305_000, 150_000), Ok(()));
-        assert!(verdict(305_001, 1).unwrap_err().contains("visit is 305001 bytes with gzip"));
-        assert!(verdict(1, 150_001).unwrap_err().contains("is 150001 bytes with Brotli"));
+        assert_eq!(verdict(334_000, 157_000), Ok(()));
+        assert!(verdict(334_001, 1).unwrap_err().contains("visit is 334001 bytes with gzip"));
+        assert!(verdict(1, 157_001).unwrap_err().contains("is 157001 bytes with Brotli"));
     }
 
     #[test]

@@ -19,13 +19,42 @@ pub struct Overdue {
     pub since_us: u64,
     /// A violated assumption of the protocol, such as timeouts that do not fit the network.
     pub cause: Option<Assumption>,
+    /// The work that waits.
+    pub work: Work,
+}
+
+/// A kind of work that can be overdue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Work {
+    /// This client's request has no answer.
+    Request(NodeId),
+    /// This shop's order is not shipped.
+    Order(NodeId),
+    /// The protocol is out of service, or has done nothing under a fault that is not judged.
+    Outage,
+    /// Other work that the check promises.
+    Other,
 }
 
 impl Overdue {
     /// Returns the work that has waited since `since_us`, if that is longer ago than `bound_us`.
     #[must_use]
     pub fn after(since_us: u64, bound_us: u64, now_us: u64) -> Option<Self> {
-        (now_us.saturating_sub(since_us) > bound_us).then_some(Self { since_us, cause: None })
+        (now_us.saturating_sub(since_us) > bound_us).then_some(Self {
+            since_us,
+            cause: None,
+            work: Work::Other,
+        })
+    }
+
+    /// Returns the longest of `waits`, each with its start, if it has lasted for over `bound_us`.
+    pub(crate) fn longest(
+        waits: impl Iterator<Item = (Work, u64)>,
+        bound_us: u64,
+        now_us: u64,
+    ) -> Option<Self> {
+        let (work, since_us) = waits.min_by_key(|(_, since_us)| *since_us)?;
+        Some(Self { work, ..Self::after(since_us, bound_us, now_us)? })
     }
 }
 
@@ -37,7 +66,7 @@ pub(crate) struct Outage(Option<Overdue>);
 impl Outage {
     /// Begins or continues the outage if `is_out`, and ends it otherwise. Keeps the last `cause`.
     pub(crate) fn record(&mut self, is_out: bool, cause: Option<Assumption>, now_us: u64) {
-        let before = self.0.unwrap_or(Overdue { since_us: now_us, cause });
+        let before = self.0.unwrap_or(Overdue { since_us: now_us, cause, work: Work::Outage });
         self.0 = is_out.then_some(Overdue { cause: cause.or(before.cause), ..before });
     }
 

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Caption, Comparison, Expectation, Fault, Script, Story};
 use crate::format::{Problem, Wrong};
+use crate::scenario::fragment::Fragment;
 use crate::scenario::link::{payload_in, short, wording, written};
 use crate::scenario::{ENGINE_VERSION, Wording};
 
@@ -57,16 +58,13 @@ impl Address {
     /// Reads an address or its fragment. Returns `None` if it is no link to a comparison.
     #[must_use]
     pub fn read(link: &str) -> Option<Result<Self, Problem>> {
-        let (before, rest) = link.trim().split_once(LINK_PREFIX)?;
-        if !before.is_empty() && !before.ends_with('#') {
-            return None;
-        }
-        // A chat may have put punctuation or parameters behind the name.
-        let is_name = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
-        let name = rest.split(|letter| !is_name(letter)).next().unwrap_or(rest);
-        if let Some(story) = Story::named(&name.to_ascii_lowercase()) {
+        let fragment = Fragment::with_key(link, "compare")?;
+        if let Ok(story) = fragment.named(Story::named) {
             return Some(Ok(Self::Story(story)));
         }
+        let rest = fragment.value()?;
+        let is_name = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
+        let name = rest.split(|letter| !is_name(letter)).next().unwrap_or(rest);
         Some(match Script::decode(rest) {
             Ok((script, digests)) => Ok(Self::Script(script, digests)),
             // A payload has capitals, and a name has none.

@@ -182,6 +182,9 @@ impl fmt::Display for English {
                 write!(formatter, "last between {low} and {high}")
             }
             Must::Ascend => formatter.write_str("have its smaller value first"),
+            Must::NotRepeat => {
+                formatter.write_str("not end in `repeat`: `extend` leaves its transaction open")
+            }
             Must::NameServers => formatter.write_str("name servers that exist, each once"),
             Must::HaveRisingTerms => formatter.write_str(
                 "have log terms that start at 1 or more, never decrease and do not exceed \

@@ -298,4 +298,6 @@ pub enum Must {
     PutOrGet,
     /// A SHA-256 hash in hexadecimal digits, in a configuration without code.
     BeHash,
+    /// Not end in `repeat`, because an extended transaction stays open.
+    NotRepeat,
 }

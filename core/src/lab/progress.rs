@@ -8,8 +8,9 @@
 
 use super::{Lab, Node};
 use crate::check::outage::{any_fault, blocking_fault};
-use crate::check::{Assumption, Check, Kind, Overdue, Verdict, Void};
+use crate::check::{Assumption, Check, Kind, Overdue, Verdict, Void, Work};
 use crate::raft::client::Outcome;
+use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
 /// Tells whether overdue work of the check `other` keeps `check` from holding in a run of `lab`.
@@ -41,11 +42,15 @@ impl Faults {
         }
     }
 
+    /// Returns the fault that explains `overdue` work best, if any does.
+    pub(super) fn cause(&self, overdue: Overdue, world: &World<Node>) -> Option<Assumption> {
+        let past = self.past.filter(|(_, ended_us)| *ended_us > overdue.since_us);
+        blocking_fault(world).or(overdue.cause).or(past.map(|(fault, _)| fault)).or(self.present)
+    }
+
     /// Returns the verdict of a check that has not failed, but has `overdue` work.
     pub(super) fn verdict(&self, overdue: Overdue, world: &World<Node>) -> Verdict {
-        let past = self.past.filter(|(_, ended_us)| *ended_us > overdue.since_us);
-        let cause = blocking_fault(world).or(overdue.cause).or(past.map(|(fault, _)| fault));
-        match cause.or(self.present) {
+        match self.cause(overdue, world) {
             Some(assumption) => Verdict::AssumptionVoid(Void { assumption, failure: None }),
             // No fault explains the wait, and the check's own bound has not passed yet.
             None => Verdict::NotReached,
@@ -62,9 +67,9 @@ pub(super) fn unserved_client(
     changed_us: u64,
     without_quorum: bool,
 ) -> Option<Overdue> {
-    let running = world.nodes().iter().filter(|node| node.runs());
-    running.filter_map(|node| node.process.client()).find_map(|client| {
-        let record = client.record();
+    let mut running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
+    running.find_map(|(id, node)| {
+        let record = node.process.client()?.record();
         if record.last()?.completed_us.is_some_and(|ended_us| ended_us < changed_us) {
             return None;
         }
@@ -79,7 +84,11 @@ pub(super) fn unserved_client(
             };
             waited_us += ended_us - operated.invoked_us;
             if waited_us > bound_us {
-                return Some(Overdue { since_us: operated.invoked_us, cause: None });
+                return Some(Overdue {
+                    since_us: operated.invoked_us,
+                    cause: None,
+                    work: Work::Request(id),
+                });
             }
         }
         None

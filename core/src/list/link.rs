@@ -14,6 +14,7 @@ use serde::de::DeserializeOwned;
 
 use super::{Item, List, MAX_ITEMS, MAX_NAME_CHARS, Target};
 use crate::format::{Must, Problem, Unit, Wrong};
+use crate::scenario::fragment::Fragment;
 use crate::scenario::link::{LONGEST_LINK, payload_in, written};
 
 /// The beginning of the fragment of every link to a list.
@@ -52,9 +53,7 @@ impl List {
     /// `None` if it is no link to a list. It needs no lab to be loaded.
     #[must_use]
     pub fn read(link: &str) -> Option<Result<Self, Problem>> {
-        let link = link.trim();
-        let mut starts = [0].into_iter().chain(link.match_indices('#').map(|(at, _)| at + 1));
-        starts.find_map(|start| link[start..].strip_prefix(LINK_PREFIX)).map(Self::decode)
+        Fragment::with_key(link, "list")?.value().map(Self::decode)
     }
 
     /// Decodes a link without its prefix.

@@ -5,6 +5,7 @@ use crate::comparison::{self, Address, Script};
 use crate::exercise::BuiltIn;
 use crate::format::word::shortened;
 use crate::labs::code::Challenge;
+use crate::scenario::fragment::Fragment;
 use crate::scenario::gallery::{ShortLink, Story, Unknown};
 use crate::scenario::link::has_version;
 use crate::scenario::{Problem, Scenario, Wrong};
@@ -74,13 +75,19 @@ impl Target {
     fn parse(link: &str) -> Result<Self, Problem> {
         let fragment = link.trim().rsplit('#').next().unwrap_or_default();
         let unknown = |kind, name: &str| Problem::new(kind, Wrong::NoSuchName(shortened(name)));
-        if let Some(name) = fragment.strip_prefix(EXERCISE_PREFIX) {
-            return BuiltIn::named(name).map(Self::Exercise).ok_or(unknown("exercise", name));
+        if let Some(named) = Fragment::with_key(link, "exercise") {
+            return named
+                .named(BuiltIn::named)
+                .map(Self::Exercise)
+                .map_err(|name| unknown("exercise", &name));
         }
-        if let Some(name) = fragment.strip_prefix(CHALLENGE_PREFIX) {
-            return Challenge::named(name).map(Self::Challenge).ok_or(unknown("challenge", name));
+        if let Some(named) = Fragment::with_key(link, "write") {
+            return named
+                .named(Challenge::named)
+                .map(Self::Challenge)
+                .map_err(|name| unknown("challenge", &name));
         }
-        if let Some(address) = Address::read(fragment) {
+        if let Some(address) = Address::read(link) {
             return Ok(match address? {
                 Address::Story(story) => Self::Comparison(story),
                 Address::Script(script, digests) => {
@@ -88,7 +95,7 @@ impl Target {
                 }
             });
         }
-        match ShortLink::story_in(fragment) {
+        match ShortLink::story_in(link) {
             Some(Ok(story)) => Ok(Self::Story(story)),
             Some(Err(
                 Unknown::Story(name) | Unknown::Part(name) | Unknown::Step { step: name, .. },

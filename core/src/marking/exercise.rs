@@ -5,6 +5,7 @@ use std::fmt;
 
 use crate::exercise::{Assignment, BuiltIn, Objection};
 use crate::format::word::{instead, shortened};
+use crate::scenario::fragment::Fragment;
 use crate::scenario::{Problem, Scenario, Wrong};
 
 /// The reason why a scenario cannot be marked against.
@@ -37,12 +38,16 @@ pub fn untranslated_scenario(text: &str) -> Result<Scenario, Problem> {
 
 /// Reads a name, an address or a link, and gets a built-in exercise from `scenario_of`.
 fn linked(text: &str, scenario_of: fn(BuiltIn) -> Scenario) -> Result<Scenario, Problem> {
-    let fragment = text.trim().rsplit('#').next().unwrap_or_default();
-    let named = fragment.strip_prefix("exercise=");
-    let name = named.unwrap_or(fragment).split('&').next().unwrap_or_default();
-    if let Some(built_in) = BuiltIn::named(name) {
-        return Ok(scenario_of(built_in));
-    }
+    let named = Fragment::with_key(text, "exercise");
+    let bare = text.trim().rsplit('#').next().unwrap_or_default();
+    let found = match &named {
+        Some(fragment) => fragment.named(BuiltIn::named),
+        None => BuiltIn::named(bare).ok_or_else(|| bare.to_owned()),
+    };
+    let name = &match found {
+        Ok(built_in) => return Ok(scenario_of(built_in)),
+        Err(name) => name,
+    };
     Scenario::decode(text).map_err(|problem| {
         let is_word = text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-');
         if named.is_none() && !is_word {

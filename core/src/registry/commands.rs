@@ -293,3 +293,10 @@ impl From<Ask> for Wire {
         }
     }
 }
+
+impl Ask {
+    /// Tells whether the request extends a transaction by a `repeat` that `rules` refuse.
+    pub(crate) fn repeats_wrongly(&self, rules: crate::sim::rules::Rules) -> bool {
+        matches!(self, Self::Lock(order) if order.repeats_wrongly(rules))
+    }
+}

@@ -312,7 +312,14 @@ pub(crate) static RELEASES: [Release; 6] = [
             (Lab::Code.first(), 9, 0),
             (Lab::Quorums.first(), 6, 6),
         ],
-        changed: &[],
+        changed: &[
+            // False alarms were removed: after the loss of the keeper's disk, and under heavy loss.
+            (Check::Broker(BrokerCheck::OneRing), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+            (Check::Cache(CacheCheck::DeadGivenUp), VoidMoreOften, None),
+            // It applies again when a change to the network, a clock, a disk or a setting is undone.
+            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+        ],
         changed_declared: &[],
         has_more_overdue: true,
         added: &[],

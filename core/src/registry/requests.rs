@@ -10,6 +10,7 @@ use crate::labs::brokers::protocol::message::Order as QueueOrder;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::cache::protocol::operation::Operation as Access;
 use crate::labs::locks::protocol::payload::Order as LockOrder;
+use crate::labs::locks::protocol::script::Script;
 use crate::raft::setting::Reads;
 use crate::raft::store::Operation;
 use crate::sim::process::NodeId;
@@ -93,7 +94,9 @@ impl Ask {
             (Lab::Cache, ..) => access(verb, &words)?.into(),
             (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
             (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
-            (Lab::Locks, "extend", _) => LockOrder::Extend(arguments.parse().ok()?).into(),
+            (Lab::Locks, "extend", _) => {
+                LockOrder::Extend(Script::extension(arguments).ok()?).into()
+            }
             (Lab::Brokers, "put", [_, ..]) => {
                 QueueOrder::Put(Draft { body: words.join(" "), ..Draft::default() }, 1).into()
             }

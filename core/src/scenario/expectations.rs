@@ -17,6 +17,7 @@ use crate::lab::{Choice, Lab, Session};
 use crate::registry::releases::{Change, RELEASES, Release};
 use crate::sim::rules::Rules;
 use crate::sim::run::Goal;
+use crate::sim::time::Moment;
 
 /// Where a scenario comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,6 +94,29 @@ impl Expectations {
     /// Dates the captions of a run by its engine and lab alone, which the page knows too.
     pub(super) fn of_captions(session: &Session, origin: Origin) -> Self {
         Self::dated(session.config().lab(), session.config().rules, origin, |_| true)
+    }
+
+    /// Compares a run with its scenario, whose `expect` list describes the end. Before the end, a
+    /// verdict is no mismatch if the expected one is still to come.
+    #[must_use]
+    pub fn judge(&self, scenario: &Scenario, session: &Session) -> Mismatches {
+        let mut mismatches = self.compare(&scenario.expect, session);
+        let end = Moment::after(scenario.until_us);
+        if mismatches != Mismatches::default() && session.moment() < end {
+            let mut ended = session.clone();
+            ended.go(Goal::Moment(end));
+            let last = self.compare(&scenario.expect, &ended);
+            // A failure is final, whatever comes later.
+            let reports = session.checks();
+            let has_failed = |check: &Check| {
+                reports
+                    .iter()
+                    .any(|it| it.check == *check && matches!(it.verdict, Verdict::Fails(_)))
+            };
+            mismatches.real.retain(|check| last.real.contains(check) || has_failed(check));
+            mismatches.excused.retain(|check| last.excused.contains(check));
+        }
+        mismatches
     }
 
     /// Compares the verdicts at the session's cursor with a scenario's `expect` list.

@@ -14,6 +14,7 @@ pub mod breakpoint;
 pub mod exercise;
 mod expectations;
 pub mod export;
+pub mod fragment;
 mod future;
 pub mod gallery;
 pub mod json;
@@ -485,7 +486,7 @@ impl Scenario {
     /// that a change since its engine explains: see [`Expectations`].
     #[must_use]
     pub fn is_met_by(&self, session: &Session) -> bool {
-        Expectations::of(self, Origin::Versioned).compare(&self.expect, session).real.is_empty()
+        Expectations::of(self, Origin::Versioned).judge(self, session).real.is_empty()
     }
 
     /// The same by other rules, if it goes by others. What its digest says is not so there.
@@ -545,6 +546,10 @@ impl Problem {
 /// Whether a choice can be made in a run of this configuration.
 fn check_possible(config: &LabConfig, path: &str, choice: &Choice) -> Result<(), Problem> {
     check_choice(choice).map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
+    if matches!(choice, Choice::Operate { operation, .. } if operation.repeats_wrongly(config.rules))
+    {
+        return Err(Problem::new(path, Wrong::OutOfBounds(Must::NotRepeat)));
+    }
     // Only users' code sends messages to itself.
     if choice.message().is_some_and(|id| id.from == id.to) && !config.lab().has_program() {
         return Err(Problem::new(path, Wrong::OutOfBounds(Must::NameTwoNodes)));

@@ -745,3 +745,32 @@ fn a_choice_after_the_end_gets_a_warning() {
     assert_eq!(text(&run(&["run", &path]).stderr), warning);
     assert_eq!(text(&run(&["run", &path, "--until", "3s"]).stderr), "");
 }
+
+#[test]
+fn every_storys_short_link_is_as_expected() {
+    for story in Story::ALL {
+        let output = run(&["run", &format!("#story={}", story.name()), "--text"]);
+        assert_eq!(code(&output), Some(0), "{}: {}", story.name(), text(&output.stdout));
+    }
+    assert!(printed(&["run", "demo", "--text"]).ends_with("result    as expected\n"));
+}
+
+#[test]
+fn a_file_that_holds_a_link_opens_as_the_link_does() {
+    let coded = Story::SplitVote.scenario().encode();
+    for fragment in ["story=split-vote", "exercise=two-leaders", &coded] {
+        let (link, file) =
+            (format!("https://example.edu/#{fragment}"), tempfile::NamedTempFile::new().unwrap());
+        std::fs::write(&file, format!("\u{feff}{link}.\r\n")).unwrap();
+        assert_eq!(printed(&["run", file.path().to_str().unwrap()]), printed(&["run", &link]));
+    }
+}
+
+#[test]
+fn the_summary_names_stuck_work_its_start_and_its_cause() {
+    let summary = printed(&["run", "../tests/cases/runs/one-shop-waits-for-ever.json", "--text"]);
+    assert!(
+        summary.contains("an order of c2 has not shipped since 2s (network_lossy)\n"),
+        "{summary}"
+    );
+}

@@ -177,8 +177,8 @@ fn in_link(link: &str) -> Option<Lab> {
     if crate::screens::code_editor::list::name_in(link).is_some() {
         return Some(code_editor::LAB);
     }
-    if let Some(name) = exercise::list::name_in(link) {
-        return BuiltIn::named(name).map(|exercise| exercise.lab);
+    if let Some(named) = exercise::list::named_in(link) {
+        return named.ok().map(|exercise| exercise.lab);
     }
     match ShortLink::story_in(link) {
         Some(story) => story.ok().map(|story| story.section().lab()),

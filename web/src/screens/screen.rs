@@ -99,17 +99,23 @@ impl Screen {
     /// Returns the screen at an address. Returns `None` for any other, such as a run's link.
     #[must_use]
     pub fn of_fragment(fragment: &str) -> Option<Self> {
+        // The words of a search may hold any character, so nothing in them is repaired.
         let (key, text) = form_urlencoded::parse(fragment.as_bytes()).next()?;
-        match &*key {
-            "find" => Some(Self::search(&text)),
+        if key == "find" {
+            return Some(Self::search(&text));
+        }
+        let fragment = lockstep_core::scenario::fragment::Fragment::read(fragment)?;
+        let text = fragment.value().unwrap_or_default();
+        match fragment.key {
+            "find" => Some(Self::search(text)),
             "course" => Some(Self::Course),
             "exercises" => Some(Self::Exercises),
             "practice" => Some(Self::Practice),
             "marking" => Some(Self::Marking),
             "logs" => Some(Self::Logs),
-            "go" => Some(Self::Go(text.into_owned())),
-            "list" => Some(Self::List(fragment.to_owned())),
-            "compare" => Some(Self::Comparison(fragment.to_owned())),
+            "go" => Some(Self::Go(text.to_owned())),
+            "list" => Some(Self::List(fragment.to_string())),
+            "compare" => Some(Self::Comparison(fragment.to_string())),
             _ => None,
         }
     }

@@ -3,7 +3,7 @@
 //! It corresponds to Kafka's controller. If each broker decided membership itself, two could own
 //! the same message. Real systems use ZooKeeper, etcd or an election; here one node keeps the ring
 //! on its disk, and gives each new ring the next *epoch* number. While that node is down, the ring
-//! does not change.
+//! does not change. If it loses its disk, it goes on above the epochs in the brokers' heartbeats.
 //!
 //! Brokers send heartbeats. A broker that is silent for longer than the *grace period* is left out
 //! of the next ring, and added again when it returns. Its messages then move twice: away from it
@@ -52,6 +52,8 @@ pub struct Keeper {
     excluded: NodeSet,
     /// The brokers that may have lost messages, and have not adopted a ring since.
     recovering: NodeSet,
+    /// The brokers that have not reported an epoch since the keeper restarted with an empty disk.
+    unheard: NodeSet,
 }
 
 impl Keeper {
@@ -60,14 +62,17 @@ impl Keeper {
     pub fn new(setup: Setup) -> Self {
         let ring = setup.first_ring();
         let (known, file) = ([BrokerStatus::default(); MAX_BROKERS], File::default());
-        let (missing, recovering) = (NodeSet::EMPTY, NodeSet::EMPTY);
-        Self { setup, file, ring, known, missing, excluded: ring.outside, recovering }
+        let [missing, recovering, unheard] = [NodeSet::EMPTY; 3];
+        Self { setup, file, ring, known, missing, excluded: ring.outside, recovering, unheard }
     }
 
     /// Returns the keeper after a crash, with the ring from its disk if there is one.
     pub(super) fn recovered(&self, file: File) -> Self {
         let ring = Store::read(&file).ring;
-        let new = Self::new(self.setup);
+        let mut new = Self::new(self.setup);
+        if ring.is_none() {
+            new.unheard = NodeSet::first(self.setup.layout.brokers);
+        }
         // The set `excluded` is not in the file. It counts as the user's configuration, which a
         // crash does not erase, so copy it from the old keeper.
         Self { ring: ring.unwrap_or(new.ring), excluded: self.excluded, file, ..new }
@@ -127,14 +132,30 @@ impl Keeper {
         } else if epoch > 0 {
             self.recovering = self.recovering.without(from);
         }
-        // A broker has lost messages, or its return changes the ring: start a new epoch.
-        if has_lost || was_missing && self.is_outdated() {
+        if self.may_have_forgotten(from, epoch) && !kernel.rules().has(OldRule::EpochsStartAgain) {
+            // The broker's ring was lost with the keeper's disk: replace it by a higher epoch.
+            self.ring.epoch = epoch;
+            self.publish_ring(kernel);
+        } else if has_lost || was_missing && self.is_outdated() {
+            // A broker has lost messages, or its return changes the ring: start a new epoch.
             self.publish_ring(kernel);
         } else if epoch < self.ring.epoch || asks || self.ring.placement == Placement::Bounded {
             // The broker has an old ring, asks for the newest, or needs the other brokers' queue
             // lengths for bounded loads.
             self.send_ring(from, kernel);
         }
+    }
+
+    /// Records that `broker` has reported `epoch`, and tells whether that may be a ring from a lost
+    /// disk which the current ring does not replace.
+    fn may_have_forgotten(&mut self, broker: NodeId, epoch: u32) -> bool {
+        let is_first_report = epoch > 0 && self.unheard.contains(broker);
+        if is_first_report {
+            self.unheard = self.unheard.without(broker);
+        }
+        // A ring that was published before this report may have reused the broker's epoch.
+        epoch > self.ring.epoch
+            || is_first_report && epoch == self.ring.epoch && !self.file.is_empty()
     }
 
     pub(super) fn timeout(&mut self, kernel: &mut Kernel<'_>) {

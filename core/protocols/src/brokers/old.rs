@@ -45,10 +45,17 @@ pub enum OldRule {
     /// the owner and another broker, and were up to eight timeouts apart. It therefore waited long
     /// if the owner had crashed.
     ProducersNotTold,
+    /// A keeper that had lost its disk numbered its rings from 1 again. The brokers ignored them,
+    /// so the ring could no longer change.
+    EpochsStartAgain,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
-        if self == Self::ProducersNotTold { 2 } else { 1 }
+        match self {
+            Self::EpochsStartAgain => 5,
+            Self::ProducersNotTold => 2,
+            _ => 1,
+        }
     }
 }

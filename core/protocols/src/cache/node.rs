@@ -6,6 +6,7 @@
 //! This module handles that layer for every kind of node.
 
 mod cache;
+mod clock;
 mod context;
 mod links;
 mod packet;
@@ -16,6 +17,7 @@ use context::{Common, OutletAdapter};
 use links::Links;
 
 pub use cache::CacheNode;
+pub use clock::time_on_us;
 pub use links::LinkLayer;
 pub use packet::{Packet, Timer};
 pub use storage::StoreNode;
@@ -218,7 +220,7 @@ impl Node {
             Self::Cache(cache) => cache.before_event(context),
             Self::Home(HomeNode { home, common }) => {
                 if let Some(look_us) = home.attend(&mut OutletAdapter::new(context, common)) {
-                    context.set_timer(Timer::Duty, look_us);
+                    clock::set_timer(context, Timer::Duty, look_us);
                 }
             }
             Self::Bus(_) | Self::Store(_) => {}
@@ -276,7 +278,7 @@ impl Process for Node {
                 home.restart(&mut OutletAdapter::new(context, common));
                 if let Some(look_us) = home.look_at_leases(&mut OutletAdapter::new(context, common))
                 {
-                    context.set_timer(Timer::Duty, look_us);
+                    clock::set_timer(context, Timer::Duty, look_us);
                 }
                 node.adjust_lease(false, context);
             }
@@ -298,12 +300,12 @@ impl Process for Node {
     fn timeout(&mut self, timer: Timer, context: &mut Context<'_, Self>) {
         self.before_event(context);
         match (timer, &mut *self) {
-            (Timer::Retransmission, node) => node.common_mut().wake(context.now_us()),
+            (Timer::Retransmission, node) => node.common_mut().wake(clock::now_us(context)),
             (timer, Self::Cache(cache)) => cache.timeout(timer, context),
             (Timer::Duty, Self::Home(HomeNode { home, common })) => {
                 if let Some(look_us) = home.look_at_leases(&mut OutletAdapter::new(context, common))
                 {
-                    context.set_timer(Timer::Duty, look_us);
+                    clock::set_timer(context, Timer::Duty, look_us);
                 }
             }
             (Timer::Renewal, Self::Home(node)) => node.renew_lease(context),
@@ -357,7 +359,7 @@ impl Process for Node {
                 home.adjust(slept, kernel);
                 let look_us = home.attend(kernel).or_else(|| home.look_at_leases(kernel));
                 if let Some(look_us) = look_us {
-                    context.set_timer(Timer::Duty, look_us);
+                    clock::set_timer(context, Timer::Duty, look_us);
                 }
                 node.adjust_lease(slept, context);
             }

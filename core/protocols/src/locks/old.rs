@@ -25,6 +25,9 @@ pub enum OldRule {
     /// leader has reported that token to it. If the report was too late, as during a change of
     /// leader, the client abandoned the order instead of starting it again.
     UnheardOrdersGivenUp,
+    /// The steps of an `extend` could end in `repeat`. The transaction then released its locks and
+    /// started again, instead of staying open.
+    ExtensionsRepeat,
 }
 
 impl Old for OldRule {
@@ -32,6 +35,7 @@ impl Old for OldRule {
         match self {
             Self::ServersPassedOver | Self::VictimsInTurn | Self::RenewalsPutOff => 1,
             Self::UnheardOrdersGivenUp => 2,
+            Self::ExtensionsRepeat => 5,
         }
     }
 }

@@ -2,10 +2,12 @@
 //! from the leader to the vault, and from the user to a client.
 
 use lockstep_kernel::digest::{Digest, Encode};
+use lockstep_kernel::rules::Rules;
 use serde::{Deserialize, Serialize};
 
 use super::mode::Mode;
-use super::script::Script;
+use super::old::OldRule;
+use super::script::{Script, Step};
 use super::{Resource, Token};
 
 /// A user's instruction to a client.
@@ -18,7 +20,21 @@ pub enum Order {
     Stop,
     /// Runs these steps in the current transaction, or in a new one, and leaves it open: it keeps
     /// its locks after the last step. They replace the rest of an ordinary script.
-    Extend(Script),
+    Extend(#[serde(deserialize_with = "extension")] Script),
+}
+
+impl Order {
+    /// Tells whether this is an extension that `rules` refuse, because it ends in `repeat`.
+    #[must_use]
+    pub fn repeats_wrongly(&self, rules: Rules) -> bool {
+        matches!(self, Self::Extend(steps) if matches!(steps.steps(), [.., Step::Repeat { .. }]))
+            && !rules.has(OldRule::ExtensionsRepeat)
+    }
+}
+
+/// Reads the steps of [`Order::Extend`].
+fn extension<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Script, D::Error> {
+    Script::extension(&String::deserialize(deserializer)?).map_err(serde::de::Error::custom)
 }
 
 /// A read or write request to the vault, with a fencing token.

@@ -240,6 +240,15 @@ impl Script {
         Ok(Self(steps.into()))
     }
 
+    /// Parses steps that extend a transaction. Unlike those of a whole script, they may use the
+    /// resource that the transaction has locked last. Do not run them by themselves.
+    ///
+    /// # Errors
+    /// Returns the first error in the text.
+    pub fn extension(text: &str) -> Result<Self, ScriptError> {
+        grammar::parse(text, true)
+    }
+
     /// Returns the steps, in order.
     #[must_use]
     pub fn steps(&self) -> &[Step] {
@@ -295,7 +304,7 @@ impl FromStr for Script {
     type Err = ScriptError;
 
     fn from_str(text: &str) -> Result<Self, ScriptError> {
-        grammar::parse(text)
+        grammar::parse(text, false)
     }
 }
 

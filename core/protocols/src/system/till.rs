@@ -161,8 +161,12 @@ impl Till {
     /// Ends or begins an order, if the client has ended or begun its transaction.
     fn follow(&mut self, client: &Client, now_us: u64) -> Option<Note> {
         let current = client.current().filter(|current| *current.phase() != Phase::Resting);
-        if let Some(open) = &self.open {
-            if current.is_some_and(|current| current.number() == open.id.number) {
+        if let Some(open) = &mut self.open {
+            if let Some(current) = current.filter(|current| current.number() == open.id.number) {
+                // An open transaction may get its sale later.
+                if open.item.is_none() {
+                    open.item = current.script().item().cloned();
+                }
                 return None;
             }
             let mishap = client.last_mishap().filter(|it| it.transaction == open.id.number);

@@ -85,11 +85,17 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
 /// Reads a file if one of that name exists, else a story's name or a link.
 fn read(argument: &str) -> Result<(Script, Option<Digests>), Failure> {
     let in_file = |problem: &dyn Display| Failure::Input(format!("{argument}: {problem}"));
+    let mut link = argument.to_owned();
     if Path::new(argument).exists() {
         let bytes = read_file(argument).map_err(|error| in_file(&error))?;
-        return Ok((Script::from_bytes(bytes).map_err(|problem| in_file(&problem))?, None));
+        match lockstep_core::scenario::fragment::link_in_file(&bytes) {
+            Some(held) => link = held,
+            None => {
+                return Ok((Script::from_bytes(bytes).map_err(|problem| in_file(&problem))?, None));
+            }
+        }
     }
-    match Story::named(argument).map(Address::Story).map(Ok).or_else(|| Address::read(argument)) {
+    match Story::named(&link).map(Address::Story).map(Ok).or_else(|| Address::read(&link)) {
         Some(Ok(Address::Story(story))) => Ok((story.script(), None)),
         Some(Ok(Address::Script(script, digests))) => Ok((script, Some(digests))),
         Some(Err(problem)) => Err(Failure::Input(problem.to_string())),

@@ -154,12 +154,7 @@ fn printable(message: &str) -> String {
 /// Reads the exercise from a built-in name, a link, or a file with its JSON or its link. Folders
 /// are ignored, since the hand-ins' folder may have the exercise's name.
 fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
-    let starts_with_link =
-        |text: &String| text.split_whitespace().next().is_some_and(|word| word.contains('#'));
-    let scenario = if let Some(link) = input::text_of_link_file(argument).filter(starts_with_link) {
-        linked_scenario(&link)
-            .map_err(|problem| Failure::Input(format!("{argument}: {problem}")))?
-    } else if Path::new(argument).is_file() {
+    let scenario = if Path::new(argument).is_file() {
         source::load(argument)?.scenario
     } else {
         linked_scenario(argument).map_err(|problem| {

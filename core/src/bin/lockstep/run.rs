@@ -6,12 +6,14 @@ use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
 use clap::Args;
+use lockstep_core::check::{Assumption, Check, Overdue, Work};
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::{
     ENGINE_VERSION, Expectations, Origin, RunResult, Scenario, event_json, text, untrue_json,
 };
 use lockstep_core::sim::rules::Rules;
 use lockstep_core::sim::time::Moment;
+use serde_json::{Value, json};
 
 use crate::failure::Failure;
 use crate::playback::{SLICE, played};
@@ -86,7 +88,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     // Compare first, so that two copies of a long history are never in memory at once.
     let expectations = Expectations::of(&scenario, origin).with_file(file);
-    let mismatches = expectations.compare(&scenario.expect, &session);
+    let mismatches = expectations.judge(&scenario, &session);
     let mut result = RunResult::of(&session);
     result.set("replay", replay(&scenario, &session, end.moment).into());
     if let Some(awaited) = end.json() {
@@ -94,6 +96,10 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     if latency {
         result.set("latency", latency::json(&session));
+    }
+    let overdue = session.overdue();
+    if !overdue.is_empty() {
+        result.set("overdue", overdue.into_iter().map(|it| overdue_json(it, &session)).collect());
     }
     let untrue = scenario.untrue_as(origin, end.moment);
     if !untrue.is_empty() {
@@ -117,6 +123,22 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     output.flush()?;
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn overdue_json((check, overdue): (Check, Overdue), session: &Session) -> Value {
+    let (work, node) = match overdue.work {
+        Work::Request(client) => ("request", Some(client)),
+        Work::Order(shop) => ("order", Some(shop)),
+        Work::Outage => ("outage", None),
+        Work::Other => ("other", None),
+    };
+    json!({
+        "check": check.name(),
+        "work": work,
+        "node": node.map(|node| session.names().name(node).to_string()),
+        "since_us": overdue.since_us,
+        "cause": overdue.cause.map(Assumption::name),
+    })
 }
 
 fn write_events(session: &Session, output: &mut impl Write) -> io::Result<()> {

@@ -7,6 +7,8 @@ use std::path::{Path, is_separator};
 
 use lockstep_core::comparison::Address;
 use lockstep_core::list::{List, ListHandIn};
+use lockstep_core::marking::linked_scenario;
+use lockstep_core::scenario::fragment::{Fragment, link_in_file};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::json::LONGEST_FILE;
 use lockstep_core::scenario::{Origin, Scenario, Wrong};
@@ -29,6 +31,12 @@ pub(crate) struct Loaded {
     pub(crate) origin: Origin,
     /// The contents of its file; empty for a link.
     pub(crate) file: Vec<u8>,
+}
+
+impl Loaded {
+    const fn of_link(scenario: Scenario) -> Self {
+        Self { scenario, origin: Origin::Versioned, file: Vec::new() }
+    }
 }
 
 /// Reads a scenario as [`read`] does, and also returns where it comes from.
@@ -72,17 +80,19 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
         let link =
             link.ok_or_else(|| in_file(&"holds no run; test it with `lockstep challenge`"))?;
         let scenario = Scenario::decode(&link).map_err(|problem| in_file(&problem))?;
-        return Ok(Loaded { scenario, origin: Origin::Versioned, file: Vec::new() });
+        return Ok(Loaded::of_link(scenario));
     }
     let (path, story) = (Path::new(argument), story_named(argument));
     // A folder cannot be a scenario, so it does not hide a story.
     if path.exists() && !(path.is_dir() && story.is_some()) {
-        return parse(read_file(argument).map_err(|error| in_file(&error))?);
+        let file = read_file(argument).map_err(|error| in_file(&error))?;
+        let Some(link) = link_in_file(&file) else { return parse(file) };
+        return read_link(&link).map(Loaded::of_link).map_err(|failure| in_file(&failure));
     }
     if let Some(story) = story.or_else(|| moved_story(argument)) {
         return parse(story.json().into());
     }
-    Ok(Loaded { scenario: read_link(argument)?, origin: Origin::Versioned, file: Vec::new() })
+    read_link(argument).map(Loaded::of_link)
 }
 
 fn story_named(name: &str) -> Option<Story> {
@@ -111,6 +121,23 @@ fn read_link(argument: &str) -> Result<Scenario, Failure> {
     if let Some(short) = ShortLink::read(argument) {
         let unknown = |unknown| Failure::Input(format!("link: {unknown}"));
         return short.map(ShortLink::scenario).map_err(unknown);
+    }
+    match Fragment::read(argument).map(|fragment| fragment.key) {
+        Some("exercise") => {
+            return linked_scenario(argument)
+                .map_err(|problem| Failure::Input(problem.to_string()));
+        }
+        Some("write") => {
+            return Err(Failure::Input(
+                "link: is a challenge; use `lockstep challenge`".to_owned(),
+            ));
+        }
+        Some(key) if key != "go" && argument.contains('#') => {
+            return Err(Failure::Input(format!(
+                "link: `#{key}` is a screen of the page, and holds no run"
+            )));
+        }
+        _ => {}
     }
     Scenario::decode(argument).map_err(|problem| {
         if let Some(message) = unknown_story(argument) {

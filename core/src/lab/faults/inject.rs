@@ -16,6 +16,7 @@ use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, MessageId};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
+use crate::sim::random::Probability;
 
 impl Nemesis {
     /// Injects a fault of this kind now. Does nothing if the fault has no possible target.
@@ -76,13 +77,7 @@ impl Nemesis {
             Fault::SlowTransfer => self.transfer_slowly(run),
             Fault::SplitChange => self.split_and_change(run),
             Fault::ForgetLeader => self.forget_leader(run),
-            Fault::DestroyDisk => {
-                let node = self.server();
-                if self.corruptible(run).contains(node) {
-                    self.act(run, Choice::DestroyDisk(node));
-                    self.passes(run, Choice::Restart(node));
-                }
-            }
+            Fault::DestroyDisk => self.destroy_disk(run),
             Fault::Lie => self.lie(run),
             Fault::SlowDisk => self.slow_disk(run),
             Fault::Manual => self.lead_by_hand(run),
@@ -137,6 +132,30 @@ impl Nemesis {
         let many = 2 * down >= usize::from(self.count());
         if many || self.keeps_script || !self.rng.once_in(4) {
             self.passes(run, Choice::Restart(node));
+        }
+    }
+
+    /// Destroys the disk of a server or of another node that has one, and schedules its restart.
+    fn destroy_disk(&mut self, run: &mut Run) {
+        let has_disk = |node: &NodeId| self.profile.config.has_disk(*node);
+        let others: Vec<NodeId> =
+            (self.count()..self.nodes()).map(NodeId).filter(has_disk).collect();
+        let is_other = !others.is_empty() && self.rng.once_in(3);
+        let node = if is_other { self.rng.pick(&others) } else { self.server() };
+        if is_other || self.corruptible(run).contains(node) {
+            self.act(run, Choice::DestroyDisk(node));
+            self.passes(run, Choice::Restart(node));
+        }
+    }
+
+    /// Makes one link or all of them lose from half of their messages to every one.
+    pub(super) fn lose_heavily(&mut self, run: &mut Run) {
+        let parts = Probability::ALWAYS.parts() / 8 * self.rng.between(4, 8);
+        let loss = Probability::from_parts(parts).expect("it is at most one");
+        let settings = LinkSettings { loss, ..self.profile.config.network };
+        match self.pair().filter(|_| self.rng.once_in(2)) {
+            Some((from, to)) => self.act(run, Choice::Link { from, to, both_ways: true, settings }),
+            None => self.act(run, Choice::Network(settings)),
         }
     }
 

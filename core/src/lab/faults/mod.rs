@@ -127,6 +127,9 @@ fn play(seed: u64, profile: FaultProfile, rng: Rng) -> Drawn {
     let mut run = config.begin(seed, false);
     let mut nemesis = Nemesis::new(profile, rng);
     nemesis.direct(&mut run);
+    if !nemesis.has_ended(&run) {
+        config.lab().fault_model().close(&mut nemesis, &mut run);
+    }
     let choices = nemesis.into_choices();
     let end = run.world.moment();
     Drawn { trial: Trial { config, seed, choices, end }, run }

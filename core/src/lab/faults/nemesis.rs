@@ -37,6 +37,9 @@ const MAX_CHOICES: usize = 600;
 const MAX_IN_VAIN: u32 = 100;
 /// The maximum number of steps in a fault-free period: more than a cluster may need to settle.
 const MAX_FAULT_FREE_STEPS: u64 = 100_000;
+/// The duration of heavy loss, and the most steps that it may take.
+const HEAVY_LOSS_US: u64 = 60_000 * MILLISECOND_US;
+const MAX_HEAVY_LOSS_STEPS: u64 = 10_000;
 
 pub(crate) type Run = AnyRun<Participant<Machine>, LabMonitor>;
 
@@ -172,6 +175,13 @@ impl Nemesis {
                 Stop::Steps => next = faults,
             }
         }
+        if self.profile.aim.loses_heavily && !self.has_ended(run) {
+            self.heal(run, false);
+            self.lose_heavily(run);
+            let end_us = run.world.now_us() + HEAVY_LOSS_US;
+            let last_step = run.world.steps() + MAX_HEAVY_LOSS_STEPS;
+            while run.world.steps() < last_step && self.step_before(run, end_us).is_some() {}
+        }
         if !self.profile.fault_free || self.ending.has_come(run) {
             return;
         }
@@ -203,6 +213,15 @@ impl Nemesis {
     pub(super) fn wait_until(&mut self, run: &mut Run, time_us: u64) -> bool {
         while self.step_before(run, time_us).is_some() {}
         !self.has_ended(run)
+    }
+
+    /// Advances the run while `goes_on` holds, for no more steps than a fault-free period may have.
+    pub(crate) fn wait_while(&mut self, run: &mut Run, goes_on: impl Fn(&Run) -> bool) {
+        let last_step = run.world.steps() + MAX_FAULT_FREE_STEPS;
+        while run.world.steps() < last_step
+            && goes_on(run)
+            && self.step_before(run, LONGEST_RUN_US).is_some()
+        {}
     }
 
     /// Takes the next step before `time_us`, after the choices that fall due until then. Returns
@@ -332,6 +351,17 @@ impl Nemesis {
     /// Heals all faults and continues the run, so that the checks can see whether the cluster
     /// recovers.
     fn end_faults(&mut self, run: &mut Run) {
+        self.heal(run, self.profile.leaves_dead);
+        if self.profile.aim.loses_one
+            && let Some(node) = self.profile.config.lab().fault_model().dispensable(self, run)
+        {
+            self.stop_for_good(run, node);
+        }
+        self.settle(run);
+    }
+
+    /// Ends all faults. With `leaves_dead`, the crashed nodes that the lab can spare stay down.
+    pub(crate) fn heal(&mut self, run: &mut Run, leaves_dead: bool) {
         self.cancel_later();
         let held: Vec<MessageId> = run
             .world
@@ -358,7 +388,7 @@ impl Nemesis {
             }
             let faults = self.profile.config.lab().fault_model();
             let is_spared = faults.spares(&self.profile.config, node);
-            if !up && is_spared && self.profile.leaves_dead {
+            if !up && is_spared && leaves_dead {
                 continue;
             }
             if !up {
@@ -367,12 +397,6 @@ impl Nemesis {
                 self.act(run, Choice::Resume(node));
             }
         }
-        if self.profile.aim.loses_one
-            && let Some(node) = self.profile.config.lab().fault_model().dispensable(self, run)
-        {
-            self.stop_for_good(run, node);
-        }
-        self.settle(run);
     }
 
     /// Crashes a node. A replica may instead be paused, be isolated, or have its disk hang.

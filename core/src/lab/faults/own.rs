@@ -47,6 +47,9 @@ pub(crate) trait FaultModel: Sync {
         None
     }
 
+    /// Adds a last test to a random run in which no check has failed.
+    fn close(&self, _: &mut Nemesis, _: &mut Run) {}
+
     /// Injects the lab-specific fault with this number.
     fn inject(&self, _: &mut Nemesis, _: &mut Run, _fault: u8) {}
 

@@ -65,6 +65,8 @@ pub(crate) struct Aim {
     pub(crate) ambushes: bool,
     /// Whether one node crashes permanently once all other faults are healed.
     pub(crate) loses_one: bool,
+    /// Whether the faults end with heavy loss that outlasts the checks' deadlines.
+    pub(crate) loses_heavily: bool,
     /// Whether client requests are exempt from duplication. Other messages may still be duplicated.
     pub(crate) spares_requests: bool,
     /// The most servers that lie or lose their disk: see [`FaultProfile::allow_liars`].
@@ -88,6 +90,8 @@ impl FaultProfile {
             profile.weights[Fault::Duplicate.place()] = rng.apart(Apart::Double).scale(1, 64);
         }
         profile.aim.loses_one |= demand.bug.is_none() && rng.apart(Apart::LoseOne).once_in(4);
+        profile.aim.loses_heavily =
+            demand.bug.is_none() && profile.loses && rng.apart(Apart::HeavyLoss).once_in(24);
         let mut disks = rng.apart(Apart::SlowDisks);
         if demand.bug.is_none() && disks.once_in(10) {
             let sync_max_us = disks.scale(20, 2_000) * MILLISECOND_US;

@@ -47,6 +47,10 @@ pub enum Apart {
     LocalReads = 121,
     /// Whether stretches of the run are led by hand, and how often.
     Manual = 122,
+    /// Whether the faults end with heavy loss that lasts.
+    HeavyLoss = 123,
+    /// Whether lock clients extend their transactions, and how often.
+    Extend = 124,
 }
 
 /// A seeded random number generator.

@@ -9,6 +9,7 @@ use crate::lab::{Names, NodeName};
 use crate::labs::cache::checks::CacheMonitor;
 use crate::labs::cache::protocol::address::{Line, Word, Words};
 use crate::labs::cache::protocol::node::CacheNode;
+use crate::labs::cache::protocol::node::time_on_us;
 use crate::labs::cache::protocol::operation::{Operated, Outcome};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::raft::Participant;
@@ -135,7 +136,7 @@ pub(super) fn cache_node_view(
     let copies =
         (0..process.lines()).filter_map(|line| copy_view(cache, (Line(line), words), monitor));
     let features = &cache.controller().setup().features;
-    let shown_us = node.clock.shows_us(world.now_us());
+    let shown_us = time_on_us(world, &node.clock);
     let controller = cache.controller();
     let left_us = |home| {
         let until_us = controller.lease_until_us(home)?;
@@ -144,7 +145,7 @@ pub(super) fn cache_node_view(
     let left_at_home_us = |home| {
         let host = world.node(process.setup().placement.node_of(home));
         let heard_us = host.process.home_node()?.home()?.tenancies().get(id.index())?.heard_us?;
-        Some((heard_us + features.lease_us).saturating_sub(host.clock.shows_us(world.now_us())))
+        Some((heard_us + features.lease_us).saturating_sub(time_on_us(world, &host.clock)))
     };
     let (hits, misses) = tally.hits_and_misses(id);
     let sessions = controller.sessions().filter(|_| controller.setup().variant().leases);

@@ -46,6 +46,8 @@ const ORDER: u8 = 3;
 const STOP: u8 = 4;
 /// A setting of the lock manager changes on all nodes.
 const SET: u8 = 5;
+/// A client extends its transaction, and stops it later.
+const EXTEND: u8 = 6;
 /// The faults specific to this lab.
 const FAULTS: [u8; 6] = [SLEEP, DOZE, CRASH, ORDER, STOP, SET];
 
@@ -95,6 +97,10 @@ impl FaultModel for LockFaults {
     fn add(&self, profile: &mut FaultProfile, rng: &mut Rng) {
         draw(profile, rng);
         draw_settable(profile, rng);
+        let mut extend = rng.apart(Apart::Extend);
+        if extend.once_in(4) {
+            profile.weights[Fault::Own(EXTEND).place()] = extend.scale(8, 64);
+        }
     }
 
     fn lean(&self, bug: AnyBug, profile: &mut FaultProfile, rng: &mut Rng) {
@@ -406,6 +412,17 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
         ORDER => {
             let operation = Order::Run(script(&mut nemesis.rng, &locks.resources, lease_us)).into();
             nemesis.act(run, Choice::Operate { node: client, operation });
+        }
+        EXTEND => {
+            let steps = match nemesis.rng.once_in(3) {
+                true => {
+                    Script::extension(nemesis.rng.pick(&["read", "write"])).expect("it is a step")
+                }
+                false => script(&mut nemesis.rng, &locks.resources, lease_us),
+            };
+            nemesis
+                .act(run, Choice::Operate { node: client, operation: Order::Extend(steps).into() });
+            nemesis.passes(run, Choice::Operate { node: client, operation: Order::Stop.into() });
         }
         STOP => {
             let operation = Order::Stop.into();

@@ -111,7 +111,9 @@ fn script(reader: &Reader<'_>) -> Result<Script, Problem> {
 fn order(fields: &Fields<'_>) -> Result<Order, Problem> {
     match fields.only(&["run", "stop", "extend"], Kind::Order)? {
         ("run", run) => script(&run).map(Order::Run),
-        ("extend", steps) => script(&steps).map(Order::Extend),
+        ("extend", steps) => Script::extension(steps.text()?)
+            .map(Order::Extend)
+            .map_err(|error| steps.problem(Wrong::BadScript(error))),
         (_, stop) if stop.boolean()? => Ok(Order::Stop),
         (_, stop) => Err(stop.not_a(Kind::Order)),
     }

@@ -126,10 +126,12 @@ impl OwnMonitor for LockMonitor {
     }
 
     fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
-        let since_us = self.waits.oldest_us().filter(|_| check == LockCheck::ClientsAgree)?;
+        if check != LockCheck::ClientsAgree {
+            return None;
+        }
         let timeouts_us =
             askers(world).into_iter().map(|it| it.client.settings().request_timeout_us);
-        Overdue::after(since_us, OVERDUE_TIMEOUTS * timeouts_us.max()?, world.now_us())
+        Overdue::longest(self.waits.all(), OVERDUE_TIMEOUTS * timeouts_us.max()?, world.now_us())
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

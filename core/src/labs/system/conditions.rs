@@ -93,7 +93,7 @@ pub(crate) fn has_default_settings(config: &LabConfig) -> bool {
     default == *config
 }
 
-/// Returns the assumption that `choice` violates for the rest of the run, if any.
+/// Returns the assumption that `choice` violates, if any. Until engine 5, it did so for good.
 pub(super) fn taken_by(choice: &Choice) -> Option<Assumption> {
     match choice {
         // The rush is a workload.

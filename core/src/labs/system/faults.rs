@@ -22,6 +22,7 @@ use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::policy::Victim;
+use crate::labs::locks::protocol::script::Script;
 use crate::labs::system::protocol::note::Note;
 use crate::labs::system::protocol::rules::{Bug, Features, Setting};
 use crate::registry::OwnConfig;
@@ -46,6 +47,8 @@ const CRASH_STORE: u8 = ORDER + 5;
 /// A machine crashes, pauses or is cut off, for long enough that the others go on without it;
 /// or it loses one link.
 const STOP_MACHINE: u8 = ORDER + 6;
+/// A shop is given an order step by step, as an open transaction.
+const EXTEND: u8 = ORDER + 7;
 
 /// The branches of the shop that are counted. Those of a layer are counted in its own lab.
 const BRANCHES: [&str; 9] = [
@@ -141,6 +144,7 @@ impl FaultModel for SystemFaults {
     fn family(&self, fault: u8) -> Option<Family> {
         match fault {
             ORDER | PRICE => Some(Family::Requests),
+            EXTEND => None,
             SLEEP => Some(Family::Pauses),
             CRASH_SHOP | CRASH_POST | CRASH_STORE | STOP_MACHINE => Some(Family::Crashes),
             _ => layer_of(fault)?.family(fault % EACH),
@@ -152,6 +156,10 @@ impl FaultModel for SystemFaults {
             Some(layer) => layer.inject(nemesis, run, fault % EACH),
             None => inject(nemesis, run, fault),
         }
+    }
+
+    fn close(&self, nemesis: &mut Nemesis, run: &mut LabRun) {
+        super::closing::close(nemesis, run);
     }
 
     fn operate(&self, nemesis: &mut Nemesis, run: &mut LabRun) -> bool {
@@ -272,6 +280,13 @@ fn add_shop(profile: &mut FaultProfile, rng: &mut Rng, demand: Demand) {
     for item in &mut own.items[..own.locks.resources.len()] {
         item.pieces = rng.pick(&[2, 10, 100, 1_000]);
     }
+    // The closing order needs an item that is not sold out.
+    if demand.bug.is_none() && own.goods().all(|(_, item)| item.pieces <= 10) {
+        let place = u8::try_from(own.locks.resources.len()).expect("there are few items");
+        own.items[usize::from(place)].pieces = 1_000;
+        own.locks.resources.push("spare".into());
+        own.cache.lines = own.cache.lines.max(place + 1);
+    }
     own.features.known_orders = !demand.wild || !rng.once_in(4);
     if demand.bug.is_none() && rng.once_in(3) {
         let bounds = Setting::RingBy.bounds();
@@ -280,6 +295,9 @@ fn add_shop(profile: &mut FaultProfile, rng: &mut Rng, demand: Demand) {
     }
     for fault in (ORDER..=STOP_MACHINE).map(Fault::Own) {
         profile.weights[fault.place()] = if rng.once_in(2) { 0 } else { rng.scale(1, 8) };
+    }
+    if demand.bug.is_none() && rng.apart(Apart::Extend).once_in(4) {
+        profile.weights[Fault::Own(EXTEND).place()] = 4;
     }
 }
 
@@ -371,6 +389,25 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
             let operation =
                 Order::Run(own.orders().nth(item).expect("each item has its order")).into();
             nemesis.act(run, Choice::Operate { node: shop, operation });
+        }
+        EXTEND => {
+            let (name, pieces) = (&own.locks.resources[item], own.items[item].pieces);
+            // A message that is sent after its sale has failed would be the user's mistake.
+            let parts = [
+                format!("lock {name} x"),
+                format!("ask price {name}"),
+                format!("write below {pieces}; ask send"),
+            ];
+            let gap_us = rng.scale(1, 100) * MILLISECOND_US;
+            let steps = parts.iter().map(|part| Script::extension(part));
+            let requests = steps.map(|step| Order::Extend(step.expect("it is a step")));
+            for (index, request) in (0..).zip(requests.chain([Order::Stop])) {
+                nemesis.later(
+                    run,
+                    index * gap_us,
+                    Choice::Operate { node: shop, operation: request.into() },
+                );
+            }
         }
         PRICE => {
             let line = Line(u8::try_from(item).expect("there are few items"));

@@ -38,7 +38,7 @@ const DERIVED: [&str; 11] = [
 /// The requests of each layer. A `put` may have a `work` field, so the queue must come before the
 /// detectors.
 const VERBS: [(Lab, &[&str]); 4] = [
-    (Lab::Locks, &["run", "stop"]),
+    (Lab::Locks, &["run", "stop", "extend"]),
     (Lab::Cache, &["read", "write", "cas", "own", "evict", "flush", "invalidate"]),
     (Lab::Brokers, &["put", "leave", "join", "add", "remove"]),
     (Lab::Detectors, &["work", "ask"]),

@@ -17,6 +17,7 @@
 
 mod answers;
 pub mod checks;
+mod closing;
 pub(crate) mod conditions;
 pub mod config;
 mod faults;
@@ -28,6 +29,7 @@ mod link;
 mod meter;
 mod monitor;
 mod part;
+mod promises;
 pub mod route;
 mod routes;
 mod rush;

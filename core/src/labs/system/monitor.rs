@@ -6,6 +6,7 @@ use std::any::Any;
 use super::conditions::{deadline_us, taken_by};
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers, Turns};
+use super::promises::{Promises, is_request};
 use super::routes::{Places, Routes};
 use super::timing::Timings;
 use super::view::{SystemView, shop_view};
@@ -23,6 +24,7 @@ use crate::labs::cache::CacheWatch;
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::system::checks::{ShopCheck, ShopMonitor};
+use crate::labs::system::protocol::old::OldRule;
 use crate::labs::system::protocol::order::OrderId;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
@@ -37,6 +39,10 @@ pub(super) struct SystemMonitor {
     queue: BrokerMonitor,
     detectors: DetectorMonitor,
     pub(super) shop: ShopMonitor,
+    /// `None` under [`OldRule::DeadlinesEndForGood`].
+    promises: Option<Promises>,
+    /// Whether the step is a choice, and if so whether it only gives the system ordinary work.
+    is_request: Option<bool>,
     timings: Timings,
     /// The routes of orders, if the run is drawn.
     routes: Option<Box<Routes>>,
@@ -60,7 +66,10 @@ impl SystemMonitor {
             cache.checks.use_store(store, &own.first_memory());
         }
         let mut shop = ShopMonitor::new(NodeId(size.machines + size.workers), size.shops, pieces);
+        let promises =
+            (!config.rules.has(OldRule::DeadlinesEndForGood)).then(|| Promises::new(config));
         match deadline_us(config) {
+            _ if promises.is_some() => {}
             Some(within_us) => shop.set_deadline(within_us),
             None => shop.lacks(ShopCheck::ShippedInTime, Assumption::SettingsChanged),
         }
@@ -72,6 +81,8 @@ impl SystemMonitor {
             queue: BrokerMonitor::default(),
             detectors: DetectorMonitor::default(),
             shop,
+            promises,
+            is_request: None,
             timings: Timings::new(names.count()),
             routes: None,
             names,
@@ -107,13 +118,22 @@ impl SystemMonitor {
             }
         }
         self.shop.survey_faults(world, self.names.servers);
+        if let Some(promises) = &self.promises {
+            self.shop.survey_conditions(promises.of_shipping(world));
+            self.shop.restart_recovery(promises.of_recovery(world), world.now_us());
+        }
     }
 
     /// Shows the shop's monitor the choice or the report that is about to be handled.
     fn foresee_for_shop(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
             Coming::Choice(choice) => {
-                if let Some(assumption) = taken_by(choice) {
+                if let Some(promises) = &mut self.promises {
+                    self.is_request = Some(is_request(choice));
+                    if let Some(reason) = promises.foresee(choice, world) {
+                        self.shop.exempt_open_orders(reason);
+                    }
+                } else if let Some(assumption) = taken_by(choice) {
                     self.shop.lacks(ShopCheck::ShippedInTime, assumption);
                 }
                 if let Choice::Operate {
@@ -238,7 +258,9 @@ impl OwnMonitor for SystemMonitor {
             OwnMonitor::observe(&mut self.detectors, stepped, world);
         }
         self.shop.observe_deadlines(&self.queue, world.into());
-        if stepped.meddled {
+        self.shop.observe_recovery(&self.queue, &self.cache.checks, world.into());
+        // A request is no fault, so it postpones no deadline.
+        if self.is_request.take().map_or(stepped.meddled, |is_request| !is_request) {
             self.survey(world);
         }
         match stepped.node {
@@ -278,9 +300,8 @@ impl OwnMonitor for SystemMonitor {
     fn overdue(&self, check: Check, world: &World<Node>) -> Option<crate::check::Overdue> {
         if matches!(check, Check::Shop(_)) {
             let running = self.names.nodes().filter(|(node, _)| world.node(*node).runs());
-            let open = running.filter_map(|(node, _)| layers(world, node).till()?.open());
-            let open_us = open.map(|order| order.began_us).min();
-            return self.shop.overdue(&self.queue, open_us, world.now_us());
+            let tills = running.filter_map(|(node, _)| Some((node, layers(world, node).till()?)));
+            return self.shop.overdue(&self.queue, tills, world.now_us());
         }
         self.all().into_iter().find_map(|layer| layer.overdue(check, world))
     }

@@ -95,8 +95,7 @@ impl Setup for SystemSetup {
 
     fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
         match ask {
-            Ask::Lock(Order::Run(script)) => own(config).knows(script),
-            Ask::Lock(Order::Extend(_)) => false,
+            Ask::Lock(Order::Run(script) | Order::Extend(script)) => own(config).knows(script),
             _ => layer(ask.lab()).is_some_and(|layer| layer.has(config, ask)),
         }
     }

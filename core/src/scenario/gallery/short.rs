@@ -7,6 +7,7 @@
 use std::fmt;
 
 use super::{Story, TourPart};
+use crate::scenario::fragment::Fragment;
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::Moment;
 
@@ -61,27 +62,32 @@ impl ShortLink {
         scenario_of: fn(Story) -> Scenario,
     ) -> Option<Result<Self, Unknown>> {
         Some(Self::story_in(link)?.and_then(|story| {
-            let Some(step) = value(link, "step=") else { return Ok(Self::to(story)) };
-            let steps = steps(&scenario_of(story)).len();
-            match step.parse::<usize>() {
-                Ok(number) if (1..=steps).contains(&number) => Ok(Self { story, step: number - 1 }),
-                _ => Err(Unknown::Step { story, step: quoted(&step), steps }),
-            }
+            let find = |text: &str| {
+                let step = text.parse::<usize>().ok()?.checked_sub(1)?;
+                (step < steps(&scenario_of(story)).len()).then_some(Self { story, step })
+            };
+            let read = Fragment::read(link).and_then(|it| it.parameter("&step=", find));
+            read.unwrap_or(Ok(Self::to(story))).map_err(|step| Unknown::Step {
+                story,
+                step: quoted(&step),
+                steps: steps(&scenario_of(story)).len(),
+            })
         }))
     }
 
     /// Finds the story that a link names, without loading it; `None` if it is no short link.
     #[must_use]
     pub fn story_in(link: &str) -> Option<Result<Story, Unknown>> {
-        Some(if let Some(name) = value(link, "story=") {
-            let story = Story::ALL.into_iter().find(|story| story.name() == name);
-            story.ok_or_else(|| Unknown::Story(quoted(&name)))
-        } else if value(link, "demo").is_some_and(|rest| rest.is_empty()) {
-            Ok(Story::DEMO)
-        } else {
-            let number = value(link, "tour=")?;
-            let story = TourPart::of_number(&number).map(Story::of_tour);
-            story.ok_or_else(|| Unknown::Part(quoted(&number)))
+        let fragment = Fragment::read(link)?;
+        Some(match (fragment.key, fragment.value()) {
+            ("story", Some(_)) => fragment
+                .named(|name| Story::ALL.into_iter().find(|story| story.name() == name))
+                .map_err(|name| Unknown::Story(quoted(&name))),
+            ("tour", Some(_)) => fragment
+                .named(|number| TourPart::of_number(number).map(Story::of_tour))
+                .map_err(|number| Unknown::Part(quoted(&number))),
+            ("demo", None | Some("")) => Ok(Story::DEMO),
+            _ => return None,
         })
     }
 
@@ -98,14 +104,6 @@ impl ShortLink {
         let cursor = steps(&scenario).get(self.step).map(|at| Cursor { branch: 0, at: *at });
         Scenario { cursor, ..scenario }
     }
-}
-
-/// Returns the value that follows `key` in a link's fragment, in lower case.
-fn value(link: &str, key: &str) -> Option<String> {
-    let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
-    let fragment = fragment.trim().to_ascii_lowercase().replace("&amp;", "&");
-    let value = fragment.split('&').find_map(|part| part.strip_prefix(key))?;
-    Some(value.trim_end_matches(|letter: char| letter.is_ascii_punctuation()).to_owned())
 }
 
 /// Shortens an unknown name for an error message.

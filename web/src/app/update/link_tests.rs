@@ -6,7 +6,8 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::{Model, Notice};
-use crate::app::update::tests::{act, fragment, page, seek, settle};
+use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
 
@@ -66,4 +67,22 @@ fn a_step_that_does_not_exist_opens_the_story_at_its_first() {
     assert_eq!(model.run.origin, Origin::Gallery(Story::SplitVote));
     assert!(matches!(model.notice, Some(Notice::Unknown(Unknown::Step { .. }))));
     assert_eq!(shared(&mut model), "story=split-vote");
+}
+
+#[test]
+fn a_damaged_link_opens_from_the_address_a_call_or_a_file() {
+    for (fragment, screen) in [
+        ("exercise=two-leaders.", Screen::Exercise),
+        ("write=exactly-once)", Screen::CodeEditor),
+        ("exercises.", Screen::Exercises),
+        ("story%3Dsplit-%20vote%E3%80%82", Screen::Story),
+    ] {
+        let mut models = [page(), page(), page()];
+        act(&mut models[0], [Action::Open(Open::Visit(None, fragment.to_owned()))]);
+        act(&mut models[1], [Action::Open(Open::Link(fragment.to_owned()))]);
+        open_file(&mut models[2], &format!("https://example.edu/lockstep/#{fragment}\n"));
+        for model in models {
+            assert_eq!((&model.screen, model.notice.is_some()), (&screen, false), "{fragment}");
+        }
+    }
 }

@@ -155,7 +155,7 @@ pub(super) fn show(
 
 /// Opens what a short link names. Returns `None` for any other link.
 pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
-    if let Some(effects) = of_comparison(model, link) {
+    if let Some(effects) = of_screen(model, link) {
         return Some(effects);
     }
     if let Some(effects) = features::list::open_link(model, link) {
@@ -164,12 +164,12 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     if let Some(name) =
         code_editor::list::name_in(link).filter(|_| model.run.window.embed.is_none())
     {
-        return Some(features::code_editor::open(model, name));
+        return Some(features::code_editor::open(model, &name));
     }
-    if let Some(name) = exercise::list::name_in(link) {
-        return Some(match BuiltIn::named(name) {
-            Some(exercise) => install(model, &exercise.in_english(), Origin::Link),
-            None => {
+    if let Some(named) = exercise::list::named_in(link) {
+        return Some(match named {
+            Ok(exercise) => install(model, &exercise.in_english(), Origin::Link),
+            Err(name) => {
                 let mut effects = screen::cover(model, Screen::Exercises);
                 let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
                 effects.extend(say(model, Notice::BadLink(Problem::new("exercise", wrong))));
@@ -193,10 +193,10 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     })
 }
 
-/// Shows the comparison of protocols that a link leads to. Returns `None` for any other link.
-fn of_comparison(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
-    let shown = Screen::of_fragment(link.rsplit('#').next()?)?;
-    let is_shown = matches!(shown, Screen::Comparison(_)) && model.run.window.embed.is_none();
+/// Shows the screen that a link leads to, unless it is a list. Returns `None` for any other link.
+fn of_screen(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
+    let shown = Screen::of_fragment(link)?;
+    let is_shown = !matches!(shown, Screen::List(_)) && model.run.window.embed.is_none();
     is_shown.then(|| {
         model.dialog = None;
         screen::cover(model, shown)
@@ -223,7 +223,7 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
     let Some(then) = model.opening.then.take() else { return Vec::new() };
     match answer {
         Ok(link) => {
-            if let Some(effects) = of_comparison(model, &link) {
+            if let Some(effects) = of_short(model, &link) {
                 return effects;
             }
             let mut effects = decoded(model, &link, Origin::File);

@@ -106,7 +106,7 @@ fn is_told(model: &Model, run: &Scenario) -> bool {
 /// the viewer cannot open it at all.
 pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -> Option<Part> {
     let missing = |part| (!is_here(part)).then_some(part);
-    if Screen::of_fragment(link).is_some() || exercise::list::name_in(link).is_some() {
+    if Screen::of_fragment(link).is_some() {
         return Some(Part::LazyUi);
     }
     match ShortLink::story_in(link) {

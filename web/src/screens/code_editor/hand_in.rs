@@ -12,7 +12,7 @@ use crate::screens::code_editor::{self, Request, Writing};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::text_area::TextArea;
-use crate::shared::words::tr;
+use crate::shared::words::{sentences, tr};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -96,7 +96,7 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
             <div>
                 { button("primary", copy, Action::Copy) }{ button("button", save, Action::Save) }
             </div>
-            <p>{ explains }</p>
+            <p>{ sentences([explains, page.language.not_into_pdf()]) }</p>
             { button("drawer-button", mark, Action::Mark) }
         </Dropdown>
     }

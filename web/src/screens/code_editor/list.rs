@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
+use lockstep_core::scenario::fragment::Fragment;
 use yew::prelude::*;
 
 use crate::screens::exercise::list::tick;
@@ -39,9 +40,9 @@ pub(crate) fn in_order() -> impl Iterator<Item = Challenge> {
 
 /// Returns the name after the [`ADDRESS`] in a link, which is empty if there is none. Returns
 /// `None` if the link leads elsewhere.
-pub(crate) fn name_in(link: &str) -> Option<&str> {
-    let rest = link.rsplit('#').next()?.strip_prefix(ADDRESS)?;
-    if rest.is_empty() { Some(rest) } else { rest.strip_prefix('=') }
+pub(crate) fn name_in(link: &str) -> Option<String> {
+    let fragment = Fragment::read(link).filter(|fragment| fragment.key == ADDRESS)?;
+    Some(fragment.named(Challenge::named).map_or_else(|name| name, |it| it.name().to_owned()))
 }
 
 /// Tells whether a file name has a JavaScript extension.

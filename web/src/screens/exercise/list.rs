@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Wording;
+use lockstep_core::scenario::fragment::Fragment;
 use yew::prelude::*;
 
 use crate::labs::register::doors::emblem;
@@ -31,9 +32,9 @@ pub(crate) fn entries() -> Rc<[Entry]> {
     ENTRIES.with(Rc::clone)
 }
 
-/// Returns the name in an address such as `#exercise=split-vote`.
-pub(crate) fn name_in(link: &str) -> Option<&str> {
-    link.trim().rsplit('#').next()?.strip_prefix(PREFIX)
+/// Returns the exercise at an address such as `#exercise=split-vote`, or else its unknown name.
+pub(crate) fn named_in(link: &str) -> Option<Result<BuiltIn, String>> {
+    Some(Fragment::with_key(link, "exercise")?.named(BuiltIn::named))
 }
 
 /// Returns the name under which a lab's search for a planted bug is ticked.

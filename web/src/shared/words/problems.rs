@@ -142,6 +142,9 @@ impl Language {
     fn must_be(self, must: Must) -> &'static str {
         match must {
             Must::Ascend => tr!(self, "must have its smaller value first"),
+            Must::NotRepeat => {
+                tr!(self, "must not end in “repeat”: “extend” leaves its transaction open")
+            }
             Must::NameServers => tr!(self, "must name servers that exist, each once"),
             Must::HaveRisingTerms => tr!(
                 self,
@@ -184,5 +187,12 @@ impl Language {
             | Must::HaveEntries(_)
             | Must::HaveTerms(_) => tr!(self, "is not valid"),
         }
+    }
+}
+
+impl Language {
+    /// Warns a student that PDF readers drop a link's hyphens at the ends of lines.
+    pub(crate) fn not_into_pdf(self) -> &'static str {
+        tr!(self, "Do not paste the link into a PDF report: copying it from there breaks it.")
     }
 }

@@ -158,6 +158,9 @@ pub fn carry_out(
     give: &mut dyn FnMut(Piece),
 ) -> Answer {
     match parts {
+        ["read"] if let Some(link) = lockstep_core::scenario::fragment::link_in_file(&file) => {
+            Ok(link)
+        }
         ["read"] => match Scenario::from_bytes(file.clone()) {
             Ok(scenario) => Ok(scenario.encode()),
             Err(problem) => {

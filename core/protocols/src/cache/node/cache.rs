@@ -4,7 +4,7 @@ use lockstep_kernel::process::{Context, NodeId};
 
 use super::context::{Common, OutletAdapter};
 use super::packet::Timer;
-use super::{Node, NodeSettings};
+use super::{Node, NodeSettings, clock};
 use crate::cache::controller::CacheController;
 use crate::cache::message::Message;
 use crate::cache::note::Note;
@@ -92,13 +92,13 @@ impl CacheNode {
         let mut renewal_us = None;
         self.with_controller(context, |controller, kernel| renewal_us = controller.attend(kernel));
         if let Some(renewal_us) = renewal_us {
-            context.set_timer(Timer::Renewal, renewal_us);
+            clock::set_timer(context, Timer::Renewal, renewal_us);
         }
     }
 
     /// Handles a settings change. `slept` is true if the node was paused during the change.
     pub(super) fn adjust(&mut self, slept: bool, context: &mut Context<'_, Node>) {
-        let renews = self.controller.adjust(slept, context.now_us());
+        let renews = self.controller.adjust(slept, clock::now_us(context));
         self.before_event(context);
         let mut renewal_us = None;
         self.with_controller(context, |controller, kernel| {
@@ -106,7 +106,7 @@ impl CacheNode {
             renewal_us = if renews { controller.renew(kernel) } else { None };
         });
         if let Some(renewal_us) = renewal_us {
-            context.set_timer(Timer::Renewal, renewal_us);
+            clock::set_timer(context, Timer::Renewal, renewal_us);
         }
     }
 
@@ -126,8 +126,8 @@ impl CacheNode {
             self.write_back_timer_us = due_us;
             match due_us {
                 Some(due_us) => {
-                    let delay_us = due_us.saturating_sub(context.now_us()).max(1);
-                    context.set_timer(Timer::Duty, delay_us);
+                    let delay_us = due_us.saturating_sub(clock::now_us(context)).max(1);
+                    clock::set_timer(context, Timer::Duty, delay_us);
                 }
                 None => context.cancel_timer(Timer::Duty),
             }
@@ -140,7 +140,7 @@ impl CacheNode {
             let delay_us = self
                 .source
                 .think_us(|purpose, low, high| context.random_between(purpose, low, high));
-            context.set_timer(Timer::Load, delay_us);
+            clock::set_timer(context, Timer::Load, delay_us);
         }
     }
 
@@ -193,7 +193,7 @@ impl CacheNode {
                     renewal_us = controller.renew(kernel);
                 });
                 if let Some(renewal_us) = renewal_us {
-                    context.set_timer(Timer::Renewal, renewal_us);
+                    clock::set_timer(context, Timer::Renewal, renewal_us);
                 }
             }
             Timer::Duty => {

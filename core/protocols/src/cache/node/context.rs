@@ -8,7 +8,7 @@ use lockstep_kernel::reliable::Action;
 
 use super::links::Links;
 use super::packet::{Packet, Timer};
-use super::{Node, NodeSettings};
+use super::{Node, NodeSettings, clock};
 use crate::cache::message::Message;
 use crate::cache::note::Note;
 use crate::cache::operation::Outcome;
@@ -118,8 +118,8 @@ impl Common {
         self.wake_us = wake_us;
         match wake_us {
             Some(wake_us) => {
-                let delay_us = wake_us.saturating_sub(context.now_us()).max(1);
-                context.set_timer(Timer::Retransmission, delay_us);
+                let delay_us = wake_us.saturating_sub(clock::now_us(context)).max(1);
+                clock::set_timer(context, Timer::Retransmission, delay_us);
             }
             None => context.cancel_timer(Timer::Retransmission),
         }
@@ -149,11 +149,11 @@ impl<'a, 'b, 'c> OutletAdapter<'a, 'b, 'c> {
 
 impl Outlet for OutletAdapter<'_, '_, '_> {
     fn now_us(&self) -> u64 {
-        self.context.now_us()
+        clock::now_us(self.context)
     }
 
     fn send(&mut self, to: NodeId, message: Message) {
-        let now_us = self.context.now_us();
+        let now_us = clock::now_us(self.context);
         let Common { links, actions, uplink, .. } = &mut *self.common;
         if let Some(uplink) = uplink {
             uplink.hold(to, message);

@@ -25,7 +25,7 @@ use lockstep_kernel::resumption::{Resume, Resumption};
 use super::context::OutletAdapter;
 use super::links::Links;
 use super::packet::Packet;
-use super::{BusNode, Common, HomeNode, Node};
+use super::{BusNode, Common, HomeNode, Node, clock};
 use crate::cache::message::Message;
 
 impl Node {
@@ -46,7 +46,7 @@ impl Node {
             }
             (Packet::Plain(message), _) => self.deliver(from, message, context),
             (Packet::Framed(frame), Links::Reliable(links)) => {
-                links.receive(from, frame, context.now_us(), actions);
+                links.receive(from, frame, clock::now_us(context), actions);
             }
             (Packet::Resume(resume), _) => self.resume(from, resume, context),
             (Packet::Handled(handled), Links::Resumable(streams)) => streams.learn(from, handled),
@@ -69,7 +69,7 @@ impl Node {
             && placement.gap > 0
         {
             for other in (0..placement.caches).map(NodeId).filter(|other| *other != node) {
-                links.hail(other, context.now_us(), actions);
+                links.hail(other, clock::now_us(context), actions);
             }
         }
     }

@@ -9,7 +9,7 @@ use lockstep_raft::timer::Timer;
 use super::super::party::{LockContext, Locks};
 use super::Client;
 use super::transaction::{Phase, Transaction};
-use crate::locks::script::Script;
+use crate::locks::script::{Script, Step};
 
 impl Client {
     /// Adds `steps` to the running transaction, or begins one with them, and leaves it open.
@@ -19,9 +19,14 @@ impl Client {
         steps: Script,
         context: &mut LockContext<'_, S>,
     ) -> bool {
+        // Without a live transaction, the steps must lock what they use themselves.
+        let is_live = self.current.as_ref().is_some_and(Transaction::is_live);
+        if !is_live && Script::new(steps.steps().to_vec()).is_err() {
+            return false;
+        }
         // Between two attempts or repetitions, there is nothing to extend. Stop that script, but do
         // not start the next one.
-        if self.current.as_ref().is_some_and(|current| !current.is_live()) {
+        if self.current.is_some() && !is_live {
             let waiting = std::mem::take(&mut self.waiting);
             self.stop(context);
             self.waiting = waiting;
@@ -34,10 +39,10 @@ impl Client {
         if current.ending().is_some() || !current.extend(&steps) {
             return false;
         }
-        // Cut work short. An outstanding call or access completes first.
+        // Cut work short. An outstanding call, access or errand completes first.
         if was_idle {
             self.advance(context);
-        } else if current.phase == Phase::Working {
+        } else if current.phase == Phase::Working && !matches!(current.step(), Some(Step::Ask(_))) {
             context.cancel_timer(Timer::Work);
             self.resume(context);
         }

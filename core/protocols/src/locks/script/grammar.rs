@@ -299,20 +299,25 @@ fn is_time(time_us: u64) -> bool {
 }
 
 /// Parses a script, and stops at the first error.
-pub(super) fn parse(text: &str) -> Result<Script, ScriptError> {
+pub(super) fn parse(text: &str, is_extension: bool) -> Result<Script, ScriptError> {
     let mut steps = Vec::new();
     let mut at = 0;
-    let mut end = 0;
     for part in text.split([';', '\n']) {
         let mut words = Words::new(part, at);
         if let Some(first) = words.next() {
             steps.push(words.step(first)?);
-            check_last(&steps).map_err(|problem| first.wrong(problem))?;
-            end = words.end;
+            match check_last(&steps) {
+                // The transaction's earlier steps may have locked a resource.
+                Err(Problem::NothingLocked) if is_extension => {}
+                checked => checked.map_err(|problem| first.wrong(problem))?,
+            }
         }
         at += part.chars().count() + 1;
     }
-    Script::new(steps).map_err(|(_, problem)| ScriptError { at: end, length: 0, problem })
+    if steps.is_empty() {
+        return Err(ScriptError { at: 0, length: 0, problem: Problem::Expected(Expected::Step) });
+    }
+    Ok(Script(steps.into()))
 }
 
 /// Validates `steps`. Fails with the index of the first invalid step and its problem.

@@ -53,6 +53,9 @@ pub(super) fn write(
         };
         row("", &format!("{} ({remark})", finding(check)))?;
     }
+    for overdue in list(&result["overdue"]) {
+        row("overdue", &stuck_work(overdue))?;
+    }
     for operation in wrong_operations(session, &result["linearizable"]["window"]) {
         row("history", &operation)?;
     }
@@ -61,6 +64,20 @@ pub(super) fn write(
         row("caption", &format!("{query}: expected {said}, found {found}"))?;
     }
     row("result", if is_met { "as expected" } else { "not as expected" })
+}
+
+/// Describes overdue work: what waits, since when, and why.
+fn stuck_work(overdue: &Value) -> String {
+    let [check, work, node] = ["check", "work", "node"].map(|field| word(&overdue[field]));
+    let what = match work.as_str() {
+        "request" => format!("a request of {node} has had no answer"),
+        "order" => format!("an order of {node} has not shipped"),
+        "outage" => "no progress has been seen".to_owned(),
+        _ => "its work has been waiting".to_owned(),
+    };
+    let since = text::duration(overdue["since_us"].as_u64().unwrap_or_default());
+    let why = overdue["cause"].as_str().unwrap_or("no fault explains it");
+    format!("{check}: {what} since {since} ({why})")
 }
 
 /// Describes the condition of `--until`, and when it became true.

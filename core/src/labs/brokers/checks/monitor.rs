@@ -173,6 +173,8 @@ pub struct BrokerMonitor {
     /// The fewest disks that a producer could rely on.
     confirm: u32,
     destroyed: u32,
+    /// Whether the keeper has lost its disk, and then given a used epoch to another ring.
+    has_reused_epoch: bool,
     /// The nodes that are up.
     running: NodeSet,
     /// Whether `sync` was ever delayed, and whether a broker was ever down.
@@ -237,6 +239,7 @@ impl Default for BrokerMonitor {
             rest_us: u64::MAX,
             confirm: u32::MAX,
             destroyed: 0,
+            has_reused_epoch: false,
             running: NodeSet::EMPTY,
             is_late: false,
             has_crashed: false,
@@ -502,6 +505,9 @@ impl BrokerMonitor {
                     self.keeping.rest(!node.up);
                 }
                 self.learn_ring(keeper.setup().first_ring(), now);
+                if node.disk.destroyed() > 0 {
+                    self.observe_epoch(keeper, world.surroundings().rules);
+                }
                 let Some(file) = file(node.disk.synced()) else { return };
                 let newest = self.rings.last().map_or(0, |table| table.ring().epoch);
                 let entries = (0..file.len()).rev().map_while(|place| file.get(place));

@@ -13,6 +13,8 @@
 use super::{CacheCheck, Findings};
 use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::labs::cache::protocol::node::LinkLayer;
+use crate::labs::cache::protocol::old::OldRule;
+use crate::sim::clock::Clock;
 use crate::sim::connection::Phase;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::node_set::NodeSet;
@@ -47,7 +49,7 @@ pub struct Circumstances {
     pub held: bool,
     /// The lease duration, in microseconds; 0 means no leases.
     pub lease_us: u64,
-    /// Whether a clock has jumped, or drifts by more than leases allow for.
+    /// Whether a clock drifts by more than leases allow for, or has jumped under the old rule.
     pub strays: bool,
     /// The longest message delay, in microseconds. Multiplied on links that lose or reorder
     /// messages, to allow for retransmission.
@@ -61,6 +63,8 @@ pub struct Circumstances {
     pub arrived_us: u64,
     /// The time until which timers fire late after a period of manual stepping, in microseconds.
     pub late_until_us: u64,
+    /// Whether a link loses so many messages that no bound on an operation's time is certain.
+    pub lossy: bool,
 }
 
 impl Circumstances {
@@ -103,8 +107,13 @@ impl Circumstances {
         let repeats = reliable && links().any(|link| is_lossy(&link.settings));
         let repeats_us = ReliableSettings::default().repeating_us(MAX_REPEATED);
         let arrived_us = world.flights().map(|flight| flight.due_us).max().unwrap_or(0);
+        let is_old = world.surroundings().rules.has(OldRule::JumpsFollowed);
+        let strays = if is_old { Clock::strays } else { Clock::drifts };
+        // Those engines judged every rate of loss, and their failures under light loss still count.
+        let judged_loss = if is_old { Probability::ALWAYS.parts() / 2 } else { 0 };
         Self {
             disorderly,
+            lossy: links().any(|link| link.settings.loss.parts() > judged_loss),
             outlives_cuts: layer.outlives_cuts(),
             failed: nodes().any(|node| !node.up),
             home_failed: false,
@@ -113,7 +122,7 @@ impl Circumstances {
             breakable: streams && links().any(|link| link.settings.loss != Probability::NEVER),
             held: nodes().any(|node| node.paused) || world.is_held(),
             lease_us,
-            strays: nodes().any(|node| node.clock.strays(MAX_DRIFT_PPM)),
+            strays: nodes().any(|node| strays(&node.clock, MAX_DRIFT_PPM)),
             slowest_us: links().map(|link| slow(&link.settings)).max().unwrap_or(0),
             repeats_us: if repeats { repeats_us } else { 0 },
             switched: false,

@@ -12,10 +12,10 @@ use super::record::{CacheRecord, HomeRecord, LineRecord};
 use super::{CacheCheck, Findings};
 use crate::check::findings::Place;
 use crate::check::outage::{Outage, first_broken};
-use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
+use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Work};
 use crate::labs::cache::protocol::address::{Address, Line, Word, Words};
 use crate::labs::cache::protocol::assignment::Assignment;
-use crate::labs::cache::protocol::node::{CacheNode, LinkLayer, Node};
+use crate::labs::cache::protocol::node::{CacheNode, LinkLayer, Node, time_on_us};
 use crate::labs::cache::protocol::operation::{Operated, Operation, Outcome};
 use crate::labs::cache::protocol::placement::Placement;
 use crate::labs::cache::protocol::state::CacheState;
@@ -153,9 +153,10 @@ impl CacheMonitor {
 
     /// Returns the oldest operation of a cache that is up, or else the outage, if it is overdue.
     pub(crate) fn overdue(&self, now_us: u64) -> Option<Overdue> {
-        let oldest_us = self.waits.iter().flatten().min();
+        let waits = (0..).map(NodeId).zip(&self.waits);
+        let waits = waits.filter_map(|(node, since_us)| Some((Work::Request(node), (*since_us)?)));
         let bound_us = self.progress.bound_us().min(MAX_PATIENCE_US);
-        let operation = oldest_us.and_then(|since_us| Overdue::after(*since_us, bound_us, now_us));
+        let operation = Overdue::longest(waits, bound_us, now_us);
         operation.or_else(|| self.outage.overdue(bound_us, now_us))
     }
 
@@ -253,13 +254,13 @@ impl CacheMonitor {
             is_due.then(|| self.progress.look(now_us, self.waits.iter().copied()))?
         });
         if let Some(late) = late {
-            self.unanswered(late, world.into());
+            self.unanswered(late, is_over, world.into());
         }
         if self.progress_without.is_fault_free()
             && self.progress_without.is_due(now_us)
             && let Some(late) = self.progress_without.look(now_us, self.waits.iter().copied())
         {
-            self.waits_too_long(CacheCheck::DeadGivenUp, late, world.into());
+            self.waits_too_long(CacheCheck::DeadGivenUp, late, false, world.into());
         }
     }
 
@@ -286,11 +287,11 @@ impl CacheMonitor {
         // A home has its own ID, even if it shares a node with a cache.
         let node = process.setup().node;
         let (up, now, touched) = (there.up, Now::from(world), process.touched());
-        let clock_us = there.clock.shows_us(world.now_us());
+        let clock_us = time_on_us(world, &there.clock);
         let uses = |node: NodeId, line: Line| {
             let there = world.node(node);
             let cache = of(&there.process, 0).and_then(Node::cache);
-            let clock_us = there.clock.shows_us(world.now_us());
+            let clock_us = time_on_us(world, &there.clock);
             cache.is_some_and(|cache| cache.controller().may_use(line, clock_us))
         };
         let lease = |node: NodeId, home: NodeId| {
@@ -299,7 +300,7 @@ impl CacheMonitor {
             let controller = cache.controller();
             let (_, session) = controller.sessions().find(|(with, _)| *with == home)?;
             let until_us = controller.lease_until_us(home)?;
-            (there.clock.shows_us(world.now_us()) < until_us).then_some(session.number)
+            (time_on_us(world, &there.clock) < until_us).then_some(session.number)
         };
         let state = |node: NodeId, line: Line| {
             let cache = of(&world.node(node).process, 0).and_then(Node::cache);
@@ -577,7 +578,7 @@ impl CacheMonitor {
 
     /// Handles a request that waits forever or too long. This is no violation while a node or a
     /// link has failed, nor while the user holds something up and may still release it.
-    fn unanswered(&mut self, late: usize, now: Now) {
+    fn unanswered(&mut self, late: usize, is_final: bool, now: Now) {
         if !self.progress.is_fault_free() {
             if self.circumstances.failed || self.circumstances.cut {
                 self.forsaken = self.waits[late].map(|since_us| (late, since_us));
@@ -585,12 +586,17 @@ impl CacheMonitor {
             }
             return;
         }
-        self.waits_too_long(CacheCheck::Answered, late, now);
+        self.waits_too_long(CacheCheck::Answered, late, is_final, now);
     }
 
-    fn waits_too_long(&mut self, check: CacheCheck, late: usize, now: Now) {
+    /// Reports a late request. Loss excuses it, unless the wait `is_final`: nothing more can happen.
+    fn waits_too_long(&mut self, check: CacheCheck, late: usize, is_final: bool, now: Now) {
         let node = NodeId(u8::try_from(late).expect("at most 64 nodes"));
         let evidence = self.waits[late].map(|since_us| Evidence::Waits { node, since_us });
+        if self.circumstances.lossy && !is_final {
+            let excuse = self.missing.links().unwrap_or(Assumption::NetworkLossy);
+            return self.findings.fail_unless(Some(excuse), check, vec![node], (None, None), now);
+        }
         self.fail(check, vec![node], (None, evidence), now);
     }
 

@@ -11,7 +11,8 @@
 //! retried. A retry keeps its position, so at most one request of each other cache still precedes
 //! it, but each may take as long as a retry timeout. The bound therefore adds several leases. No
 //! bound holds if leases expire before they are useful. If reliable links may lose messages, the
-//! bound also adds the time for retransmissions, with exponential backoff.
+//! bound also adds the time for retransmissions, with exponential backoff. Loss can exceed any
+//! bound by chance, so an operation that is late on a lossy network only makes the check void.
 //!
 //! If no message is in flight and no timer can help, a pending operation will never complete, and
 //! the check fails at once.

@@ -60,6 +60,8 @@ pub struct Checks {
     undisturbed: BTreeMap<TransactionId, bool>,
     /// The acceptors whose disks may be about to change, each with the transaction.
     voting: Vec<(NodeId, TransactionId)>,
+    /// Each client's oldest transaction without an answer, and the time since it is the oldest.
+    unanswered: BTreeMap<NodeId, (TransactionId, u64)>,
 }
 
 /// The run after a step, and the place to report violations.
@@ -188,6 +190,7 @@ impl Checker<Node> for Checks {
             highest: SharedMap::default(),
             undisturbed: BTreeMap::new(),
             voting: Vec::new(),
+            unanswered: BTreeMap::new(),
         }
     }
 
@@ -216,6 +219,13 @@ impl Checker<Node> for Checks {
                 (Role::Acceptor(memory), Some(Disk::Acceptor(disk))) => {
                     self.observe_acceptor(node.id, memory, disk, judge);
                 }
+                (Role::Client(client), _) => {
+                    let before = self.unanswered.remove(&node.id);
+                    if let Some(oldest) = client.waiting.iter().next().filter(|_| node.up) {
+                        let same = before.filter(|(id, _)| id == oldest);
+                        self.unanswered.insert(node.id, same.unwrap_or((*oldest, world.now_us())));
+                    }
+                }
                 _ => {}
             }
         }
@@ -224,9 +234,8 @@ impl Checker<Node> for Checks {
     }
 
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {
-        // `commits_unhindered` promises nothing to a transaction that has met a fault.
         if check != usize::from(Check::Resolved) {
-            return None;
+            return self.unanswered.values().map(|(_, since_us)| *since_us).min();
         }
         let running = self.setup.participants.iter().filter(|id| world.node(*id).up);
         let ledgers = running.map(|id| &self.ledgers[id.index()]);

@@ -1,38 +1,55 @@
 //! The time for which each client has been asking without an answer.
 
+use crate::check::Work;
+use crate::labs::locks::protocol::client::record::{Operated, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::sim::process::NodeId;
 
-/// The start of each client's wait, by node.
+/// The wait of each client, by node.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Waits(Vec<Option<u64>>);
+pub(crate) struct Waits(Vec<Wait>);
+
+/// One client's wait.
+#[derive(Clone, Copy, Debug, Default)]
+struct Wait {
+    /// The time since which no answer at all has arrived. It can span several attempts.
+    silent_us: Option<u64>,
+    /// The start of the pending call or access. Answers to renewals do not end this wait.
+    asked_us: Option<u64>,
+}
 
 impl Waits {
     /// Records that an answer of a table or of the vault reaches a client.
     pub(crate) fn on_answer(&mut self, client: NodeId) {
-        if let Some(since_us) = self.0.get_mut(client.index()) {
-            *since_us = None;
+        if let Some(wait) = self.0.get_mut(client.index()) {
+            wait.silent_us = None;
         }
     }
 
     /// Observes a client after a step. Waiting in a lock's queue is not waiting for an answer.
     pub(crate) fn observe(&mut self, node: NodeId, client: Option<&Client>, now_us: u64) {
+        if self.0.len() <= node.index() {
+            self.0.resize(node.index() + 1, Wait::default());
+        }
+        let wait = &mut self.0[node.index()];
         match client.map(Client::doing) {
             Some(Doing::Asking | Doing::LettingGo | Doing::Reading | Doing::Writing) => {
-                if self.0.len() <= node.index() {
-                    self.0.resize(node.index() + 1, None);
-                }
-                self.0[node.index()].get_or_insert(now_us);
+                wait.silent_us.get_or_insert(now_us);
+                let last = client.and_then(|client| client.record().last());
+                let is_open =
+                    |it: &&Operated| it.outcome == Outcome::Pending && it.queued_us.is_none();
+                wait.asked_us = last.filter(is_open).map(|it| it.invoked_us);
             }
             // The client will try the same transaction again.
-            Some(Doing::BackingOff) => {}
-            _ => self.on_answer(node),
+            Some(Doing::BackingOff) => wait.asked_us = None,
+            _ => *wait = Wait::default(),
         }
     }
 
-    /// Returns the start of the longest wait.
-    #[must_use]
-    pub(crate) fn oldest_us(&self) -> Option<u64> {
-        self.0.iter().flatten().copied().min()
+    /// Lists the waits, each with its start.
+    pub(crate) fn all(&self) -> impl Iterator<Item = (Work, u64)> {
+        (0..).map(NodeId).zip(&self.0).filter_map(|(node, wait)| {
+            Some((Work::Request(node), wait.silent_us.into_iter().chain(wait.asked_us).min()?))
+        })
     }
 }

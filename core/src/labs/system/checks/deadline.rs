@@ -7,6 +7,7 @@
 //!
 //! - more than a minority of the machines is stopped, or any other node;
 //! - two of the remaining nodes have no route, not even a [detour](crate::sim::detour);
+//! - a link, a clock, a disk or a setting is worse than the default;
 //! - a client runs another kind of script, which may hold a lock indefinitely.
 //!
 //! An order that misses its deadline meanwhile makes the check void, with that reason.
@@ -17,12 +18,13 @@ use crate::check::{Assumption, Now};
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::cache::protocol::processor::Processor;
 use crate::labs::locks::protocol::client::Client;
+use crate::labs::locks::protocol::client::transaction::Transaction;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Errand, Script, Step};
 use crate::labs::system::protocol::order::OrderId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
-use crate::sim::shared_map::{SharedMap, SharedSet};
+use crate::sim::shared_map::SharedMap;
 use crate::sim::time::SECOND_US;
 use crate::sim::world::World;
 
@@ -34,6 +36,16 @@ pub(super) const MAX_BACKLOG: usize = 8;
 
 const CHECK: ShopCheck = ShopCheck::ShippedInTime;
 
+/// The deadline that a check gives to orders under the present conditions.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Promise {
+    /// The time by which the effects of past faults are over. No order's time counts before.
+    pub(crate) from_us: u64,
+    pub(crate) within_us: u64,
+    /// The reason why nothing is promised now, if any.
+    pub(crate) hindrance: Option<Assumption>,
+}
+
 /// The orders that have a deadline, and the conditions of the guarantee.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Deadlines {
@@ -41,8 +53,8 @@ pub(super) struct Deadlines {
     extension_us: u64,
     /// The plain orders that are not shipped yet, each with the time of its start.
     open: SharedMap<OrderId, u64>,
-    /// The open orders that were sold behind a backlog.
-    queued: SharedSet<OrderId>,
+    /// The open orders to which the guarantee never applies, each with the reason.
+    exempt: SharedMap<OrderId, Assumption>,
     /// The machines that are crashed, paused or cut off from all nodes.
     stopped: NodeSet,
     /// The violated assumption that currently suspends the guarantee, if any.
@@ -70,24 +82,30 @@ impl Deadlines {
 
     /// Returns the reason why the guarantee does not apply to `order` now, if any.
     fn exemption(&self, order: OrderId) -> Option<Assumption> {
-        self.hindrance().or(self.queued.contains(&order).then_some(Assumption::OtherWork))
+        self.hindrance().or(self.exempt.get(&order).copied())
     }
 
-    /// Records that `order` waits behind a backlog.
-    pub(super) fn queue(&mut self, order: OrderId) {
+    /// Records that the guarantee does not apply to `order`.
+    pub(super) fn exempt(&mut self, order: OrderId, reason: Assumption) {
         if self.open.contains_key(&order) {
-            self.queued.insert(order);
+            self.exempt.insert(order, reason);
         }
     }
 
     pub(super) fn begin(&mut self, order: OrderId, began_us: u64) {
         self.open.insert(order, began_us);
+        // Other settings or a lost disk may cost the order its message.
+        if let Some(reason @ (Assumption::SettingsChanged | Assumption::DisksDestroyed)) =
+            self.suspended_by
+        {
+            self.exempt(order, reason);
+        }
     }
 
     /// Removes the deadline of `order`.
     pub(super) fn release(&mut self, order: OrderId) {
         self.open.remove(&order);
-        self.queued.remove(&order);
+        self.exempt.remove(&order);
     }
 
     pub(super) fn ship(&mut self, order: OrderId) {
@@ -96,8 +114,13 @@ impl Deadlines {
     }
 }
 
+/// Tells whether a transaction is anything but a plain order that ends by itself.
+pub(crate) fn does_other_work(transaction: &Transaction) -> bool {
+    transaction.is_open() || !is_plain(transaction.script())
+}
+
 /// Tells whether `script` is a plain order.
-pub(super) fn is_plain(script: &Script) -> bool {
+fn is_plain(script: &Script) -> bool {
     matches!(
         script.steps(),
         [
@@ -149,6 +172,28 @@ impl ShopMonitor {
         }
     }
 
+    /// Adds the state of links, clocks, disks and settings to [`Self::survey_faults`].
+    pub(crate) fn survey_conditions(&mut self, promise: Promise) {
+        self.set_deadline(promise.within_us);
+        self.deadlines.since_us = self.deadlines.since_us.max(promise.from_us);
+        if let Some(assumption) = promise.hindrance {
+            self.deadlines.suspended_by = Some(assumption);
+            self.findings.void(CHECK, assumption);
+        }
+    }
+
+    /// Exempts all open orders from the guarantee, because a choice may keep them from shipping.
+    pub(crate) fn exempt_open_orders(&mut self, reason: Assumption) {
+        for (order, _) in self.deadlines.open.clone().iter() {
+            self.deadlines.exempt(*order, reason);
+        }
+    }
+
+    /// Tells whether a client does other work than plain orders.
+    pub(crate) const fn has_other_work(&self) -> bool {
+        !self.deadlines.busy.is_empty()
+    }
+
     /// Records whether the worker or shop on `node` does other work than plain orders.
     pub fn observe_work(
         &mut self,
@@ -157,10 +202,11 @@ impl ShopMonitor {
         processor: &Processor,
         now_us: u64,
     ) {
-        let runs_other = client.current().is_some_and(|current| !is_plain(current.script()));
+        let runs_other = client.current().is_some_and(does_other_work);
         let deadlines = &mut self.deadlines;
         if runs_other || processor.waiting().nth(MAX_BACKLOG).is_some() {
             deadlines.busy = deadlines.busy.with(node);
+            self.recovery.suspend();
             self.findings.void(CHECK, Assumption::OtherWork);
         } else if deadlines.busy.contains(node) {
             deadlines.busy = deadlines.busy.without(node);
@@ -186,7 +232,7 @@ impl ShopMonitor {
             let missing = missing.or_else(|| self.excuse(order, queue));
             self.findings.fail_unless(missing, CHECK, vec![self.node_of(order)], (None, None), now);
             // The order gets a new deadline when the guarantee applies again.
-            if exemption.is_none() || self.deadlines.queued.contains(&order) {
+            if exemption.is_none() || self.deadlines.exempt.contains_key(&order) {
                 self.deadlines.release(order);
             }
         }

@@ -8,10 +8,12 @@ mod joins;
 mod monitor;
 mod orders;
 mod prices;
+mod recovery;
 
 use strum::VariantArray;
 
 pub use deadline::DEADLINE_US;
+pub(super) use deadline::{Promise, does_other_work};
 pub use monitor::{OrderOutcome, ShopMonitor};
 
 use crate::check::Kind;
@@ -46,6 +48,8 @@ pub enum ShopCheck {
     ErrandUnderWay,
     /// A broker that a report has removed is added again by the first report that trusts it.
     RingRestored,
+    /// Once all faults have ended, a new order ships within a time that follows from the settings.
+    ShopRecovers,
 }
 
 impl ShopCheck {
@@ -62,7 +66,7 @@ impl ShopCheck {
     #[must_use]
     pub const fn kind(self) -> Kind {
         match self {
-            Self::SoldIsShipped | Self::ShippedInTime => Kind::Within,
+            Self::SoldIsShipped | Self::ShippedInTime | Self::ShopRecovers => Kind::Within,
             _ => Kind::Always,
         }
     }

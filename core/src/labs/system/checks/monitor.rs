@@ -5,9 +5,10 @@ use super::deadline::{Deadlines, MAX_BACKLOG};
 use super::joins::Removals;
 use super::orders::Counter;
 use super::prices::Prices;
+use super::recovery::Recovery;
 use crate::check::findings::Findings;
 use crate::check::outage::Outage;
-use crate::check::{Assumption, Failure, Now, Overdue, Verdict};
+use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Work};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::labs::cache::protocol::address::{Line, Word};
@@ -50,8 +51,6 @@ pub struct ShopMonitor {
     outcomes: SharedMap<OrderId, OrderOutcome>,
     /// The orders that are sold but not shipped, each with the time of its sale in microseconds.
     owed: SharedMap<OrderId, u64>,
-    /// The time of the last parcel, in microseconds.
-    shipped_us: u64,
     /// The time under faults that the shop need not survive, without a parcel.
     pub(super) outage: Outage,
     /// The number of entries read from the vault's record. `parcels` and `quotes` count the same
@@ -61,6 +60,7 @@ pub struct ShopMonitor {
     quotes: Vec<usize>,
     pub(super) counters: Vec<Counter>,
     pub(super) deadlines: Deadlines,
+    pub(super) recovery: Recovery,
     pub(super) removals: Removals,
     /// The first violated assumption of each check.
     pub(super) missing: [Option<Assumption>; ShopCheck::ALL.len()],
@@ -87,6 +87,7 @@ impl ShopMonitor {
         let is_reached = match check {
             ShopCheck::SoldIsShipped => self.was_fault_free,
             ShopCheck::ShippedInTime => self.deadlines.was_met,
+            ShopCheck::ShopRecovers => return self.recovery_verdict(),
             _ => true,
         };
         self.findings.verdict(check, is_reached)
@@ -149,7 +150,7 @@ impl ShopMonitor {
                 self.fail(ShopCheck::SoldOnce, vec![shop, store], now);
             } else if before.parcels == 0 {
                 if self.owed.len() > MAX_BACKLOG {
-                    self.deadlines.queue(order);
+                    self.deadlines.exempt(order, Assumption::OtherWork);
                     self.findings.void(ShopCheck::ShippedInTime, Assumption::OtherWork);
                 }
                 self.owed.insert(order, accessed.at_us);
@@ -169,7 +170,7 @@ impl ShopMonitor {
             self.outcomes.insert(*order, OrderOutcome { parcels: before.parcels + 1, ..before });
             self.owed.remove(order);
             self.deadlines.ship(*order);
-            self.shipped_us = now.moment.time_us;
+            self.recovery.ship(*order);
             self.outage.end();
             if before.sales == 0 {
                 self.fail(ShopCheck::ShippedWasSold, vec![node], now);
@@ -223,35 +224,27 @@ impl ShopMonitor {
             (now.moment.time_us, queue.fault_free_due_us());
     }
 
-    /// Returns the shop's overdue work or outage, if any. `open_us` is the start of the oldest
-    /// order that a running shop is working on.
-    pub(crate) fn overdue(
+    /// Returns the order that has waited longest, or else the outage, if it is overdue. `tills` are
+    /// those of the running shops.
+    pub(crate) fn overdue<'a>(
         &self,
         queue: &BrokerMonitor,
-        open_us: Option<u64>,
+        tills: impl Iterator<Item = (NodeId, &'a Till)>,
         now_us: u64,
     ) -> Option<Overdue> {
         let bound_us = 2 * self.deadlines.within_us();
-        // Under load an order may wait for long, but parcels keep leaving.
-        let unshipped = || {
-            now_us.checked_sub(self.shipped_us + bound_us)?;
-            let since_us = self.owed.iter().map(|(_, sold_us)| *sold_us).chain(open_us).min()?;
-            let overdue = Overdue::after(since_us, bound_us, now_us)?;
-            Some(Overdue { cause: self.deadlines.hindrance(), ..overdue })
+        let at_shops = tills.filter_map(|(shop, till)| {
+            let open_us = till.open().filter(|it| it.sent_us.is_none()).map(|it| it.began_us);
+            Some((Work::Order(shop), open_us.or(self.counters[self.place_of(shop)].queued_us)?))
+        });
+        let sold = self.owed.iter().map(|(id, sold_us)| (Work::Order(self.node_of(*id)), *sold_us));
+        let Some(order) = Overdue::longest(at_shops.chain(sold), bound_us, now_us) else {
+            return self.outage.overdue(bound_us, now_us);
         };
-        let lost = self.lost_order(queue, bound_us, now_us);
-        lost.or_else(unshipped).or_else(|| self.outage.overdue(bound_us, now_us))
-    }
-
-    /// Returns the oldest sold order that is neither shipped nor in the queue, if it is overdue.
-    fn lost_order(&self, queue: &BrokerMonitor, bound_us: u64, now_us: u64) -> Option<Overdue> {
-        let mut late = self.owed.iter().filter(|(_, us)| now_us > **us + bound_us).peekable();
-        late.peek()?;
-        let waiting = queued_orders(queue);
-        let lost = late.filter(|(id, _)| !waiting.contains(&Some(**id)));
-        let since_us = lost.map(|(_, sold_us)| *sold_us).min()?;
-        let cause = (queue.totals().dead > 0).then_some(Assumption::DeadLetter);
-        Some(Overdue { since_us, cause })
+        let is_dead = !self.owed.is_empty() && queue.totals().dead > 0;
+        let cause = is_dead.then_some(Assumption::DeadLetter).or(self.deadlines.hindrance());
+        let backlog = (self.owed.len() > MAX_BACKLOG).then_some(Assumption::OtherWork);
+        Some(Overdue { cause: cause.or(backlog), ..order })
     }
 
     /// Looks for orders that were sold before the fault-free period and will never be shipped. An

@@ -1,11 +1,11 @@
 //! The start and the end of each order at its shop, and the check `sold_out_was_true`.
 
-use super::deadline::is_plain;
+use super::deadline::does_other_work;
 use super::monitor::unread;
 use super::{ShopCheck, ShopMonitor};
 use crate::check::Now;
 use crate::labs::locks::protocol::client::Client;
-use crate::labs::locks::protocol::script::Step;
+use crate::labs::locks::protocol::script::{Script, Step};
 use crate::labs::system::protocol::order::{End, Order};
 use crate::labs::system::protocol::till::Till;
 use crate::sim::process::NodeId;
@@ -19,6 +19,8 @@ pub(super) struct Counter {
     open: Option<u64>,
     /// The position of that order's item, and the number of pieces that its script may sell.
     limit: Option<(usize, u64)>,
+    /// The time since which an order has waited for another kind of script to end.
+    pub(super) queued_us: Option<u64>,
 }
 
 impl ShopMonitor {
@@ -26,6 +28,7 @@ impl ShopMonitor {
     pub fn observe_orders(&mut self, shop: NodeId, till: &Till, client: &Client, now: Now) {
         let place = self.place_of(shop);
         for order in unread(till.ended(), &mut self.counters[place].ended) {
+            self.recovery.end(order);
             // A crash loses an order that is not sent yet; `sold_is_shipped` reports that.
             if matches!(order.end, Some(End::SoldOut | End::Forgotten)) {
                 self.deadlines.release(order.id);
@@ -34,8 +37,16 @@ impl ShopMonitor {
                 self.check_refusal(shop, order, now);
             }
         }
+        let (now_us, counter) = (now.moment.time_us, &mut self.counters[place]);
+        let is_queued = till.open().is_none() && client.waiting().any(Script::is_order);
+        counter.queued_us = is_queued.then(|| counter.queued_us.unwrap_or(now_us));
         let Some((order, current)) = till.open().zip(client.current()) else { return };
-        if self.counters[place].open.replace(order.id.number) == Some(order.id.number) {
+        let is_known = counter.open.replace(order.id.number) == Some(order.id.number);
+        if !self.has_other_work() && self.order_outcome(order.id).parcels == 0 {
+            self.recovery.follow(order, now_us);
+        }
+        // An open transaction may get its sale later.
+        if is_known && !current.is_open() {
             return;
         }
         let script = current.script();
@@ -45,7 +56,7 @@ impl ShopMonitor {
             _ => None,
         });
         self.counters[place].limit = item.zip(below);
-        if is_plain(script) && self.missing[ShopCheck::ShippedInTime as usize].is_none() {
+        if !does_other_work(current) && self.missing[ShopCheck::ShippedInTime as usize].is_none() {
             self.deadlines.begin(order.id, order.began_us);
         }
     }

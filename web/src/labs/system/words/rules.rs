@@ -56,6 +56,10 @@ impl Language {
                      there.",
                 ),
             ],
+            ShopCheck::ShopRecovers => [
+                tr!(self, "The shop recovers"),
+                tr!(self, "Once all faults have ended, a new order ships again."),
+            ],
             ShopCheck::RingRestored => [
                 tr!(self, "A recovered broker rejoins"),
                 tr!(

@@ -79,6 +79,7 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
                         { if *is_copied { copied } else { not_copied } }
                     </label>
                     <input id={LINK} class="field" readonly=true value={link.clone()} />
+                    <small>{ page.language.not_into_pdf() }</small>
                 } else {
                     <small>{ explains }</small>
                 }

@@ -127,7 +127,7 @@ fn link(picker: &Picker<'_>, following: &Following, gathered: &Gathered) -> Html
                 if following.shows_hand_in {
                     { copied_link(page, picker.address, link) }
                 }
-                <small>{ explains }</small>
+                <small>{ sentences([explains, page.language.not_into_pdf()]) }</small>
             </>
         },
     }

@@ -117,7 +117,8 @@ impl BrokerMonitor {
             }
             Some(first) if *first != own => {
                 let place = (Some(u64::from(epoch)), None);
-                self.findings.fail(BrokerCheck::OneRing, vec![id], place, now);
+                let missing = self.has_reused_epoch.then_some(Assumption::DisksDestroyed);
+                self.findings.fail_unless(missing, BrokerCheck::OneRing, vec![id], place, now);
             }
             Some(_) => {}
         }

@@ -1,14 +1,16 @@
 //! Checks the ring's membership against the heartbeats that the keeper has received.
 
 use super::BrokerMonitor;
-use crate::check::Now;
+use crate::check::{Assumption, Now};
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::protocol::keeper::Keeper;
+use crate::labs::brokers::protocol::old::OldRule;
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;
 use crate::labs::brokers::protocol::setting::Features;
 use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
+use crate::sim::rules::Rules;
 
 /// The time that the keeper may take to notice a due change, in microseconds.
 const NOTICED_US: u64 = 2 * HEARTBEAT_US;
@@ -104,6 +106,20 @@ impl Keeping {
 }
 
 impl BrokerMonitor {
+    /// Notices if a keeper that has lost its disk reuses an epoch. It does so if it must change the
+    /// ring before any broker with the newest one has reached it.
+    pub(super) fn observe_epoch(&mut self, keeper: &Keeper, rules: Rules) {
+        let (own, Some(newest)) = (keeper.ring(), self.rings.last()) else { return };
+        let is_published = own.epoch > keeper.setup().first_ring().epoch;
+        if is_published && own.epoch <= newest.ring().epoch && own != newest.ring() {
+            self.has_reused_epoch = true;
+            // Every promise of the queue rests on unique epochs. Older runs keep their verdicts.
+            if !rules.has(OldRule::EpochsStartAgain) {
+                self.findings.lose_ground(Assumption::DisksDestroyed);
+            }
+        }
+    }
+
     /// Checks the ring of a running keeper. `now_us` is the time on its steady clock.
     pub(super) fn observe_keeper(&mut self, (keeper, now_us): (&Keeper, u64), now: Now) {
         let misplaced = self.keeping.misplaced(keeper, now_us);

@@ -2,7 +2,7 @@
 
 use super::BrokerMonitor;
 use super::reviewing::Nodes;
-use crate::check::{Assumption, Now, Overdue};
+use crate::check::{Assumption, Now, Overdue, Work};
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::checks::fault_free::{Look, Putting, default_span_us, is_connected};
 use crate::labs::brokers::checks::message::Message;
@@ -15,6 +15,20 @@ use crate::sim::process::{NodeId, Process};
 use crate::sim::shared_map::SharedSet;
 use crate::sim::time::SECOND_US;
 use crate::sim::world::World;
+
+/// The number of the oldest messages that can be found overdue.
+const MAX_WATCHED: usize = 64;
+
+/// Returns the start of a client's oldest put or acknowledgement that has no answer.
+fn unanswered_us(client: &Node) -> Option<u64> {
+    if let Some(producer) = client.producer() {
+        return producer.pending().and(producer.puts().last()).map(|put| put.began_us);
+    }
+    let consumer = client.consumer()?;
+    let (oldest, runs) = (consumer.pending_acks().next()?, consumer.runs());
+    let mut latest = (0..runs.len()).rev().filter_map(|index| runs.get(index));
+    latest.find(|run| (run.id, run.delivery) == oldest)?.ended_us
+}
 
 impl BrokerMonitor {
     /// Looks for a promised message that no broker stores. If writes reach the disk late, a crash
@@ -50,14 +64,21 @@ impl BrokerMonitor {
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<Overdue> {
         let bound_us = 2 * (default_span_us(&self.features) + SECOND_US);
-        let oldest_us = self.oldest_work_us(check, world, of);
-        let work = oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()));
+        let work = if check == BrokerCheck::ClientsAnswered {
+            let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
+            let waits = running.filter_map(|(id, node)| {
+                Some((Work::Request(id), unanswered_us(of(&node.process)?)?))
+            });
+            Overdue::longest(waits, bound_us, world.now_us())
+        } else {
+            let oldest_us = self.oldest_work_us(check, world, of);
+            oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()))
+        };
         work.or_else(|| self.outage.overdue(bound_us, world.now_us()))
     }
 
-    /// Returns the start of a progress check's oldest work: a put that is not answered, a message
-    /// that is not delivered though all consumers are idle, or one that a fault keeps from its
-    /// brokers.
+    /// Returns the start of a progress check's oldest work: a message that is not delivered, or one
+    /// that a fault keeps from its brokers.
     fn oldest_work_us<P: Process>(
         &self,
         check: BrokerCheck,
@@ -67,20 +88,19 @@ impl BrokerMonitor {
         let running = world.nodes().iter().filter(|node| node.runs());
         let nodes = running.filter_map(|node| of(&node.process));
         let since_us = match check {
-            BrokerCheck::ClientsAnswered => {
-                let producers = nodes.filter_map(Node::producer);
-                let putting = producers.filter(|producer| producer.pending().is_some());
-                putting.filter_map(|producer| Some(producer.puts().last()?.began_us)).min()?
-            }
             BrokerCheck::DeliveredAgain => {
                 let consumers: Vec<_> = nodes.filter_map(Node::consumer).collect();
+                // Without faults, the check itself tells a backlog from a message passed over.
                 let has_work = consumers.iter().any(|it| it.prefetched().len() > 0);
-                if has_work || !consumers.iter().any(|it| it.is_subscribed()) {
+                if has_work && self.fault_free.is_fault_free()
+                    || !consumers.iter().any(|it| it.is_subscribed())
+                {
                     return None;
                 }
                 let is_due = |it: &&Message| it.is_promised && it.state == State::Waiting;
-                let oldest = self.undone().map(|(_, message)| message).find(is_due)?;
-                oldest.lent.map_or(oldest.since_us, |lent| lent.delivered_us)
+                let due =
+                    self.undone().map(|(_, message)| message).filter(is_due).take(MAX_WATCHED);
+                due.map(|it| it.lent.map_or(it.since_us, |lent| lent.delivered_us)).min()?
             }
             BrokerCheck::InPlace if !self.fault_free.is_fault_free() => {
                 let up = world.nodes().iter().zip((0..).map(NodeId)).filter(|(node, _)| node.up);

@@ -1,0 +1,21 @@
+// The page that a host shows for an unknown path.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { runInNewContext } from "node:vm";
+
+const [, script] = /<script>(.*)<\/script>/s.exec(readFileSync(new URL("../../web/404.html", import.meta.url), "utf8"));
+
+function ledTo(href) {
+  let target = null;
+  runInNewContext(script, { location: { href, pathname: new URL(href).pathname, replace: (to) => (target = to) } });
+  return target;
+}
+
+test("an escaped # leads on to its fragment, and any other path stays", () => {
+  const page = "https://example.edu/lockstep/";
+  assert.equal(ledTo(`${page}%23story=split-vote`), `${page}#story=split-vote`);
+  assert.equal(ledTo(`${page}%2523demo`), `${page}#demo`);
+  assert.equal(ledTo(`${page}missing#find=%23`), null);
+});

@@ -1,0 +1,80 @@
+//! The whole system after its faults have ended, and the rare faults of random runs.
+
+use lockstep_core::check::Check;
+use lockstep_core::lab::faults::{Demand, Outcome, Trial, draw};
+use lockstep_core::lab::{Choice, Lab, Session};
+use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::random::Probability;
+
+use crate::progress::{played, verdict};
+
+const ORDER: &str = "client: 'c1', run: 'lock book x; ask price book; write below 10; ask send'";
+
+fn shop(config: &str, choices: &str, until: &str) -> Session {
+    played(&format!(
+        "{{ lockstep: 1, lab: 'system', until: '{until}', config: {{ {config} }}, choices: [{choices}] }}"
+    ))
+}
+
+#[test]
+fn the_deadline_applies_again_when_a_fault_has_ended() {
+    for (fault, end) in [
+        ("network: { loss: 0.3 }", "network: { loss: 0 }"),
+        ("clock: 'n2', rate: 2", "clock: 'n2', rate: 1"),
+        ("clock: 'c1', jump: '-1s'", "clock: 'c1', jump: '1s'"),
+        ("disk: 'n2', sync: 'hung'", "disk: 'n2', sync: 'normal'"),
+        ("set: 'copies', to: 1", "set: 'copies', to: 2"),
+    ] {
+        let choices = format!(
+            "{{ at: '1s', {fault} }}, {{ at: '1.2s', {end} }}, {{ at: '3s', crash: 'n1' }}, {{ at: '4s', {ORDER} }}"
+        );
+        assert_eq!(verdict(&shop("", &choices, "9s"), "shipped_in_time"), "holds", "{fault}");
+        let stuck = shop("bugs: ['home_never_moves']", &choices, "14s");
+        assert_eq!(verdict(&stuck, "shipped_in_time"), "fails", "{fault}");
+    }
+}
+
+#[test]
+fn a_shop_that_stays_stuck_after_its_faults_fails_under_any_settings() {
+    let choices = format!(
+        "{{ at: '1s', crash: 'n1' }}, {{ at: '2s', restart: 'n1' }}, {{ at: '3s', {ORDER} }}"
+    );
+    let unusual = "features: { copies: 3 }";
+    let verdicts = |session| ["shipped_in_time", "shop_recovers"].map(|it| verdict(&session, it));
+    assert_eq!(verdicts(shop(unusual, &choices, "1.5s")), ["settings_changed", "nodes_failed"]);
+    assert_eq!(verdicts(shop(unusual, &choices, "9s")), ["settings_changed", "holds"]);
+    let with_bug = format!("{unusual}, bugs: ['home_never_moves']");
+    assert_eq!(verdicts(shop(&with_bug, &choices, "40s")), ["settings_changed", "fails"]);
+}
+
+#[test]
+fn most_random_runs_end_with_an_order_that_ships() {
+    let demand = Demand { lab: Lab::System, ..Demand::default() };
+    let shipped = (Check::Shop(ShopCheck::ShopRecovers), Outcome::Holds);
+    let judged = (0..40).filter(|seed| draw(*seed, demand).outcomes().contains(&shipped)).count();
+    assert!(judged >= 28, "{judged} of 40");
+}
+
+#[test]
+fn random_runs_extend_transactions_lose_any_disk_and_lose_every_message() {
+    let trials =
+        |lab| (0..2_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
+    for (lab, choice) in [
+        (Lab::Locks, r#""extend": "read""#),
+        (Lab::System, r#""extend": "ask send""#),
+        (Lab::Brokers, r#""destroy_disk": "keeper""#),
+    ] {
+        assert!(
+            trials(lab).any(|it| Scenario::of_trial(&it).to_json().contains(choice)),
+            "{choice}"
+        );
+    }
+    let is_dead = |choice: &Choice| matches!(choice, Choice::Link { settings, .. } | Choice::Network(settings) if settings.loss == Probability::ALWAYS);
+    let lasts = |trial: Trial| {
+        trial.choices.last().is_some_and(|(at, choice)| {
+            is_dead(choice) && trial.end.time_us > at.time_us + 30_000_000
+        })
+    };
+    assert!(trials(Lab::Cache).any(lasts));
+}
