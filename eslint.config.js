@@ -12,7 +12,7 @@ const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name
 export default defineConfig([
   js.configs.recommended,
   {
-    files: ["web/runtime/{start,language}.js"],
+    files: ["web/runtime/{start,language,stopped}.js"],
     languageOptions: { sourceType: "script", globals: globals.browser },
   },
   {

@@ -52,17 +52,18 @@ const withFirefox = (use) => {
   return withDriver(geckodriver, capabilities, process.env, use);
 };
 
-// With its compilers for WebAssembly, WebKitGTK 2.50 stops the page at random: see docs/contributing.md.
+// WebKitGTK 2.50 stops the page at random when it compiles WebAssembly in the background: see docs/figures.md.
 const INTERPRETER_ONLY = { JSC_useBBQJIT: "0", JSC_useOMGJIT: "0" };
+const FOREGROUND_COMPILERS = { JSC_useConcurrentJIT: "0" };
 
 // WebKitGTK draws nothing without a screen.
-const withWebKit = async (use) => {
+const withWebKit = async (use, settings = INTERPRETER_ONLY) => {
   const screen = spawn("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24", "-nolisten", "tcp"], {
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
   try {
     const [number] = await once(screen.stdio[3], "data");
-    const env = { ...INTERPRETER_ONLY, ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
+    const env = { ...settings, ...process.env, DISPLAY: `:${`${number}`.trim()}`, LANG: "C.UTF-8" };
     const capabilities = new Capabilities({ browserName: "MiniBrowser" });
     return await withDriver(webkitDriver, capabilities, env, use);
   } finally {
@@ -101,3 +102,6 @@ export const browsers = [
   { name: "Firefox", withBrowser: withFirefox, skip: !geckodriver && "there is no geckodriver here" },
   { name: "WebKit", withBrowser: withWebKit, skip: !webkitDriver && "there is no WebKitWebDriver here" },
 ];
+
+// A small risk of a stop remains with the compilers, so only the long sample uses them.
+export const compilingWebKit = { ...browsers[2], name: "WebKit with its compilers", withBrowser: (use) => withWebKit(use, FOREGROUND_COMPILERS) };

@@ -53,7 +53,7 @@ test("the address sets the language for one visit, and the menu overrules it", (
     assertNoComplaints(complaints);
   }));
 
-test("a language whose files do not come falls back to English", () =>
+test("a language whose files do not come falls back to English, and the page offers a reload", () =>
   withOwnPage({ language: "zh", fresh: true }, async (page, complaints) => {
     await page.route(/\/texts-/, (route) => route.abort());
     await open(page, { told: true });
@@ -63,6 +63,15 @@ test("a language whose files do not come falls back to English", () =>
     await page.unroute(/\/texts-/);
     await chooseLanguage(page, "简体中文");
     await waitFor(page, () => document.documentElement.lang === "zh");
+
+    // A new version has replaced the files.
+    await page.route(/\/texts-/, (route) => route.fulfill({ status: 404 }));
+    await chooseLanguage(page, "Bahasa Indonesia");
+    await button(page, "重新加载").waitFor();
+    await shoot(page, "language-gone");
+    await page.unroute(/\/texts-/);
+    await Promise.all([page.waitForEvent("load"), button(page, "重新加载").click()]);
+    await page.getByText("Lima server, belum ada leader.").first().waitFor();
     complaints.length = 0;
   }));
 

@@ -51,6 +51,21 @@ for (const [where, url] of Object.entries({ "a host's root": site.url, "a folder
     }));
 }
 
+test("the tab of the first visit opens another lab without the host", async () => {
+  await withHost(await build("one"), (host) =>
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
+      host.caching = () => "no-store";
+      await open(page, { url: host.url });
+      await kept(page);
+      host.down = true;
+      await page.evaluate(() => globalThis.lockstep.open("#story=paxos-chosen"));
+      await waitFor(page, () => globalThis.lockstep.state().origin === "paxos-chosen");
+      await readFile(page);
+      assertNoComplaints(complaints);
+    }),
+  );
+});
+
 test("after one visit, a link to code opens with its editor without a network", () =>
   withOwnPage(WITH_WORKER, async (page) => {
     const { link } = await runOf(GOSSIP);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, started, titled, withOwnPage } from "./harness.mjs";
+import { assertAccessible, choose, open, settled, shoot, started, titled, waitFor, withOwnPage } from "./harness.mjs";
 
 const more = (page) => page.getByRole("button", { name: "More", exact: true }).click();
 const stored = (page, name) => page.evaluate((name) => localStorage.getItem(`lockstep/${name}`), name);
@@ -60,4 +60,28 @@ test("work that the browser may delete is reported once, and comes back from its
     await page.getByLabel("Single-key shortcuts").click();
     await page.keyboard.press("v");
     assert.equal(await theme(), "dark");
+  }));
+
+test("a story outlasts a tab that is closed at once, and stays among the drafts until it is deleted @quick", () =>
+  withOwnPage({}, async (first) => {
+    await open(first);
+    await choose(first, "more", "Story editor");
+    const page = await first.context().newPage();
+    await open(page, { fragment: "#find", told: true });
+    await choose(page, "more", "My drafts");
+    await page.getByText("No drafts yet.").waitFor();
+    for (const text of ["Five", "Five servers wait."]) await first.locator("#write-sentence").fill(text);
+    await settled(first);
+    await first.close();
+
+    const title = "How does a cluster get its first leader?";
+    await waitFor(page, () => document.querySelectorAll(".drafts li").length === 1);
+    await assertAccessible(page, "dialog");
+    await shoot(page, "drafts");
+    await page.locator(".drafts .kept-run", { hasText: title }).click();
+    assert.equal(await page.locator("#write-sentence").inputValue(), "Five servers wait.");
+    await choose(page, "more", "My drafts");
+    await page.getByRole("button", { name: `Delete: ${title}` }).click();
+    await page.getByRole("button", { name: "Delete for good" }).click();
+    await page.getByText("No drafts yet.").waitFor();
   }));

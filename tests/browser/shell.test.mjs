@@ -185,29 +185,10 @@ test("each file is fetched once, ahead by its preload", () =>
 test("a file's name changes with its content, so that no cache mixes two versions", async () => {
   const html = await (await fetch(site.url)).text();
   const files = [...html.matchAll(/(?:href|src)="?\.\/([^"\s>]+)/g)].map((match) => match[1]);
-  assert.equal(files.length, 7, `two style sheets, the scripts for start and language, loader, program, and what loads its parts: ${files}`);
+  assert.equal(files.length, 8, `two style sheets, the scripts for start, language and a stop, loader, program, and what loads its parts: ${files}`);
   // A number of 16 digits, less the zeros that it begins with.
   for (const file of files) assert.match(file, /-[0-9a-f]{8,16}[._]/);
 });
-
-test("a program that has stopped says so, and can be loaded again", () =>
-  withOwnPage({ language: "id" }, async (page, complaints) => {
-    await open(page);
-    await page.evaluate(() => {
-      // A program of one function, which does what ours does when it finds a fault of its own: `unreachable`.
-      const types = [1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0];
-      const code = [7, 5, 1, 1, 0x66, 0, 0, 10, 5, 1, 3, 0, 0, 11];
-      const program = new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, ...types, ...code]));
-      setTimeout(new WebAssembly.Instance(program).exports.f);
-    });
-    await page.getByRole("alert").getByText("Lockstep berhenti").waitFor();
-    await shoot(page, "stopped");
-    assert.match(complaints.join(), /unreachable/);
-    complaints.length = 0;
-    await page.getByRole("button", { name: "Muat ulang" }).click();
-    await page.locator("#stopped").waitFor({ state: "detached" });
-    await started(page);
-  }));
 
 test("the security policy is in force @quick", () =>
   withOwnPage({}, async (page, complaints) => {

@@ -28,10 +28,10 @@ const nameByContent = (group) => {
 };
 
 if (!isDevelopment) {
-  for (const name of staged().filter((name) => /^(start|language)-/.test(name))) {
+  for (const name of staged().filter((name) => /^(start|language|stopped)-/.test(name))) {
     writeFileSync(join(folder, name), minified(read(name).toString()));
   }
-  ["start", "language", "lockstep-web"].forEach(nameByContent);
+  ["start", "language", "stopped", "lockstep-web"].forEach(nameByContent);
 }
 const names = staged();
 

@@ -57,15 +57,17 @@
 
   // The shell's texts come as a script, because a page that is opened as a file can fetch nothing.
   let shell = {};
-  const isShellReady = new Promise((resolve) => {
-    if (current === ENGLISH) return resolve();
-    root.dataset.translating = "";
-    const source = { src: `${folder}/${current}/shell.js`, onload: resolve, onerror: resolve };
-    document.head.append(Object.assign(document.createElement("script"), source));
-  });
+  const loadShell = () =>
+    new Promise((resolve) => {
+      shell = {};
+      if (current === ENGLISH) return resolve();
+      const source = { src: `${folder}/${current}/shell.js`, async: false, onload: resolve, onerror: resolve };
+      document.head.append(Object.assign(document.createElement("script"), source));
+    });
+  if (current !== ENGLISH) root.dataset.translating = "";
   const translated = (english) => shell[english] ?? english;
   const isParsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
-  const isTranslated = Promise.all([isShellReady, isParsed]).then(() => {
+  const isTranslated = Promise.all([loadShell(), isParsed]).then(() => {
     for (const element of document.querySelectorAll("[data-text]")) element.textContent = translated(element.textContent);
     // As in web/src/screens/story/strip.rs, so that the sentence does not move when the program draws it.
     const sentence = document.querySelector("#shell .sentence");
@@ -109,6 +111,7 @@
     /** @param {string} tag the published language that the user has chosen, of which the program has all parts */
     remember(tag) {
       [current, isComplete] = [tag, true];
+      loadShell();
       keep();
       try {
         // A reload must not return to the language of the address.

@@ -94,7 +94,8 @@ const page = async (request) => {
 const file = async (request) => (await caches.match(request.url, { ignoreSearch: true })) ?? fetch(request);
 
 addEventListener("install", (event) => event.waitUntil(install()));
-addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
+// Without the claim, the tab of a first visit would go on asking the host for its files.
+addEventListener("activate", (event) => event.waitUntil(Promise.all([forgetOthers(), clients.claim()])));
 addEventListener("message", (event) => event.waitUntil(keepOnDemand(LANGUAGES[event.data.language] ?? [])));
 addEventListener("fetch", (event) => {
   const { request } = event;

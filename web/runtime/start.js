@@ -1,7 +1,7 @@
 // Starts the program. Trunk would write this script into the page, but the page's security policy allows no
 // inline script. The names of the files hold hashes of their content, so it reads them from the page's own
 // preload links (see Trunk.toml) and fetches exactly what is already on its way.
-/* global lockstepTexts */
+/* global lockstepStopped, lockstepTexts */
 (() => {
   const root = document.documentElement;
 
@@ -101,27 +101,10 @@
     said.textContent = reason() ?? said.textContent;
   };
 
-  // A program that finds a fault of its own stops (docs/using.md says how it tells more). The browser reports that as an error
-  // of whatever called the program last.
-  const sayStopped = ({ error, reason = error }) => {
-    if (!(reason instanceof WebAssembly.RuntimeError) || document.querySelector("#stopped, #shell")) return;
-    const notice = document.createElement("div");
-    notice.id = "stopped";
-    notice.className = "notices";
-    notice.role = "alert";
-    notice.innerHTML = '<div class="notice trouble"><p></p><button class="button"></button></div>';
-    notice.querySelector("p").textContent = translated("Lockstep has stopped because of an error in its program.");
-    notice.querySelector("button").textContent = translated("Load again");
-    notice.querySelector("button").onclick = () => location.reload();
-    document.body.append(notice);
-  };
-  addEventListener("error", sayStopped);
-  addEventListener("unhandledrejection", sayStopped);
-
   // The parts of the program that are fetched later tell of themselves (web/src/browser/api.rs, web/src/browser/runner.rs).
   if (!isDevelopment) addEventListener("lockstep", keepForLater, { once: true });
   addEventListener("lockstep-missed", async () => {
-    if (await isReplaced()) location.reload();
+    if ((await isReplaced()) && !lockstepStopped.holdsWork()) location.reload();
   });
 
   const start = async () => {

@@ -227,7 +227,9 @@ impl Action {
             Self::Story(action) => action.control().is_some_and(|control| embed.has(control)),
             Self::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge) => true,
             Self::Branch(_) | Self::NextBranch => embed.has(Control::Branch),
-            Self::Page(Page::Language(action)) => matches!(action, languages::Action::Next),
+            Self::Page(Page::Language(action)) => {
+                matches!(action, languages::Action::Next | languages::Action::ReloadIn(_))
+            }
             Self::Page(page) => matches!(page, Page::Escape | Page::OtherTheme | Page::Dismiss),
             Self::Touch(_)
             | Self::Select(_)

@@ -53,12 +53,14 @@ pub enum Effect {
     ShowSentence,
     /// Enter or leave full screen, if the browser allows it.
     Fullscreen(bool),
-    /// Read or change the saved runs, and then list them.
+    /// Read or change the saved runs and the drafts.
     Memory(Memory),
     /// Write the run into the browser's history and its list of last runs.
     Tell(Step),
     /// Go back one entry in the browser's history.
     GoBack,
+    /// Load the page again.
+    Reload,
     /// Go to a fragment, as a click on a link to it does.
     GoTo(String),
     /// Report after this many milliseconds that the history may be written again.
@@ -111,7 +113,7 @@ impl Effect {
         match self {
             Self::Store(slot, _) => matches!(slot, Slot::Attempts(_) | Slot::List(Stored::Draft)),
             Self::Write(task) => matches!(**task, code_editor::Task::Store(..)),
-            Self::Memory(memory) => matches!(memory, Memory::Put { .. }),
+            Self::Memory(memory) => matches!(memory, Memory::Put { .. } | Memory::PutDraft(..)),
             _ => false,
         }
     }

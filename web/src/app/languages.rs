@@ -17,6 +17,8 @@ pub enum Action {
     Choose(usize),
     /// The user asks for the next language.
     Next,
+    /// The user loads the page again, in the language with this name, which has failed to arrive.
+    ReloadIn(String),
     /// All tables of the language with this tag have arrived, or have failed to.
     Fetched(String, Option<String>),
     /// The user has dropped a catalogue with this name and content.
@@ -130,6 +132,11 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             let next = place.map(|place| place + 1).filter(|next| *next < languages.offers.len());
             choose(model, next.unwrap_or(0))
         }
+        Action::ReloadIn(name) => {
+            let offer = languages.offers.iter().find(|offer| offer.name == name);
+            let remember = offer.map(|offer| Effect::RememberLanguage(offer.tag.clone()));
+            remember.into_iter().chain([Effect::Reload]).collect()
+        }
         Action::Fetched(tag, tables) => {
             let Some(place) = languages.place(&tag) else { return Vec::new() };
             let is_awaited = languages.awaited.take_if(|awaited| *awaited == place).is_some();
@@ -240,6 +247,8 @@ mod tests {
         update(&mut model, Action::Choose(1));
         update(&mut model, Action::Fetched("id".to_owned(), None));
         assert_eq!(model.notice, Some(Notice::NoLanguage("Bahasa Indonesia".to_owned())));
+        let effects = update(&mut model, Action::ReloadIn("Bahasa Indonesia".to_owned()));
+        assert_eq!(effects, [Effect::RememberLanguage("id".to_owned()), Effect::Reload]);
     }
 
     #[test]

@@ -81,7 +81,7 @@ pub trait LazyUi: Debug + Sync {
     /// Tells whether a search or a comparison is still running.
     fn is_looking(&self, model: &Model) -> bool;
 
-    /// Returns the effects that bring the browser's history up to date.
+    /// Returns the effects that bring the browser's history and the open draft up to date.
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
 
     /// Draws the top bar's menu, the way through a list, and the open story editor's button.
@@ -202,6 +202,7 @@ fn opened_lab(model: &Model, action: &Action) -> Option<Lab> {
         }
         Action::Marking(action) => action.labs().into_iter().find(|lab| !is_here(Part::Lab(*lab))),
         Action::Saved(saved::Action::Open(kept)) => in_link(&kept.fragment),
+        Action::Saved(saved::Action::OpenDraft(draft)) => in_link(&draft.link),
         Action::Saved(saved::Action::Resume(last)) => Some(last.lab),
         _ => None,
     }
@@ -285,7 +286,7 @@ impl LazyUi for WholeLazyUi {
 
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect> {
         let mut effects = features::trail::follow(model, woken);
-        effects.extend(features::backup::protect_draft(model, &effects));
+        effects.extend(features::drafts::keep(model, &effects));
         effects
     }
 

@@ -6,9 +6,10 @@
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown};
-use lockstep_core::scenario::{Cursor, Problem, Scenario};
+use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
 
+use crate::app::features::drafts::Drafting;
 use crate::app::features::operation;
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
@@ -121,6 +122,7 @@ pub struct PerRun {
     /// The story editor's state.
     pub author: Author,
     pub demo: Show,
+    pub drafting: Drafting,
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
     pub exercise_editor: Option<Box<Editor>>,
@@ -150,6 +152,7 @@ impl PerRun {
         Self {
             author: Author::default(),
             demo: Show::default(),
+            drafting: Drafting::default(),
             exercise: None,
             exercise_editor: None,
             quiz: None,
@@ -180,6 +183,8 @@ pub enum Dialog {
     Code(String),
     /// Saved runs, files and exports.
     Saved,
+    /// The list of drafts.
+    Drafts,
     /// The export of a video.
     Film,
     /// A still picture of the stage or of a comparison.
@@ -200,6 +205,8 @@ pub enum Notice {
         characters: usize,
     },
     CannotDo(Reason),
+    /// A move or a run that the page has built fails the validation.
+    Invalid(Wrong),
     BadLink(Problem),
     /// A short link names a story or a step that does not exist.
     Unknown(Unknown),
@@ -271,6 +278,7 @@ impl Notice {
     pub const fn is_trouble(&self) -> bool {
         match self {
             Self::BadLink(_)
+            | Self::Invalid(_)
             | Self::Unknown(_)
             | Self::BadFile(_)
             | Self::NotWritten(_)

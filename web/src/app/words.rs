@@ -1,6 +1,7 @@
 //! The texts of notices and shortcuts.
 
 use lockstep_core::lab::{Lab, Names};
+use lockstep_core::scenario::Problem;
 use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
@@ -64,13 +65,21 @@ impl Language {
                 say!(self, "This file cannot be opened — {problem}. Your run is still here.")
             }
             Notice::NoLanguage(name) => {
-                say!(self, "{name} could not be loaded. Check the connection, and choose it again.")
+                say!(
+                    self,
+                    "{name} could not be loaded. Check the connection. If a new version has been \
+                     published, load the page again."
+                )
             }
             Notice::Catalogue(report) => report.text.clone(),
             Notice::Backup(report) => self.backup_report(*report),
             Notice::AtLimit(problem) => {
                 let problem = self.problem(problem);
                 say!(self, "This run cannot continue — {problem}.")
+            }
+            Notice::Invalid(wrong) => {
+                let problem = self.problem(&Problem::new("", wrong.clone()));
+                say!(self, "That is not possible in this run — {problem}. The run is unchanged.")
             }
             Notice::CannotShare(problem) => {
                 let problem = self.problem(problem);

@@ -1,12 +1,11 @@
 //! Asks for persistent storage, and writes and reads the [backup](crate::screens::backup).
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
 
 use js_sys::{Array, Function, JSON, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Event, File, Storage};
+use web_sys::{Event, File};
 use yew::Callback;
 
 use crate::app::action::{self, Page};
@@ -14,9 +13,9 @@ use crate::browser::memory::Local;
 use crate::browser::{files, memory};
 use crate::screens::backup::restore::restore;
 use crate::screens::backup::{
-    Action, FILE_NAME, Kind, MARKER, MAX_ENTRIES, MAX_MB, Report, Task, VERSION,
+    Action, FILE_NAME, MARKER, MAX_ENTRIES, MAX_MB, Report, Task, VERSION, collect,
 };
-use crate::screens::code_editor::drafts::Store;
+use crate::tools::saved::store::{Entries, Store};
 
 /// The name of the entry that records that the user has been warned.
 const WARNED: &str = "warned-of-deletion";
@@ -53,7 +52,7 @@ pub(super) fn perform(task: Task, page: &Callback<action::Action>) {
             }
         }),
         Task::RememberWarning => _ = Local.set(WARNED, "yes"),
-        Task::Save => dispatch.emit(done(save().unwrap_or(Report::NoStorage))),
+        Task::Save(unsaved) => dispatch.emit(done(save(unsaved).unwrap_or(Report::NoStorage))),
         Task::Restore(file) => spawn_local(async move {
             let report = read(&file).await.map_or_else(|report| report, |it| add(&it));
             dispatch.emit(done(report));
@@ -70,34 +69,32 @@ async fn persist() -> Option<bool> {
 }
 
 /// Offers all work as a download.
-fn save() -> Result<Report, JsValue> {
-    let (file, entries) = (Object::new(), work(&memory::storage().ok_or(JsValue::NULL)?)?);
-    if Object::keys(&entries).length() == 0 {
-        return Ok(Report::NothingToSave);
+fn save(unsaved: Vec<(String, String)>) -> Result<Report, JsValue> {
+    let entries = collect(&Local, [unsaved, memory::unsaved_drafts()].concat());
+    if entries.is_empty() {
+        return Ok(memory::storage().map_or(Report::NoStorage, |_| Report::NothingToSave));
     }
-    Reflect::set(&file, &MARKER.into(), &VERSION.into())?;
-    Reflect::set(&file, &ENTRIES.into(), &entries)?;
-    let text = JSON::stringify_with_replacer_and_space(&file, &JsValue::NULL, &2.into())?;
+    let text =
+        JSON::stringify_with_replacer_and_space(&file_of(entries)?, &JsValue::NULL, &2.into())?;
     files::download(FILE_NAME, &Array::of1(&text))?;
     Ok(Report::Saved)
 }
 
-/// Collects the stored work by name. It includes the runs of versions whose keys had no prefix.
-fn work(storage: &Storage) -> Result<Object, JsValue> {
-    let entries = Object::new();
-    for nth in 0..storage.length()? {
-        let key = storage.key(nth)?.unwrap_or_default();
-        let is_old_run = Kind::of(&key) == Some(Kind::SavedRun) && Local.get(&key).is_none();
-        let name = key.strip_prefix(&memory::key("")).or(is_old_run.then_some(&key));
-        if let Some(name) = name.filter(|name| Kind::of(name).is_some()) {
-            Reflect::set(&entries, &name.into(), &storage.get_item(&key)?.into())?;
-        }
+/// Returns the JSON value of a backup with these keys and texts.
+pub(super) fn file_of(
+    texts: impl IntoIterator<Item = (String, String)>,
+) -> Result<JsValue, JsValue> {
+    let (file, entries) = (Object::new(), Object::new());
+    for (key, text) in texts {
+        Reflect::set(&entries, &key.into(), &text.into())?;
     }
-    Ok(entries)
+    Reflect::set(&file, &MARKER.into(), &VERSION.into())?;
+    Reflect::set(&file, &ENTRIES.into(), &entries)?;
+    Ok(file.into())
 }
 
 /// Reads the entries of a backup.
-async fn read(file: &File) -> Result<BTreeMap<String, String>, Report> {
+async fn read(file: &File) -> Result<Entries, Report> {
     if file.size() > f64::from(MAX_MB) * 1e6 {
         return Err(Report::TooLarge);
     }
@@ -111,7 +108,7 @@ async fn read(file: &File) -> Result<BTreeMap<String, String>, Report> {
     if pairs.length() > MAX_ENTRIES {
         return Err(Report::TooLarge);
     }
-    let mut entries = BTreeMap::new();
+    let mut entries = Entries::new();
     for pair in pairs.iter().map(|pair| Array::from(&pair)) {
         let entry = pair.get(0).as_string().zip(pair.get(1).as_string());
         entries.extend([entry.ok_or(Report::Damaged)?]);
@@ -120,7 +117,7 @@ async fn read(file: &File) -> Result<BTreeMap<String, String>, Report> {
 }
 
 /// Adds entries to the stored work. The open screens read it again, as after another tab's write.
-fn add(entries: &BTreeMap<String, String>) -> Report {
+fn add(entries: &Entries) -> Report {
     let Some(window) = web_sys::window().filter(|_| memory::storage().is_some()) else {
         return Report::NoStorage;
     };

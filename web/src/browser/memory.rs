@@ -7,23 +7,21 @@
 //!
 //! `web/runtime/start.js` reads the keys of the preferences before the first paint, and
 //! `web/runtime/language.js` reads and writes that of the language.
-//!
-//! A saved run's key is `run:` and its name; its value is the date, a space, and its link's
-//! fragment. An autosaved run's key is `last:` and its [`Place`]; its value is the date when it was
-//! left.
+
+use std::cell::RefCell;
 
 use js_sys::Date;
 use lockstep_core::lab::Lab;
-use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
 use crate::app::model::{Preferences, Theme};
 use crate::browser::texts;
 use crate::labs::page;
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::code_editor::drafts::Store;
-use crate::tools::saved::trail::{Last, MAX_LAST, Place, Step};
-use crate::tools::saved::{Kept, Memory};
+use crate::tools::saved::drafts::Drafts;
+use crate::tools::saved::store::Store;
+use crate::tools::saved::trail::Step;
+use crate::tools::saved::{self, LAST, Memory, RUN};
 
 /// The current key prefix, and that of earlier versions.
 const PREFIXES: [&str; 2] = ["lockstep/", ""];
@@ -38,8 +36,10 @@ const OPEN: &str = "open";
 const CELLS: &str = "cells";
 const TOUR: &str = "tour";
 pub(super) const PROGRESS: &str = "progress";
-const RUN: &str = "run:";
-const LAST: &str = "last:";
+
+thread_local! {
+    static DRAFTS: RefCell<Drafts> = RefCell::default();
+}
 
 /// Returns the local storage, unless the browser denies it to this page.
 pub(super) fn storage() -> Option<Storage> {
@@ -54,13 +54,40 @@ pub(super) fn key(name: &str) -> String {
 /// The browser's local storage, which may be missing.
 pub(super) struct Local;
 
+/// Lists the keys that may hold an entry. Of all work, earlier versions had only runs.
+fn keys_of(name: &str) -> impl Iterator<Item = String> {
+    let count = if is_run(name) { PREFIXES.len() } else { 1 };
+    PREFIXES.into_iter().take(count).map(move |prefix| [prefix, name].concat())
+}
+
+fn is_run(name: &str) -> bool {
+    name.starts_with(RUN) || name.starts_with(LAST)
+}
+
 impl Store for Local {
     fn get(&self, name: &str) -> Option<String> {
-        storage()?.get_item(&key(name)).ok()?
+        // A run's text begins with its date, so the newer one wins.
+        keys_of(name).filter_map(|key| storage()?.get_item(&key).ok()?).max()
     }
 
     fn set(&mut self, name: &str, text: &str) -> bool {
         storage().is_some_and(|storage| storage.set_item(&key(name), text).is_ok())
+    }
+
+    fn remove(&mut self, name: &str) {
+        let Some(storage) = storage() else { return };
+        keys_of(name).for_each(|key| _ = storage.remove_item(&key));
+    }
+
+    fn keys(&self) -> Vec<String> {
+        let Some(storage) = storage() else { return Vec::new() };
+        let is_only_old =
+            |name: &str| is_run(name) && matches!(storage.get_item(&key(name)), Ok(None));
+        let name = |stored: String| match stored.strip_prefix(PREFIXES[0]) {
+            Some(name) => Some(name.to_owned()),
+            None => is_only_old(&stored).then_some(stored),
+        };
+        (0..storage.length().unwrap_or(0)).filter_map(|nth| name(storage.key(nth).ok()??)).collect()
     }
 }
 
@@ -156,76 +183,23 @@ pub fn remember_seen(lab: Lab, text: &str) {
     let _ = storage.set_item(&key(CELLS), &seen);
 }
 
-/// Performs a storage request, and returns the saved runs and the autosaved ones.
-///
-/// # Errors
-/// Fails if the storage is full or unavailable. Nothing stored is lost.
-pub fn ask(memory: &Memory) -> Result<(Vec<Kept>, Vec<Last>), JsValue> {
-    let storage = storage().ok_or(JsValue::NULL)?;
-    match memory {
-        Memory::List => {}
-        Memory::Put { name, fragment } => {
-            storage.set_item(&key(&format!("{RUN}{name}")), &format!("{} {fragment}", now()))?;
-        }
-        Memory::Remove(name) => {
-            for prefix in PREFIXES {
-                storage.remove_item(&format!("{prefix}{RUN}{name}"))?;
-            }
-        }
-        Memory::Rename { from, to } => {
-            for prefix in PREFIXES {
-                let key = |name| format!("{prefix}{RUN}{name}");
-                if let Some(value) = storage.get_item(&key(from))? {
-                    storage.set_item(&key(to), &value)?;
-                    storage.remove_item(&key(from))?;
-                }
-            }
-        }
-    }
-    let mut kept: Vec<Kept> = Vec::new();
-    for (name, value) in entries(&storage, RUN)? {
-        let (date, fragment) = value.rsplit_once(' ').unwrap_or_default();
-        // An earlier version may have saved another run under the same name.
-        if kept.iter().all(|newer| newer.name != name) {
-            kept.push(Kept { name, date: date.to_owned(), fragment: fragment.to_owned() });
-        }
-    }
-    let last = entries(&storage, LAST)?.into_iter();
-    Ok((kept, last.filter_map(|(text, date)| Last::of(&text, date)).collect()))
+/// Performs a storage request, and returns its answers.
+pub(super) fn ask(memory: Memory) -> Vec<saved::Action> {
+    let is_blocked = matches!(memory, Memory::List) && storage().is_none();
+    let perform = |drafts: &mut _| saved::storage::perform(&mut Local, drafts, memory, &now());
+    let mut answers = DRAFTS.with_borrow_mut(perform);
+    answers.extend(is_blocked.then_some(saved::Action::Refused));
+    answers
 }
 
-/// Autosaves a run, replacing its previous entry.
-///
-/// # Errors
-/// Fails like [`ask`].
-pub(crate) fn keep_last(step: &Step) -> Result<(), JsValue> {
-    let storage = storage().ok_or(JsValue::NULL)?;
-    let key = |text: &str| key(&format!("{LAST}{text}"));
-    let text = step.place.text();
-    storage.set_item(&key(&text), &now())?;
-    if let Some(before) = step.before.as_ref().map(Place::text).filter(|before| *before != text) {
-        storage.remove_item(&key(&before))?;
-    }
-    for (oldest, _) in entries(&storage, LAST)?.into_iter().skip(MAX_LAST) {
-        storage.remove_item(&key(&oldest))?;
-    }
-    Ok(())
+/// Autosaves a run. Returns `false` if the browser refuses.
+pub(super) fn autosave(step: &Step) -> bool {
+    saved::storage::autosave(&mut Local, step, &now())
 }
 
-/// Lists the entries of one kind, each as the rest of its key and its value. Values begin with a
-/// date, and the newest comes first.
-fn entries(storage: &Storage, kind: &str) -> Result<Vec<(String, String)>, JsValue> {
-    let mut entries: Vec<(String, String)> = Vec::new();
-    for nth in 0..storage.length()? {
-        let key = storage.key(nth)?.unwrap_or_default();
-        let rest = |prefix| key.strip_prefix(prefix)?.strip_prefix(kind);
-        if let Some(rest) = PREFIXES.into_iter().find_map(rest) {
-            let value = storage.get_item(&key)?.unwrap_or_default();
-            let place = entries.partition_point(|(_, other)| *other > value);
-            entries.insert(place, (rest.to_owned(), value));
-        }
-    }
-    Ok(entries)
+/// Lists the keys and texts of the drafts that the browser has refused to store.
+pub(super) fn unsaved_drafts() -> Vec<(String, String)> {
+    DRAFTS.with_borrow(|drafts| drafts.unsaved.iter().map(|draft| draft.entry()).collect())
 }
 
 /// Returns the local date and time as a sortable text: `2026-11-25 14:30:12.345`.

@@ -19,6 +19,7 @@ mod probe;
 pub(crate) mod root;
 pub mod runner;
 pub(crate) mod script;
+mod stopped;
 pub mod surroundings;
 pub(crate) mod texts;
 pub mod timeline;
@@ -52,7 +53,7 @@ pub trait Chores: Debug + Sync {
     /// Reads dropped files and folders as hand-ins. Returns `false` unless marking is shown.
     fn takes_files(&self, dropped: &DataTransfer, dispatch: &Callback<Action>) -> bool;
 
-    /// Sets the document's title and restores a lost focus. Call it after each render.
+    /// Sets the document's title, restores a lost focus and prepares for a stop, after each render.
     fn drawn(&self, model: &Model);
 
     /// Publishes the API and the tests' probe. Also gives the model its address and stored
@@ -86,6 +87,7 @@ impl Chores for AllChores {
 
     fn drawn(&self, model: &Model) {
         focus::rescue();
+        stopped::prepare(model);
         let (title, document) = (title(model), web_sys::window().and_then(|it| it.document()));
         document.filter(|it| it.title() != title).inspect(|it| it.set_title(&title));
     }
@@ -101,6 +103,7 @@ impl Chores for AllChores {
         memory::recall_progress(&mut model.borrow_mut().find.progress);
         if model.borrow().run.window.embed.is_none() {
             work::follow_lists(dispatch);
+            work::follow_runs(dispatch);
         }
         focus::listen();
         probe::publish(model, restart);

@@ -25,7 +25,6 @@ use crate::shared::words::Language;
 use crate::shared::worker::Errand;
 use crate::tools::new_run;
 use crate::tools::quiz;
-use crate::tools::saved;
 use crate::tools::saved::trail;
 
 /// The time for which a notice is shown.
@@ -215,18 +214,15 @@ impl Runner {
                 self.dispatch.emit(Action::Marking(marking::Action::Drawn(challenge, drawn())));
             }
             Effect::Memory(asked) => {
-                let answer = memory::ask(&asked);
-                let answer = answer.map_or(saved::Action::Refused, |(kept, last)| {
-                    saved::Action::Listed(kept, last)
-                });
-                self.dispatch.emit(Action::Saved(answer));
+                memory::ask(asked).into_iter().for_each(|it| self.dispatch.emit(Action::Saved(it)));
             }
             Effect::Tell(step) => {
                 visits::tell(&step);
-                if !step.place.is_mere_story && memory::keep_last(&step).is_err() {
+                if !memory::autosave(&step) {
                     self.dispatch.emit(Action::Trail(trail::Action::Refused));
                 }
             }
+            Effect::Reload => _ = web_sys::window().map(|window| window.location().reload()),
             Effect::GoBack => visits::go_back(),
             Effect::GoTo(fragment) => visits::go_to(&fragment),
             Effect::Wake(wait_ms) => {

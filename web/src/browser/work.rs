@@ -12,15 +12,15 @@ use yew::Callback;
 use crate::app::action::Action;
 use crate::app::effect::Slot;
 use crate::browser::memory;
+use crate::screens::backup::{ATTEMPT, LIST};
 use crate::screens::code_editor::drafts;
 use crate::screens::exercise;
 use crate::screens::list::work::Key;
 use crate::screens::list::{self, Stored};
 use crate::screens::practice;
+use crate::tools::saved::{self, DRAFT, RUN, trail};
 
-const ATTEMPT: &str = "attempt:";
 const ROUND: &str = "round";
-const LIST: &str = "list";
 const STUDENT: &str = "student";
 
 /// Returns the storage and the key of a slot, unless the browser has no storage for this page.
@@ -101,4 +101,18 @@ pub(super) fn follow_lists(dispatch: &Callback<Action>) {
         }
     };
     EventListener::new(&window, "storage", report).forget();
+}
+
+/// Reports when another tab changes a saved run or a draft. Before this tab is left, it ends the
+/// pause between two writes of the open run.
+pub(super) fn follow_runs(dispatch: &Callback<Action>) {
+    let Some(window) = web_sys::window() else { return };
+    let (changed, left) = (dispatch.reform(Action::Saved), dispatch.reform(Action::Trail));
+    let report = move |event: &Event| {
+        if concerns(event, RUN) || concerns(event, DRAFT) {
+            changed.emit(saved::Action::ChangedElsewhere);
+        }
+    };
+    EventListener::new(&window, "storage", report).forget();
+    EventListener::new(&window, "beforeunload", move |_| left.emit(trail::Action::Wake)).forget();
 }

@@ -13,7 +13,8 @@ const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
 /// The start of a comment that is meant for translators.
 const HINT: &str = "Translators:";
 /// The files whose texts show before the program has loaded.
-pub(super) const SHELL: [&str; 2] = ["index.html", "web/runtime/start.js"];
+pub(super) const SHELL: [&str; 3] =
+    ["index.html", "web/runtime/start.js", "web/runtime/stopped.js"];
 
 /// The module that has the names of branches, and those titles of stories that the viewer loads.
 const STORY_WORDS: &str = "web/src/shared/words/stories.rs";

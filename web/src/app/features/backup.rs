@@ -3,13 +3,12 @@
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::screens::backup::{Action, Report, Task};
-use crate::screens::screen::Screen;
+use crate::screens::backup::{ATTEMPT, Action, LIST, Report, Task};
 use crate::tools::saved::Memory;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
-        Action::Save => vec![Effect::Backup(Task::Save)],
+        Action::Save => vec![Effect::Backup(Task::Save(unsaved(model)))],
         // The next write of any work reports the risk again.
         Action::AtRisk if model.notice.as_ref().is_some_and(|it| !it.expires()) => Vec::new(),
         Action::AtRisk => {
@@ -27,9 +26,25 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// Asks for persistent storage if `effects` autosave the draft of a story or an exercise.
-pub(crate) fn protect_draft(model: &Model, effects: &[Effect]) -> Option<Effect> {
-    let is_editor = matches!(model.screen, Screen::StoryEditor | Screen::ExerciseEditor);
-    let saves = |it: &Effect| matches!(it, Effect::Tell(step) if !step.place.is_mere_story);
-    (is_editor && effects.iter().any(saves)).then_some(Effect::Backup(Task::Protect))
+/// Lists the keys and texts of the code, attempts and list that the browser has refused to store.
+pub(crate) fn unsaved(model: &Model) -> Vec<(String, String)> {
+    let code = model.writing.iter().flat_map(|writing| writing.unsaved());
+    let attempts = model.per_run.exercise.as_ref().and_then(|solving| solving.unsaved());
+    let attempts = attempts.map(|(name, text)| ([ATTEMPT, &name].concat(), text));
+    code.chain(attempts).chain(model.lists.unsaved().map(|link| (LIST.to_owned(), link))).collect()
+}
+
+/// Names what a reload would lose because it is never stored, as `web/runtime/stopped.js` does.
+pub(crate) fn never_stored(model: &Model) -> Vec<&'static str> {
+    let writing = model.writing.as_deref();
+    let has_files = model.marking.as_ref().is_some_and(|marking| marking.has_files())
+        || model.recording.as_ref().is_some_and(|viewer| viewer.has_files())
+        || writing.is_some_and(|writing| writing.go.has_files())
+        || model.languages.offers.iter().any(|offer| offer.is_draft);
+    let losses = [
+        ("files", has_files),
+        ("explanation", writing.is_some_and(|writing| writing.has_explanation())),
+        ("moves", model.trail.is_outgrown),
+    ];
+    losses.into_iter().filter_map(|(name, applies)| applies.then_some(name)).collect()
 }

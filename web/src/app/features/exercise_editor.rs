@@ -1,7 +1,7 @@
 //! The exercise editor on the page: it opens and closes here, and its draft becomes the run.
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Timed};
-use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::Page;
@@ -10,6 +10,7 @@ use crate::app::features::script;
 use crate::app::model::Model;
 use crate::app::update::open::{decoded, install};
 use crate::app::update::page::page;
+use crate::app::update::{gate, say};
 use crate::labs::first_run;
 use crate::screens::exercise_editor::{Action, Draft, Editor, Request, update as editor};
 use crate::screens::marking;
@@ -23,6 +24,7 @@ pub(crate) fn shown(model: &Model) -> Option<&Editor> {
 
 /// Applies an action of the editor.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    model.per_run.drafting.is_kept = false;
     match (action, &mut model.per_run.exercise_editor) {
         (Action::Begin, _) => {
             let set_up = model.run.session.choices().to_vec();
@@ -36,7 +38,8 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         (Action::MakeOwn, _) => begin_in(model, model.run.scene.lab),
         (Action::Close, Some(open)) => {
             let run = open.draft.run(model.run.session.moment());
-            install(model, &run, Origin::Own)
+            // The title stays with the draft.
+            install(model, &Scenario { title: Wording::default(), ..run }, Origin::Own)
         }
         (action, Some(open)) => {
             let request = editor::update(open, model.preferences.language, action);
@@ -62,15 +65,22 @@ pub(crate) fn begin_in(model: &mut Model, lab: Lab) -> Vec<Effect> {
 
 /// Opens the editor on a new run, whose choices are the set-up.
 pub(crate) fn begin_with(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
+    if let Err(refusal) = gate::check_run(scenario) {
+        return say(model, refusal);
+    }
     let session = scenario.open();
     open(model, Draft::new(&session, scenario.until_us, session.choices()), Moment::START)
 }
 
 /// Opens a draft as a new entry of the browser's history, so that Back leads to the run before.
 fn open(model: &mut Model, draft: Draft, at: Moment) -> Vec<Effect> {
+    let saved = draft.saved(at);
+    if let Err(refusal) = gate::check_run(&saved) {
+        return say(model, refusal);
+    }
     let mut effects = page(model, Page::Projector(false));
     (model.story, model.per_run.metrics.is_open) = (None, false);
-    effects.extend(install(model, &draft.saved(at), Origin::Own));
+    effects.extend(install(model, &saved, Origin::Own));
     model.per_run.exercise_editor = Some(Box::new(Editor::new(draft)));
     script::arrive(model);
     effects

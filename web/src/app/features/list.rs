@@ -20,6 +20,9 @@ use crate::screens::list::{self, Action, Following, Request, Stored};
 use crate::screens::marking;
 use crate::screens::screen::Screen;
 use crate::shared::run::Origin;
+use crate::tools::saved::Memory;
+use crate::tools::saved::draft::Draft;
+use crate::tools::saved::drafts::Occasion;
 
 /// Applies an action of a list.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -39,6 +42,9 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let address = |fragment| format!("{}#{fragment}", model.saved.address);
     vec![match request {
         Request::Store(stored, text) => Effect::Store(Slot::List(stored), text),
+        Request::SetAside(list) => {
+            Effect::Memory(Memory::PutDraft(Box::new(Draft::of_list(&list)), Occasion::SetAside))
+        }
         Request::Copy(fragment) => Effect::Copy(address(fragment)),
         Request::Save(name, fragment) => Effect::Download { name, text: address(fragment) + "\n" },
         Request::GoTo(fragment) => Effect::GoTo(fragment),

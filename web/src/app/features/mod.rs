@@ -10,6 +10,7 @@ pub(crate) mod by_hand;
 pub(crate) mod catalogue;
 pub(crate) mod code_editor;
 pub(crate) mod comparison;
+pub(crate) mod drafts;
 pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod film;

@@ -3,7 +3,7 @@
 use crate::app::effect::Effect;
 use crate::app::features::exercise_editor;
 use crate::app::model::{Dialog, Model};
-use crate::app::update::open;
+use crate::app::update::{gate, open, say};
 use crate::labs;
 use crate::screens::screen::Screen;
 use crate::shared::run::Origin;
@@ -15,6 +15,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         None => Vec::new(),
         Some(Request::DrawSeed) => vec![Effect::DrawSeed],
         Some(Request::Open(mut scenario)) => {
+            if let Err(refusal) = gate::check_run(&scenario) {
+                return say(model, refusal);
+            }
             model.dialog.take_if(|dialog| matches!(dialog, Dialog::Settings(_)));
             if model.screen == Screen::ExerciseEditor {
                 return exercise_editor::begin_with(model, &scenario);

@@ -3,7 +3,7 @@
 use lockstep_core::scenario::Scenario;
 
 use crate::app::effect::Effect;
-use crate::app::features::timeline;
+use crate::app::features::{drafts, timeline};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say, share};
 use crate::labs;
@@ -49,6 +49,15 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Show => {
             model.dialog = Some(Dialog::Saved);
             Vec::new()
+        }
+        Request::ShowDrafts => {
+            model.dialog = Some(Dialog::Drafts);
+            Vec::new()
+        }
+        Request::OpenDraft(draft) => drafts::edit(model, *draft),
+        Request::Refresh => {
+            let is_shown = matches!(model.dialog, Some(Dialog::Saved | Dialog::Drafts));
+            Vec::from_iter(is_shown.then_some(Effect::Memory(Memory::List)))
         }
         Request::Say(said) => say(model, Notice::Saved(said)),
         Request::Ask(memory) => vec![Effect::Memory(memory)],

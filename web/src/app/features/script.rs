@@ -13,7 +13,7 @@ use crate::app::action::Action as Any;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
-use crate::app::update::{self, open, say};
+use crate::app::update::{self, gate, open, say};
 use crate::labs;
 use crate::player::interventions;
 use crate::player::map;
@@ -36,6 +36,9 @@ pub(crate) const fn is_owned(model: &Model) -> bool {
 pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
     if model.run.session.is_travelling() {
         return say(model, Notice::CannotDo(Reason::Travelling));
+    }
+    if let Err(refusal) = gate::check_move(&model.run.session, &choices) {
+        return say(model, refusal);
     }
     match model.screen {
         Screen::Exercise => features::exercise::send(model, exercise::Action::Tap(choices)),
@@ -142,12 +145,16 @@ pub(crate) fn can_undo_and_redo(model: &Model) -> (bool, bool) {
 /// It is still the same work, so its editor, the tool in hand, the view and the entry in the
 /// browser's history all stay.
 pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
+    if let Err(refusal) = gate::check_run(script) {
+        return say(model, refusal);
+    }
     let is_attempt = model.per_run.exercise.is_some();
     let origin = if is_attempt { model.run.origin } else { Origin::Own };
     let (before, kept) = open::replace_run(model, script, origin);
     let (run, work) = (&mut model.run, &mut model.per_run);
     (work.author, work.exercise) = (kept.author, kept.exercise);
     (work.exercise_editor, work.interventions) = (kept.exercise_editor, kept.interventions);
+    work.drafting.kind = kept.drafting.kind;
     work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
     // A lecturer may add moves while the run plays.

@@ -5,7 +5,7 @@ use lockstep_core::lab::Session;
 use crate::app::effect::Effect;
 use crate::app::features::{exercise_editor, saved, script, side_by_side, story};
 use crate::app::model::{Dialog, Model, Notice};
-use crate::app::update::{open, say};
+use crate::app::update::{gate, open, say};
 use crate::player::map;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side::Action::Add;
@@ -28,7 +28,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
     let Some(edit) = edit(model) else { return Vec::new() };
     let effects = match (action, edit.choices()) {
-        (Action::Compare, _) if edit.changes_config() => {
+        (Action::Compare, _) if edit.can_compare() => {
             return side_by_side::update(model, Add(Box::new(edit.config)));
         }
         (Action::FromNowOn, Some(choices)) => script::make_move(model, choices),
@@ -115,6 +115,10 @@ fn take_versions(model: &mut Model) -> Versions {
 
 /// Opens a version in place of the open run, in the same kind of picture.
 fn reopen(model: &mut Model, mut versions: Versions, version: Version) -> Vec<Effect> {
+    if let Err(refusal) = gate::check_run(&version.scenario) {
+        model.per_run.versions = Some(Box::new(versions));
+        return say(model, refusal);
+    }
     let is_same_lab = version.scenario.config.lab() == model.run.scene.lab;
     let (was_own, map) = (model.run.origin == Origin::Own, model.run.map.take());
     let Focus { log_table, is_detailed, shows_lease, shows_raft, .. } = model.run.focus;

@@ -14,6 +14,7 @@ use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
 use crate::shared::run::Origin;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    model.per_run.drafting.is_kept = false;
     let language = model.preferences.language;
     let asked =
         story_editor::update::update(&mut model.per_run.author, &mut model.run, language, action);

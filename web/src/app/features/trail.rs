@@ -22,7 +22,16 @@ const PLAYED_REST_MS: u32 = 2_000;
 
 /// Captures the run at the cursor.
 pub(crate) fn here(model: &Model) -> Result<Place, Notice> {
-    linkable(model).map(|scenario| place(&scenario, model.run.origin))
+    work(model).map(|scenario| place(&scenario, model.run.origin))
+}
+
+/// Returns the scenario to store. Unlike a shared link, it has the draft of an exercise whose
+/// editor waits behind another screen.
+pub(crate) fn work(model: &Model) -> Result<Scenario, Notice> {
+    let editor = model.per_run.exercise_editor.as_ref().filter(|_| model.run.captions.is_empty());
+    let Some(editor) = editor else { return linkable(model) };
+    let draft = editor.draft.saved(model.run.session.moment());
+    draft.check().map(|()| draft).map_err(Notice::CannotShare)
 }
 
 /// Returns a run as a place. A lab that was only opened is no more worth keeping than a story.
@@ -204,7 +213,9 @@ fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
     let is_behind = std::mem::take(&mut trail.is_behind);
     let mut effects =
         vec![Effect::Wake(if model.run.player.playing { PLAYED_REST_MS } else { REST_MS })];
-    match here(model) {
+    let here = here(model);
+    model.trail.is_outgrown = here.is_err();
+    match here {
         Ok(place) if is_behind || Some(&place) != model.trail.here.as_ref() => {
             let (before, address) =
                 (model.trail.here.replace(place.clone()), model.trail.list.clone());

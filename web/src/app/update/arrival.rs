@@ -74,7 +74,9 @@ pub(crate) const fn opens(action: &Action) -> bool {
         action,
         Action::Open(_)
             | Action::NewRun(new_run::Action::Begin)
-            | Action::Saved(saved::Action::Open(_) | saved::Action::Resume(_))
+            | Action::Saved(
+                saved::Action::Open(_) | saved::Action::Resume(_) | saved::Action::OpenDraft(_)
+            )
     )
 }
 

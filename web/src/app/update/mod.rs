@@ -5,7 +5,10 @@
 
 pub(crate) mod arrival;
 #[cfg(test)]
+mod form_tests;
+#[cfg(test)]
 mod frame_tests;
+pub(crate) mod gate;
 #[cfg(test)]
 mod link_tests;
 pub(crate) mod open;

@@ -17,7 +17,7 @@ use crate::app::model::{Dialog, Model, Notice, PerRun};
 use crate::app::parts::lazy_ui;
 use crate::app::screen;
 use crate::app::update::visit::visit;
-use crate::app::update::{playing, say};
+use crate::app::update::{gate, playing, say};
 use crate::labs::sweep::Sweep;
 use crate::labs::{first_run, skip_start};
 use crate::player::interventions::Interventions;
@@ -234,8 +234,11 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
     }
 }
 
-/// Opens a checked scenario as another run, with an entry of its own in the browser's history.
+/// Opens a valid scenario as another run, with an entry of its own in the browser's history.
 pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) -> Vec<Effect> {
+    if let Err(refusal) = gate::check_run(scenario) {
+        return say(model, refusal);
+    }
     trail::leave(model, trail::place(scenario, origin));
     model.opening.then = None;
     // Saving the new run must not overwrite the one that was saved under this name.
@@ -248,7 +251,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     let is_older = scenario.config.rules < Rules::TODAY && scenario.exercise.is_none();
     model.notice = is_older.then_some(Notice::OlderRules);
     // These dialogs are about the run before.
-    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Film | Dialog::Still)) {
+    if matches!(model.dialog, Some(Dialog::Saved | Dialog::Drafts | Dialog::Film | Dialog::Still)) {
         model.dialog = None;
     }
     // Without the lazy UI, neither this run nor the one before has a draft or an exercise.

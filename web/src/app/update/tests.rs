@@ -1,11 +1,14 @@
 //! The page without a browser: actions in, model and effects out.
 
+use std::ops::Range;
+
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::random::Luck;
 use lockstep_core::sim::rules::Rules;
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -61,6 +64,32 @@ pub(crate) fn settle(model: &mut Model) {
 pub(crate) fn seek(model: &mut Model, time_us: u64) {
     act(model, [Action::Play(Play::Seek(time_us))]);
     settle(model);
+}
+
+/// A seeded source of random decisions.
+pub(crate) struct Random {
+    luck: Luck,
+    drawn: u64,
+}
+
+impl Random {
+    pub(crate) const fn new(seed: u64) -> Self {
+        Self { luck: Luck::new(seed), drawn: 0 }
+    }
+
+    pub(crate) fn below(&mut self, end: usize) -> usize {
+        self.drawn += 1;
+        self.luck.between(self.drawn, 0, 0, end as u64 - 1).try_into().unwrap()
+    }
+
+    pub(crate) fn pick<T: Clone>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len())].clone()
+    }
+}
+
+/// Returns the seeds of a short sample, or of a long one under `LOCKSTEP_ALL`.
+pub(crate) fn seeds(short: u64, long: u64) -> Range<u64> {
+    0..if std::env::var_os("LOCKSTEP_ALL").is_some() { long } else { short }
 }
 
 fn leader(model: &Model) -> NodeId {

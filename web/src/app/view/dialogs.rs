@@ -33,6 +33,10 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
             let content = saved::view::dialog(&model.saved, &page.of(Action::Saved), files);
             framed(model, page, text!("Save, open, export"), content)
         }
+        Dialog::Drafts => {
+            let list = saved::view::drafts(&model.saved, &page.of(Action::Saved));
+            framed(model, page, text!("My drafts"), html! { <>{ list }{ about::back_up(page) }</> })
+        }
         Dialog::Film => {
             let content = film::view::dialog(&model.per_run.film, &page.of(Action::Film));
             framed(model, page, text!("Export a five-second video"), content)
@@ -62,7 +66,10 @@ fn framed(model: &Model, page: &Context, title: Text, content: Html) -> Html {
 
 /// Tells whether the open dialog shows the page's notice.
 pub(crate) const fn speaks(model: &Model) -> bool {
-    matches!(model.dialog, Some(Dialog::Saved | Dialog::Link { .. } | Dialog::Settings(_)))
+    matches!(
+        model.dialog,
+        Some(Dialog::Saved | Dialog::Drafts | Dialog::Link { .. } | Dialog::Settings(_))
+    )
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -14,7 +14,7 @@ use crate::screens::tour;
 
 /// Draws everything below the bar. Returns `None` on a screen of the run.
 pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
-    Some(match model.screen {
+    let screen = match model.screen {
         Screen::Story
         | Screen::StoryEditor
         | Screen::Laboratory
@@ -24,14 +24,16 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
         Screen::Catalogue | Screen::Search(_) | Screen::Course | Screen::Exercises => {
             catalogue(model, page)
         }
-        Screen::Practice | Screen::Marking | Screen::Logs | Screen::Go(_) => {
-            lazy::view(model, page)
-        }
-        Screen::Comparison(_) => {
-            html! { <>{ lazy::view(model, page) }{ dialogs::open(model, page) }</> }
-        }
+        Screen::Practice
+        | Screen::Marking
+        | Screen::Logs
+        | Screen::Go(_)
+        | Screen::Comparison(_) => lazy::view(model, page),
+
         Screen::List(_) => features::list::view(model, page)?,
-    })
+    };
+    let dialog = model.dialog.is_some().then(|| dialogs::open(model, page));
+    Some(html! { <>{ screen }{ dialog.unwrap_or_default() }</> })
 }
 
 fn catalogue(model: &Model, page: &Context) -> Html {

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open, Page};
+use crate::app::languages;
 use crate::app::model::{Model, Notice, SAFE_LINK};
 use crate::app::parts::viewer;
 use crate::app::view::{Context, about, paper};
@@ -63,6 +64,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
         }
         _ => None,
     };
+    let reload_in = |name| Action::Page(Page::Language(languages::Action::ReloadIn(name)));
     let trouble = notice.is_some_and(Notice::is_trouble);
     let (lab, names) = (model.run.scene.lab, model.run.session.names());
     html! {
@@ -84,6 +86,11 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                         <span class="narrow-only">{ paper::print_button(model, page) }</span>
                         { about::still(page) }
                         { about::film(page) }
+                    }
+                    if let Notice::NoLanguage(name) = notice {
+                        <button class="button reload" onclick={page.on(reload_in(name.clone()))}>
+                            { tr!(page.language, "Load again") }
+                        </button>
                     }
                     if let Notice::Backup(backup::Report::AtRisk) = notice {
                         { about::back_up(page) }

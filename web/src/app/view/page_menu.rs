@@ -16,6 +16,7 @@ use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::licenses;
 use crate::shared::words::{text, tr};
+use crate::tools::saved;
 
 /// Draws the menu.
 pub(crate) fn menu(model: &Model, page: &Context) -> Html {
@@ -72,6 +73,7 @@ fn Menu(props: &Props) -> Html {
         (Action::Author(story_editor::Action::Write(true)), html! { <kbd>{ "?" }</kbd> });
     let make_exercise = Action::ExerciseEditor(exercise_editor::Action::Begin);
     let make = page.language.translate(exercise_editor::words::MAKE);
+    let drafts = Action::Saved(saved::Action::ShowDrafts);
     let name = tr!(page.language, "More");
     let keys = tr!(page.language, "Keys");
     html! {
@@ -94,6 +96,7 @@ fn Menu(props: &Props) -> Html {
             }
             { dialogs::single_keys(*has_keys, page) }
             if !*is_embedded {
+                { item("", tr!(page.language, "My drafts"), Html::default(), drafts) }
                 { about::back_up(page) }
                 { about::open_file(page, tr!(page.language, "Restore a backup")) }
             }

@@ -2,12 +2,12 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{Section, Story};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Open};
 use crate::app::view::Context;
 use crate::shared::run::Origin;
+use crate::shared::ui::inputs;
 use crate::shared::words::{text, tr};
 use crate::tools::quiz;
 
@@ -21,12 +21,11 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
         Origin::Own => Some(text!("Your own run")),
     };
     let dispatch = page.dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = event.target_dyn_into().map(|select: HtmlSelectElement| select.value());
-        let story = Story::ALL.into_iter().find(|story| chosen.as_deref() == Some(story.name()));
+    let onchange = Callback::from(move |chosen: String| {
+        let story = Story::ALL.into_iter().find(|story| chosen == story.name());
         if let Some(story) = story {
             dispatch.emit(Action::Open(Open::Story(story)));
-        } else if chosen.as_deref() == Some("quiz") {
+        } else if chosen == "quiz" {
             dispatch.emit(Action::Quiz(quiz::Action::Begin));
         }
     });
@@ -46,19 +45,21 @@ pub(crate) fn list(page: &Context, lab: Lab, origin: Origin, quiz: bool) -> Html
     });
     html! {
         <div class="picker">
-            <select aria-label={tr!(page.language, "Scenario")} {onchange}>
-                if let Some(other) = other {
-                    <option key="other" value="" selected=true>
-                        { page.language.translate(other) }
-                    </option>
-                }
-                { for sections }
-                if !lab.has_program() {
-                    <option value="quiz" selected={quiz}>
-                        { tr!(page.language, "Find the planted bug") }
-                    </option>
-                }
-            </select>
+            { inputs::select(onchange, html! {
+                <select aria-label={tr!(page.language, "Scenario")}>
+                    if let Some(other) = other {
+                        <option key="other" value="" selected=true>
+                            { page.language.translate(other) }
+                        </option>
+                    }
+                    { for sections }
+                    if !lab.has_program() {
+                        <option value="quiz" selected={quiz}>
+                            { tr!(page.language, "Find the planted bug") }
+                        </option>
+                    }
+                </select>
+            }) }
         </div>
     }
 }

@@ -2,14 +2,19 @@
 //!
 //! The result has no layout and no listeners. Send actions to the model instead of clicking.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use scraper::{Html as Document, Selector};
 use tokio::runtime;
 use tokio::task::LocalSet;
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
+use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::{Context, page};
+use crate::shared::ui::offered;
 
 /// The page of a model, as HTML.
 pub(crate) struct Rendered(Document);
@@ -17,16 +22,7 @@ pub(crate) struct Rendered(Document);
 impl Rendered {
     /// Renders the whole page.
     pub(crate) fn of(model: &Model) -> Self {
-        let context = Context {
-            language: model.preferences.language,
-            dispatch: Callback::noop(),
-            run: Callback::noop(),
-            is_whole: true,
-        };
-        let props = Props { content: page(model, &context), context };
-        let renderer = LocalServerRenderer::<Provided>::with_props(props).hydratable(false);
-        let runtime = runtime::Builder::new_current_thread().build().expect("a runtime starts");
-        Self(Document::parse_fragment(&LocalSet::new().block_on(&runtime, renderer.render())))
+        Self(Document::parse_fragment(&render(model, Callback::noop())))
     }
 
     /// Returns the text of each element that matches a CSS selector.
@@ -41,6 +37,30 @@ impl Rendered {
         assert_eq!(texts.len(), 1, "`{selector}` matches {texts:?}");
         texts.remove(0)
     }
+}
+
+/// Lists the action of each button, option and field that the page draws. `text` gives what is
+/// typed into a field.
+pub(crate) fn offered_actions(
+    model: &Model,
+    mut text: impl FnMut() -> &'static str,
+) -> Vec<Action> {
+    let actions = Rc::new(RefCell::new(Vec::new()));
+    let sent = Rc::clone(&actions);
+    let dispatch = Callback::from(move |action| sent.borrow_mut().push(action));
+    for operate in offered::record(|| _ = render(model, dispatch)) {
+        operate(text());
+    }
+    actions.take()
+}
+
+fn render(model: &Model, dispatch: Callback<Action>) -> String {
+    let (language, run) = (model.preferences.language, dispatch.reform(Action::from));
+    let context = Context { language, dispatch, run, is_whole: true };
+    let props = Props { content: page(model, &context), context };
+    let renderer = LocalServerRenderer::<Provided>::with_props(props).hydratable(false);
+    let runtime = runtime::Builder::new_current_thread().build().expect("a runtime starts");
+    LocalSet::new().block_on(&runtime, renderer.render())
 }
 
 #[derive(PartialEq, Properties)]

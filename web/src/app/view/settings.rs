@@ -70,10 +70,7 @@ fn form(model: &Model, page: &Context, pane: Pane) -> Html {
     } else {
         Action::Settings(settings::Action::Apply)
     };
-    let onsubmit = page.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        submit.clone()
-    });
+    let onsubmit = page.submit(submit);
     let foot = Foot {
         page: &page.of(Action::Settings),
         pane,

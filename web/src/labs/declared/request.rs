@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::declared::{Number, Request, RequestKind};
 use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -25,9 +25,9 @@ pub struct RequestForm {
 
 impl RequestForm {
     /// Creates a request with the default arguments.
-    fn new(lab: Lab, node: NodeId, kind: u8) -> Self {
-        let form = Self { lab, node, kind, arguments: Vec::new() };
-        let defaults = form.row().arguments.iter().map(|argument| argument.default.to_string());
+    fn new(config: &LabConfig, node: NodeId, kind: u8) -> Self {
+        let form = Self { lab: config.lab(), node, kind, arguments: Vec::new() };
+        let defaults = form.rows(config).into_iter().map(|argument| argument.default.to_string());
         Self { arguments: defaults.collect(), ..form }
     }
 
@@ -49,6 +49,11 @@ impl RequestForm {
 
     fn row(&self) -> &'static RequestKind {
         &manifest(self.lab).requests[usize::from(self.kind)]
+    }
+
+    /// Lists the arguments, with the options and bounds that they have in a configuration.
+    fn rows(&self, config: &LabConfig) -> Vec<Number> {
+        self.row().arguments.iter().map(|row| manifest(self.lab).argument(row, config)).collect()
     }
 
     pub(super) fn into_tool(self) -> Tool {
@@ -86,7 +91,7 @@ pub(super) fn verbs(run: &Run, language: Language, node: NodeId, kinds: &[Kind])
     let kinds = kinds.iter().copied().filter(|_| is_receiver);
     let verb = |(kind, row): (u8, &RequestKind)| {
         let label = capitalised(words(lab).term(language, row.name));
-        RequestForm::new(lab, node, kind).into_verb(&label)
+        RequestForm::new(run.session.config(), node, kind).into_verb(&label)
     };
     kinds.filter_map(verb).collect()
 }
@@ -98,7 +103,9 @@ pub(super) fn begin(run: &Run, kinds: &[Kind]) -> Result<Deed, Reason> {
     let is_up = |node: &NodeId| nodes[node.index()].up;
     let selected = selected_node(run).ok().filter(|node| receivers(names).any(|it| it == *node));
     let node = selected.or_else(|| receivers(names).find(is_up)).filter(is_up);
-    Ok(Deed::Ask(RequestForm::new(run.scene.lab, node.ok_or(Reason::IsDown)?, kind).into_tool()))
+    Ok(Deed::Ask(
+        RequestForm::new(run.session.config(), node.ok_or(Reason::IsDown)?, kind).into_tool(),
+    ))
 }
 
 /// Draws the bar.
@@ -113,9 +120,11 @@ pub(super) fn bar(
     let kinds =
         kinds.iter().map(|(kind, row)| (*kind, words(lab).term(language, row.name).to_owned()));
     let set_node = changed(page, form, |form, node| form.node = NodeId(node));
+    let config = shown.run.session.config().clone();
+    let rows = form.rows(&config);
     let set_kind =
-        changed(page, form, |form, kind| *form = RequestForm::new(form.lab, form.node, kind));
-    let pairs = || form.row().arguments.iter().zip(&form.arguments);
+        changed(page, form, move |form, kind| *form = RequestForm::new(&config, form.node, kind));
+    let pairs = || rows.iter().zip(&form.arguments);
     let argument = |(index, (row, text)): (usize, (&Number, &String))| {
         let set = changed(page, form, move |form, text| form.arguments[index] = text);
         let term = |name| words(lab).term(language, name);
@@ -141,8 +150,9 @@ pub(super) fn bar(
             <span class="pair numbers">{ for pairs().enumerate().map(argument) }</span>
         </>
     };
+    let is_wrong = pairs().any(|(row, text)| parse(row, text).is_none());
     let fault = tr!(language, "Enter a number in the range.");
-    asking::bar(&page.of(Action::Interventions), fields, form.choice().is_none().then_some(fault))
+    asking::bar(&page.of(Action::Interventions), fields, is_wrong.then_some(fault))
 }
 
 /// Returns a callback that applies `set` to a copy of the form.

@@ -1,11 +1,11 @@
 //! The parts of the form for a new run that are not numbers: the resources and the scripts.
 
 use lockstep_core::lab::{NodeName, Session};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::labs::locks::form::{LONGEST_NAMES, LockForm, resources};
 use crate::labs::locks::view::script::Editor;
+use crate::shared::ui::inputs;
 use crate::tools::new_run::input::described;
 use crate::tools::new_run::lab::Parts;
 
@@ -15,11 +15,7 @@ pub(super) fn names(parts: &Parts<'_>, locks: &LockForm) -> Html {
     let fault = locks.resources().err();
     let set =
         parts.set(|new_run, text| new_run.change_own(|it: &mut LockForm| it.resources = text));
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            set.emit(input.value());
-        }
-    });
+    let oninput = inputs::typed(set);
     let control = html! {
         <input
             class="field names"

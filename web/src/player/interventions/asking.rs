@@ -1,20 +1,16 @@
 //! The form for a request to a node: a row of fields and a button that sends it.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::player::interventions::Action;
 use crate::player::interventions::view::cancel;
+use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::tr;
 
 /// Draws the row. `fault` explains why its input is invalid.
 pub(crate) fn bar(page: &Page<Action>, fields: Html, fault: Option<&'static str>) -> Html {
-    let send = page.dispatch.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        send.emit(Action::Confirm);
-    });
+    let onsubmit = page.submit(Action::Confirm);
     html! {
         <form class="tools asking" aria-label={tr!(page.language, "Operation")} {onsubmit}>
             { fields }
@@ -37,10 +33,7 @@ pub(crate) fn choice(
     options: impl Iterator<Item = (u8, String)>,
     choose: Callback<u8>,
 ) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        let Some(select) = event.target_dyn_into::<HtmlSelectElement>() else { return };
-        choose.emit(select.value().parse().unwrap_or(0));
-    });
+    let onchange = choose.reform(|value: String| value.parse().unwrap_or(0));
     let option = |(number, text): (u8, String)| {
         let value = number.to_string();
         html! { <option key={number} {value} selected={number == now}>{ text }</option> }
@@ -48,7 +41,9 @@ pub(crate) fn choice(
     html! {
         <label class="labelled">
             <span>{ label }</span>
-            <select class="field" {onchange}>{ for options.map(option) }</select>
+            { inputs::select(onchange, html! {
+                <select class="field">{ for options.map(option) }</select>
+            }) }
         </label>
     }
 }
@@ -60,11 +55,7 @@ pub(crate) fn text(
     (size, most): (usize, usize),
     change: Callback<String>,
 ) -> Html {
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            change.emit(input.value());
-        }
-    });
+    let oninput = inputs::typed(change);
     html! {
         <label class="labelled">
             <span>{ label }</span>

@@ -2,13 +2,13 @@
 
 use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::player::interventions::Action;
 use crate::player::interventions::view::cancel;
 use crate::shared::run::Run;
 use crate::shared::ui::form::{Asked, Blank, Fault, NumberForm};
+use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::Language;
 
@@ -18,11 +18,7 @@ const DELAYS: [i64; 4] = [5_000, 20_000, 100_000, 500_000];
 /// Draws the row of number fields below the stage.
 pub(crate) fn bar(page: &Page<Action>, run: &Run, form: &NumberForm) -> Html {
     let names = run.session.names();
-    let send = page.dispatch.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        send.emit(Action::Confirm);
-    });
+    let onsubmit = page.submit(Action::Confirm);
     let read = form.read();
     let faults = read.iter().map(|read| read.err());
     let blanks = form.asked.blanks().iter().zip(faults).enumerate();
@@ -119,11 +115,7 @@ pub(crate) fn number(
     change: Callback<String>,
 ) -> Html {
     let (name, described_by) = named.unzip();
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            change.emit(input.value());
-        }
-    });
+    let oninput = inputs::typed(change);
     html! {
         <span class="measure">
             <input

@@ -5,7 +5,6 @@ use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::player::interventions::drag::{Aim, MENU_HEIGHT, MENU_WIDTH, menu_corner};
@@ -18,6 +17,7 @@ use crate::shared::run;
 use crate::shared::run::{Reason, Run, Selection};
 use crate::shared::table::Own;
 use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, ESCAPE, Page};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Text, say, text, tr};
@@ -354,11 +354,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
 /// Asks for a client's operation.
 fn operation_bar(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html {
     let names = config.names();
-    let send = page.dispatch.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        send.emit(Action::Confirm);
-    });
+    let onsubmit = page.submit(Action::Confirm);
     let has_old = form.kind == OperationKind::CompareAndSet;
     let has_value = form.kind != OperationKind::Get;
     let value_label = if has_old { text!("New value") } else { text!("Value") };
@@ -403,23 +399,23 @@ fn kinds(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html 
     let forms = config.request_forms();
     let is_offered = |kind: &&OperationKind| forms.iter().any(|form| form.verb == kind.name());
     let (dispatch, form_now) = (page.dispatch.clone(), form.clone());
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = event.target_dyn_into().map(|select: HtmlSelectElement| select.value());
+    let onchange = Callback::from(move |chosen: String| {
         let mut kinds = OperationKind::ALL.into_iter();
-        if let Some(kind) = kinds.find(|kind| chosen.as_deref() == Some(kind.name())) {
+        if let Some(kind) = kinds.find(|kind| chosen == kind.name()) {
             let form = OperationForm { kind, ..form_now.clone() };
             dispatch.emit(Action::Form(form));
         }
     });
-    html! {
-        <select class="field" aria-label={tr!(page.language, "Operation")} {onchange}>
+    let list = html! {
+        <select class="field" aria-label={tr!(page.language, "Operation")}>
             { for OperationKind::ALL.iter().filter(is_offered).map(|kind| html! {
                 <option key={kind.name()} value={kind.name()} selected={*kind == form.kind}>
                     { kind.name() }
                 </option>
             }) }
         </select>
-    }
+    };
+    inputs::select(onchange, list)
 }
 
 fn field(
@@ -430,12 +426,11 @@ fn field(
     set: fn(&mut OperationForm, String),
 ) -> Html {
     let (dispatch, form) = (page.dispatch.clone(), form.clone());
-    let oninput = Callback::from(move |event: InputEvent| {
-        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+    let oninput = inputs::typed(dispatch.reform(move |text| {
         let mut form = form.clone();
-        set(&mut form, input.value());
-        dispatch.emit(Action::Form(form));
-    });
+        set(&mut form, text);
+        Action::Form(form)
+    }));
     html! {
         <label class="labelled">
             <span>{ page.language.translate(label) }</span>

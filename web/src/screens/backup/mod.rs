@@ -3,12 +3,16 @@
 //! A backup is a JSON file: `{ "lockstep_work": 1, "entries": { NAME: TEXT, … } }`. Each entry is a
 //! stored text, under its key without the project's prefix.
 
+#[cfg(test)]
+mod loss_tests;
 pub(crate) mod restore;
 #[cfg(test)]
 mod tests;
 mod words;
 
 use crate::screens::code_editor::drafts;
+use crate::tools::saved::store::{Entries, InMemory, Store};
+use crate::tools::saved::{DRAFT, LAST, RUN};
 
 /// The name of a backup's file.
 pub(crate) const FILE_NAME: &str = "lockstep-work.json";
@@ -20,6 +24,11 @@ pub(crate) const MAX_MB: u32 = 20;
 /// The most entries of a file.
 pub(crate) const MAX_ENTRIES: u32 = 20_000;
 
+/// The prefix of the key of a record of attempts.
+pub(crate) const ATTEMPT: &str = "attempt:";
+/// The key of "My list".
+pub(crate) const LIST: &str = "list";
+
 /// A kind of stored work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
@@ -27,8 +36,8 @@ pub(crate) enum Kind {
     Code,
     /// A run that was saved under a name.
     SavedRun,
-    /// An autosaved run, such as the draft of a story or an exercise.
     Autosave,
+    Draft,
     List,
     Progress,
     /// The student number, or the place in the tour.
@@ -39,11 +48,12 @@ impl Kind {
     /// Returns the kind of the entry with this name, or `None` if it is no work.
     pub(crate) fn of(name: &str) -> Option<Self> {
         Some(match name.split_inclusive(':').next()? {
-            "attempt:" => Self::Attempts,
+            ATTEMPT => Self::Attempts,
             drafts::PREFIX => Self::Code,
-            "run:" => Self::SavedRun,
-            "last:" => Self::Autosave,
-            "list" => Self::List,
+            RUN => Self::SavedRun,
+            DRAFT => Self::Draft,
+            LAST => Self::Autosave,
+            LIST => Self::List,
             "progress" => Self::Progress,
             "student" | "tour" => Self::Setting,
             _ => return None,
@@ -68,7 +78,8 @@ pub enum Task {
     Protect,
     /// Record that the user has been warned.
     RememberWarning,
-    Save,
+    /// Save the stored work, with these entries that the browser has refused.
+    Save(Vec<(String, String)>),
     Restore(web_sys::File),
 }
 
@@ -97,6 +108,19 @@ impl Report {
             Self::Damaged | Self::Newer | Self::TooLarge | Self::NoStorage => true,
         }
     }
+}
+
+/// Collects all work. The `unsaved` entries are newer than the stored ones, which are kept beside
+/// them.
+pub(crate) fn collect(store: &dyn Store, unsaved: Vec<(String, String)>) -> Entries {
+    let (mut all, mut older) = (InMemory::default(), Entries::new());
+    all.texts.extend(unsaved);
+    for key in store.keys().into_iter().filter(|key| Kind::of(key).is_some()) {
+        let entries = if all.texts.contains_key(&key) { &mut older } else { &mut all.texts };
+        entries.extend(store.get(&key).map(|text| (key, text)));
+    }
+    restore::restore(&older, &mut all);
+    all.texts
 }
 
 /// Tells whether a file is a backup, by its first bytes. A formatter may have sorted the marker to

@@ -1,14 +1,14 @@
 //! Adds the entries of a backup to the stored work. Where both have an entry, the browser's stays
 //! the current one, and the file's is kept beside it.
 
-use std::collections::BTreeMap;
-
 use lockstep_core::list::List;
 
 use crate::screens::backup::Kind;
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::code_editor::drafts::{self, Store};
+use crate::screens::code_editor::drafts;
 use crate::screens::exercise::kept;
+use crate::tools::saved::draft::Draft;
+use crate::tools::saved::store::{Entries, Store};
 
 /// The counts of a backup's entries, by what has become of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -22,9 +22,11 @@ pub struct Outcome {
 }
 
 /// Adds a backup's entries to a store.
-pub(crate) fn restore(entries: &BTreeMap<String, String>, store: &mut dyn Store) -> Outcome {
+pub(crate) fn restore(entries: &Entries, store: &mut dyn Store) -> Outcome {
     let mut outcome = Outcome::default();
     for (name, text) in entries {
+        let migrated = Draft::of_autosave(name, text).map(|draft| draft.entry());
+        let (name, text) = migrated.as_ref().map_or((name, text), |(name, text)| (name, text));
         let own = store.get(name).filter(|own| !own.is_empty());
         let change = Kind::of(name).and_then(|kind| match &own {
             Some(own) if own != text => merged(kind, name, [own, text], store),
@@ -62,30 +64,43 @@ fn merged(
                 is_same(&text).then_some((name, text))
             });
         }
-        Kind::List => joined_lists(own, other)?,
+        Kind::List => {
+            let other = List::read(other)?.ok()?;
+            let Some(joined) = joined_lists(own, &other) else {
+                let (name, text) = Draft::of_list(&other).entry();
+                return Some((name.clone(), store.get(&name).unwrap_or(text)));
+            };
+            joined
+        }
         Kind::Progress => {
             let mut progress = Progress::default();
             progress.add(own);
             progress.add_missing(other);
             progress.line()
         }
-        Kind::Autosave | Kind::Setting => own.to_owned(),
+        // The key of a run or a draft follows from its contents.
+        Kind::Autosave | Kind::Draft | Kind::Setting => own.to_owned(),
     };
     Some((name.to_owned(), text))
 }
 
-/// Appends the items that the browser's list lacks. Returns `None` if they do not fit.
-fn joined_lists(own: &str, other: &str) -> Option<String> {
-    let mut list = List::read(own).and_then(Result::ok).unwrap_or_default();
-    let other = List::read(other)?.ok()?;
-    if list.name.is_empty() {
-        list.name = other.name;
-    }
-    for item in other.items {
-        if list.position(&item.target).is_none() {
-            list.add(item.target).ok()?;
-            list.items.last_mut()?.name = item.name;
+/// Appends the items that the browser's list lacks. Returns `None` if they do not fit, or if a
+/// name would be lost.
+fn joined_lists(own: &str, other: &List) -> Option<String> {
+    let join = |own: &mut String, other: &String| {
+        if own.is_empty() {
+            own.clone_from(other);
         }
+        (other.is_empty() || own == other).then_some(())
+    };
+    let mut list = List::read(own).and_then(Result::ok).unwrap_or_default();
+    join(&mut list.name, &other.name)?;
+    for item in &other.items {
+        if list.position(&item.target).is_none() {
+            list.add(item.target.clone()).ok()?;
+        }
+        let index = list.position(&item.target)?;
+        join(&mut list.items[index].name, &item.name)?;
     }
     Some(list.link())
 }

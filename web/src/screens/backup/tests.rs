@@ -1,7 +1,5 @@
 //! Restoring a backup, and the warning, without a browser.
 
-use std::collections::BTreeMap;
-
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, Target};
 
@@ -11,23 +9,14 @@ use crate::app::action::{self, Page};
 use crate::app::effect::Effect;
 use crate::app::model::Notice;
 use crate::app::update::tests::{act, page};
-use crate::screens::code_editor::drafts::Store;
+use crate::tools::saved::store::{Entries, InMemory};
 
-/// A store that refuses a text of more than 1,000 bytes.
-#[derive(Clone, Debug, Default, PartialEq)]
-struct Small(BTreeMap<String, String>);
-
-impl Store for Small {
-    fn get(&self, key: &str) -> Option<String> {
-        self.0.get(key).cloned()
-    }
-
-    fn set(&mut self, key: &str, text: &str) -> bool {
-        (text.len() <= 1_000).then(|| self.0.insert(key.into(), text.into())).is_some()
-    }
+/// Returns a store that refuses a text of more than 1,000 bytes.
+fn small(texts: Entries) -> InMemory {
+    InMemory { texts, room_bytes: Some(1_000) }
 }
 
-fn entries(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
+fn entries(pairs: &[(&str, &str)]) -> Entries {
     pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect()
 }
 
@@ -45,16 +34,16 @@ fn an_empty_browser_gets_all_work_and_nothing_else() {
     let long = "x".repeat(1_001);
     let file =
         entries(&[&work[..], &[("theme", "dark"), ("listing", "x"), ("run:B", &long)]].concat());
-    let mut store = Small::default();
+    let mut store = small(Entries::new());
     assert_eq!(restore(&file, &mut store), Outcome { added: 4, merged: 0, refused: 3 });
-    assert_eq!(store.0, entries(&work));
+    assert_eq!(store.texts, entries(&work));
 }
 
 #[test]
 fn the_browser_s_work_stays_current_and_the_file_s_is_kept_beside_it() {
     let code = format!("code:{}", Challenge::ALL[0].name());
     let earlier = format!("{code}:earlier");
-    let mut store = Small(entries(&[
+    let mut store = small(entries(&[
         ("attempt:1:7", "new both checked=1"),
         (&code, "new()"),
         (&earlier, "4\nold1"),
@@ -86,9 +75,9 @@ fn the_browser_s_work_stays_current_and_the_file_s_is_kept_beside_it() {
         ("progress", "split-vote:2=right paxos-duel"),
         ("student", "7"),
     ]);
-    assert_eq!(store.0, expected);
+    assert_eq!(store.texts, expected);
     assert_eq!(restore(&file, &mut store), Outcome::default(), "a second time changes nothing");
-    assert_eq!(store.0, expected);
+    assert_eq!(store.texts, expected);
 }
 
 #[test]

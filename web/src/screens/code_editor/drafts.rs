@@ -6,11 +6,14 @@
 
 use lockstep_core::labs::code::Challenge;
 
+use crate::tools::saved::store::Store;
+
 /// The prefix of all storage keys.
 pub const PREFIX: &str = "code:";
 /// The suffixes of a challenge's keys, in write order.
 const PARTS: [&str; 3] = [":earlier", "", ":failures"];
-const MAX_VERSIONS: usize = 12;
+/// The number of earlier versions that stay when the user deletes the older ones.
+pub(super) const RECENT_VERSIONS: usize = 12;
 /// The maximum number of failed runs that are kept per challenge. A test replays them first.
 const MAX_FAILURES: usize = 5;
 
@@ -31,7 +34,7 @@ impl Record {
     /// Adds `text` to the earlier versions, unless it is blank.
     pub(super) fn keep(&mut self, text: String) {
         if !text.trim().is_empty() {
-            put_first(&mut self.earlier, text, MAX_VERSIONS);
+            put_first(&mut self.earlier, text);
         }
     }
 
@@ -44,7 +47,8 @@ impl Record {
     }
 
     pub(super) fn add_failure(&mut self, link: String) {
-        put_first(&mut self.failures, link, MAX_FAILURES);
+        put_first(&mut self.failures, link);
+        self.failures.truncate(MAX_FAILURES);
     }
 
     /// Adds the versions in `other` that this record lacks.
@@ -56,6 +60,11 @@ impl Record {
         }
     }
 
+    /// Lists the keys and texts of this record.
+    pub(super) fn entries(&self, challenge: Challenge) -> impl Iterator<Item = (String, String)> {
+        keys(challenge).into_iter().zip(self.parts()).filter_map(|(key, text)| Some((key, text?)))
+    }
+
     fn of_parts([earlier, draft, failures]: Parts) -> Self {
         Self { draft, earlier: split(earlier), failures: split(failures), is_unsaved: false }
     }
@@ -65,10 +74,9 @@ impl Record {
     }
 }
 
-fn put_first(list: &mut Vec<String>, text: String, max: usize) {
+fn put_first(list: &mut Vec<String>, text: String) {
     list.retain(|other| *other != text);
     list.insert(0, text);
-    list.truncate(max);
 }
 
 /// Joins texts, each after a line with its length in bytes.
@@ -92,14 +100,6 @@ fn split(stored: Option<String>) -> Vec<String> {
 /// The stored texts of a record, in the order of [`PARTS`].
 type Parts = [Option<String>; 3];
 
-/// A key-value store that all tabs share.
-pub trait Store {
-    fn get(&self, key: &str) -> Option<String>;
-
-    /// Writes a text. Returns `false` if the store is full or blocked.
-    fn set(&mut self, key: &str, text: &str) -> bool;
-}
-
 /// Returns the entry that keeps a backup's text for `key` beside the one in `store`. A draft
 /// becomes the newest earlier version, and lists of versions or failures are appended.
 pub(crate) fn kept_beside(key: &str, text: &str, store: &dyn Store) -> (String, String) {
@@ -107,7 +107,7 @@ pub(crate) fn kept_beside(key: &str, text: &str, store: &dyn Store) -> (String, 
     let key = if is_list { key.to_owned() } else { format!("{key}{}", PARTS[0]) };
     let mut list = split(store.get(&key));
     let others = if is_list { split(Some(text.to_owned())) } else { vec![text.to_owned()] };
-    for other in others.into_iter().take(MAX_VERSIONS) {
+    for other in others {
         if !list.contains(&other) {
             list.insert(if is_list { list.len() } else { 0 }, other);
         }

@@ -5,13 +5,12 @@
 use lockstep_core::exercise::student_key;
 use lockstep_core::marking::code_hand_in;
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::code_editor::{self, Request, Writing};
-use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::text_area::TextArea;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::tr;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,9 +63,7 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
     );
     let mark = tr!(page.language, "For lecturers: mark a class");
     let dispatch = page.dispatch.reform(code_editor::Action::HandIn);
-    let on_number = dispatch.reform(|event: InputEvent| {
-        Action::Student(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
+    let on_number = inputs::typed(dispatch.reform(Action::Student));
     let is_ready = has_number(writing) && writing.program().is_some();
     let button = |class: &'static str, label: &'static str, action: Action| {
         let disabled = !is_ready && action != Action::Mark;

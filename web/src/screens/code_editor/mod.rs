@@ -143,6 +143,8 @@ pub enum Action {
     Reset,
     /// Replaces the draft with the earlier version at this index.
     Restore(usize),
+    /// Deletes all earlier versions but the recent ones.
+    DeleteOldVersions,
     /// Shows the code of the open run instead of the draft.
     ShowRunCode,
     ShowDraft,
@@ -255,6 +257,17 @@ impl Writing {
     pub fn program(&self) -> Option<Program> {
         let program = self.go.running.clone().unwrap_or_else(|| Program::new(self.text()));
         Some(program).filter(|program| program.check().is_ok())
+    }
+
+    /// Lists the keys and texts that the browser has refused to store.
+    pub(crate) fn unsaved(&self) -> impl Iterator<Item = (String, String)> {
+        let records = self.records.iter().zip(Challenge::ALL).filter(|(it, _)| it.is_unsaved);
+        records.flat_map(|(record, challenge)| record.entries(challenge))
+    }
+
+    /// Tells whether the user has explained a hand-in. That text is never stored.
+    pub(crate) const fn has_explanation(&self) -> bool {
+        !self.hand_in.reason.is_empty()
     }
 
     /// Discards the data derived from the open run. Called when another run opens.

@@ -2,12 +2,10 @@
 
 mod go_tests;
 
-use std::collections::BTreeMap;
-
 use lockstep_core::labs::code::Picture;
 use lockstep_core::scenario::gallery::Story;
 
-use super::drafts::{Shelf, Store};
+use super::drafts::Shelf;
 use super::marks::Marks;
 use super::test::Progress;
 use super::view::banner::Banner;
@@ -23,31 +21,11 @@ use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
 use crate::shared::worker::test::{Found, Reply, Work};
 use crate::shared::worker::{Errand, carry_out};
-
-#[derive(Clone, Default)]
-struct Memory {
-    texts: BTreeMap<String, String>,
-    /// The size above which a write is refused, to simulate a full storage.
-    room_bytes: Option<usize>,
-}
-
-impl Store for Memory {
-    fn get(&self, key: &str) -> Option<String> {
-        self.texts.get(key).cloned()
-    }
-
-    fn set(&mut self, key: &str, text: &str) -> bool {
-        let fits = self.room_bytes.is_none_or(|room| text.len() <= room);
-        if fits {
-            self.texts.insert(key.to_owned(), text.to_owned());
-        }
-        fits
-    }
-}
+use crate::tools::saved::store::InMemory;
 
 struct Tab {
     model: Model,
-    memory: Memory,
+    memory: InMemory,
     shelf: Shelf,
     /// The jobs that no web worker has done yet.
     jobs: Vec<Job>,
@@ -58,7 +36,7 @@ struct Tab {
 }
 
 impl Tab {
-    fn at(address: &str, memory: &Memory) -> Self {
+    fn at(address: &str, memory: &InMemory) -> Self {
         lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
         let (memory, shelf) = (memory.clone(), Shelf::default());
         let (jobs, download) = (Vec::new(), Vec::new());
@@ -68,7 +46,7 @@ impl Tab {
     }
 
     fn echo() -> Self {
-        Self::at("write=echo", &Memory::default())
+        Self::at("write=echo", &InMemory::default())
     }
 
     fn send(&mut self, action: PageAction) {
@@ -146,7 +124,7 @@ fn a_test_opens_its_shrunk_failure_and_the_next_one_tries_it_first() {
     assert!(banner.remark.starts_with("Shortened from"), "{banner:?}");
     assert!(tab.model.run.session.choices().len() <= 2, "a lost message is enough");
 
-    let mut reader = Tab::at(&tab.model.scenario().encode(), &Memory::default());
+    let mut reader = Tab::at(&tab.model.scenario().encode(), &InMemory::default());
     assert_eq!(reader.banner().map(|it| it.headline).as_ref(), Some(&banner.headline));
     reader.act(Action::ShowDraft);
     assert_eq!(reader.banner(), None);
@@ -185,7 +163,7 @@ fn a_failure_has_its_sentence_at_once_and_then_its_moments_with_their_lines() {
     let (link, last) = (tab.model.scenario().encode(), titles.len() - 1);
     tab.act(Action::Moment(Some(last)));
     assert_eq!(Rendered::of(&tab.model).text(".selected strong"), "The work is overdue.");
-    let reader = Tab::at(&link, &Memory::default());
+    let reader = Tab::at(&link, &InMemory::default());
     assert_eq!(Rendered::of(&reader.model).texts(".moments strong"), titles);
 
     tab.act(Action::GoTo(1));
@@ -248,7 +226,7 @@ fn pass_all(tab: &mut Tab) -> Vec<u64> {
 #[test]
 fn a_pass_takes_every_seed_once_and_ticks_only_the_users_own_code() {
     let is_ticked = |tab: &Tab| tab.model.find.progress.is_solved(&list::record(Challenge::Echo));
-    let mut tab = Tab::at(&link_with("// theirs"), &Memory::default());
+    let mut tab = Tab::at(&link_with("// theirs"), &InMemory::default());
     tab.act(Action::Test);
     assert_eq!(pass_all(&mut tab), Vec::from_iter(0..300));
     assert!(tab.banner().is_some_and(|it| it.headline.contains("no proof")) && !is_ticked(&tab));

@@ -10,7 +10,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
 use crate::player::playback::update as playback;
-use crate::screens::code_editor::drafts::Record;
+use crate::screens::code_editor::drafts::{RECENT_VERSIONS, Record};
 use crate::screens::code_editor::test::{Progress, Test};
 use crate::screens::code_editor::{
     Action, Drawer, Failure, Opened, Outcome, Problem, Request, Storage, Task, Writing, hand_in,
@@ -38,6 +38,10 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
         Action::Restore(index) => {
             let version = writing.record().earlier.get(index).cloned();
             return version.map(|text| replace(writing, text)).unwrap_or_default();
+        }
+        Action::DeleteOldVersions => {
+            writing.record_mut().earlier.truncate(RECENT_VERSIONS);
+            return vec![store(writing)];
         }
         Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
         // Keep the user's own run open: it may be a failure that they are studying.

@@ -12,6 +12,7 @@ use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{self, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::sending;
 use crate::shared::words::number::{real, whole};
 use crate::shared::words::{columns, say, text, tr};
 
@@ -171,7 +172,7 @@ pub(crate) fn bar(
             }
             <ol>{ for Scene::ALL.into_iter().map(item) }</ol>
             if run.window.embed.is_none() {
-                <button class="more-about" onclick={open.reform(move |_| part)}>
+                <button class="more-about" onclick={sending(open, part)}>
                     { language.more_about(current) }
                     { icon(paths::NEXT) }
                 </button>

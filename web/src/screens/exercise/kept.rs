@@ -21,7 +21,7 @@ use lockstep_core::sim::digest::Digest;
 
 use crate::screens::exercise::{Note, Request, Solving, Stage};
 
-/// The most attempts that are kept besides the last one.
+/// The number of attempts besides the last one, from which a new one replaces an unexplained one.
 pub(super) const MAX_SET_ASIDE: usize = 5;
 /// The most attempts that are remembered as checked.
 const MAX_CHECKED: usize = 40;
@@ -137,10 +137,11 @@ impl Record {
                 set_aside.push(work.clone());
             }
         }
-        while set_aside.len() > MAX_SET_ASIDE {
-            // The oldest goes, but moves are made again more easily than an explanation.
-            let unexplained = set_aside[1..].iter().rposition(|work| work.reason.is_empty());
-            set_aside.remove(unexplained.map_or(MAX_SET_ASIDE, |index| index + 1));
+        // A restore may have brought more. An explained attempt stays until it is deleted.
+        while set_aside.len() > MAX_SET_ASIDE.max(stored.set_aside.len())
+            && let Some(index) = set_aside[1..].iter().rposition(|work| work.reason.is_empty())
+        {
+            set_aside.remove(index + 1);
         }
         let is_new = |it: &&u64| !known.checked.contains(it) && !stored.checked.contains(it);
         let checked = stored.checked.iter().chain(self.checked.iter().filter(is_new));
@@ -167,7 +168,7 @@ pub(crate) fn record_name(variant: &Assignment, student: &str) -> String {
 pub(crate) fn joined(own: &str, other: &str) -> String {
     let (mut links, checked): (Vec<_>, Vec<_>) =
         own.split(' ').partition(|word| !word.starts_with(CHECKED));
-    for link in other.split(' ').filter(|word| !word.starts_with(CHECKED)).take(1 + MAX_SET_ASIDE) {
+    for link in other.split(' ').filter(|word| !word.starts_with(CHECKED)) {
         if !links.contains(&link) {
             links.push(link);
         }
@@ -196,6 +197,12 @@ impl Solving {
     fn record(&self) -> Record {
         let (set_aside, checked) = (self.kept.set_aside.clone(), self.kept.checked.clone());
         Record { last: self.work(), set_aside, tries: self.own.tries, checked }
+    }
+
+    /// Returns the record's name and text, if the browser has refused to store it.
+    pub(crate) fn unsaved(&self) -> Option<(String, String)> {
+        let text = || self.record().text(&self.assignment, &self.own.student);
+        self.kept.is_refused().then(|| (self.kept.name.clone(), text()))
     }
 
     /// Returns a digest of the moves and the named setting.

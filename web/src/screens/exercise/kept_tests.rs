@@ -7,7 +7,7 @@ use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 
-use super::kept::{MAX_SET_ASIDE, record_name};
+use super::kept::{MAX_SET_ASIDE, joined, record_name};
 use super::tests::solving;
 use super::{Action, Note};
 use crate::app::action::{Action as Any, Open};
@@ -165,6 +165,21 @@ fn many_new_starts_do_not_push_out_an_explanation() {
 }
 
 #[test]
+fn every_explained_attempt_stays_also_after_a_restore() {
+    let [mut own, other] = ["own", "other"].map(|name| {
+        let mut browser = Browser::default();
+        let mut tab = browser.start(ADDRESS, STUDENT);
+        for number in 0..8 {
+            browser.send(&mut tab, Action::StartAgain);
+            browser.work(&mut tab, 1, &format!("{name} {number}"));
+        }
+        browser
+    });
+    own.records.iter_mut().for_each(|(name, text)| *text = joined(text, &other.records[name]));
+    assert_eq!(attempts(&own.start(ADDRESS, STUDENT)).len(), 16);
+}
+
+#[test]
 fn a_tab_follows_another_without_writing_back() {
     let mut browser = Browser::default();
     let (mut one, mut other) = (browser.begun(), browser.start(ADDRESS, "a11202113456"));
@@ -267,6 +282,9 @@ fn a_full_or_damaged_storage_does_not_take_the_work_from_the_page() {
     browser.work(&mut tab, 1, "second");
     browser.send(&mut tab, Action::ChangedElsewhere);
     assert!(solving(&tab).kept.is_refused());
+    let records = solving(&tab).unsaved().into_iter().collect();
+    let restored = Browser { records, ..Browser::default() }.start(ADDRESS, STUDENT);
+    assert_eq!(attempts(&restored), [(2, "second")], "a backup has it");
     assert_eq!(attempts(&tab), [(2, "second")]);
     let foreign = BuiltIn::named("split-vote").unwrap().scenario().encode();
     browser.records.values_mut().for_each(|text| *text = format!("damaged {foreign}"));

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::labs::register::doors::emblem;
 use crate::screens::exercise::words;
+use crate::shared::ui::sending;
 use crate::shared::words::{Language, say, tr};
 
 const PREFIX: &str = "exercise=";
@@ -101,7 +102,7 @@ pub(crate) fn by_lab(
         let ticked = tick(is_solved(&bug_hunt(lab)), language);
         let bug = html! {
             <li key="planted-bug">
-                <button class="exercise-card" onclick={find_bug.reform(move |_| lab)}>
+                <button class="exercise-card" onclick={sending(find_bug, lab)}>
                     <b>{ tr!(language, "Find the planted bug") }{ ticked }</b>
                     <span>{ hunt }</span>
                     <small>{ any_moves }</small>

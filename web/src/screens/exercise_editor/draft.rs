@@ -16,9 +16,10 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 
 use super::{Number, Step};
+use crate::tools::saved::draft::UNWRITTEN;
 
-/// The text that stands for a missing task or goal in a saved draft. A link needs both.
-const UNWRITTEN: &str = "…";
+/// The permission that stands for none in a saved draft. Unless it is by hand, a link needs one.
+const NO_PERMISSION: Permission = Permission { kind: MoveKind::Resume, nodes: Vec::new() };
 /// The unit to which a proposed end is rounded up, in microseconds.
 const END_UNIT_US: u64 = 100 * MILLISECOND_US;
 
@@ -86,6 +87,9 @@ impl Draft {
         };
         let exercise = Exercise { task, allow, goal, ..Exercise::default() };
         let mut draft = Self { solved, exercise, rows: Vec::new(), edited };
+        if proposed.moves.is_empty() && !draft.is_by_hand() {
+            draft.edited.kinds &= draft.exercise.allow.moves != [NO_PERMISSION];
+        }
         draft.set_choices(draft.choices());
         draft
     }
@@ -100,8 +104,8 @@ impl Draft {
         Scenario { cursor: Some(cursor(at)), joined, ..self.solved.clone() }
     }
 
-    /// Returns the draft as a scenario that opens the editor again. Without a move it is a plain
-    /// run, since it would open as a student's exercise.
+    /// Returns the draft as a scenario that opens the editor again. Without a move or a text it is
+    /// a plain run.
     #[must_use]
     pub fn saved(&self, at: Moment) -> Scenario {
         let mut exercise = self.exercise.clone();
@@ -112,8 +116,20 @@ impl Draft {
             let words = Wording::one(UNWRITTEN);
             exercise.goal.push(Requirement { condition: NO_FAILURE.to_owned(), words });
         }
-        let has_moves = !self.solved.by_hand.is_empty();
-        Scenario { exercise: has_moves.then(|| Box::new(exercise)), ..self.run(at) }
+        let mut run = self.run(at);
+        if run.by_hand.is_empty() {
+            if run.title.is_empty()
+                && self.exercise.task.is_empty()
+                && self.exercise.goal.is_empty()
+            {
+                return run;
+            }
+            UNWRITTEN.clone_into(&mut run.first);
+        }
+        if exercise.allow.moves.is_empty() && !self.is_by_hand() {
+            exercise.allow.moves.push(NO_PERMISSION);
+        }
+        Scenario { exercise: Some(Box::new(exercise)), ..run }
     }
 
     /// Lists the choices, each with whether it is a move of the solution.

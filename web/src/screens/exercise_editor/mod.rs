@@ -32,6 +32,7 @@ use crate::shared::words::Language;
 use crate::shared::worker::Answer;
 use crate::shared::worker::exercise::Job;
 use crate::tools::moves::History;
+use crate::tools::saved::draft::is_authors_exercise;
 
 /// The state of the editor.
 #[derive(Clone, Debug)]
@@ -222,11 +223,10 @@ impl Editor {
         }
     }
 
-    /// Opens a scenario if it is a lecturer's draft: an exercise with moves, and no hand-in.
+    /// Opens a scenario if it is a lecturer's draft.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Box<Self>> {
-        let is_solved = !scenario.by_hand.is_empty() && scenario.hand_in.is_none();
-        let exercise = scenario.exercise.as_deref().filter(|_| is_solved)?;
+        let exercise = scenario.exercise.as_deref().filter(|_| is_authors_exercise(scenario))?;
         Some(Box::new(Self::new(Draft::restored(scenario, exercise))))
     }
 

@@ -94,6 +94,8 @@ pub enum Action {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     Store(Stored, String),
+    /// Keep a list among the drafts, because another replaces it.
+    SetAside(List),
     /// Copy the address with this fragment.
     Copy(String),
     /// Download a file with this name that holds the address with this fragment.
@@ -109,6 +111,11 @@ impl Lists {
     /// Returns "My list".
     pub(crate) const fn own(&self) -> &List {
         &self.draft.list
+    }
+
+    /// Returns the link of "My list", if the browser has refused to store it.
+    pub(crate) fn unsaved(&self) -> Option<String> {
+        self.draft.is_unsaved.then(|| self.draft.list.link())
     }
 
     /// Returns the followed list's item that is open.

@@ -5,13 +5,18 @@ use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 
 use crate::screens::list::view::{HAND_IN, NAME, NUMBER};
 use crate::screens::list::work::Gathering;
-use crate::screens::list::{Action, Following, Lists, Request, Stored};
+use crate::screens::list::{Action, Edit, Following, Lists, Request, Stored};
 
 /// Applies an action, and stores "My list" if the action has changed it.
 pub(crate) fn update(lists: &mut Lists, action: Action) -> Vec<Request> {
     let may_edit = matches!(action, Action::Edit(_) | Action::Adopt);
     let before = may_edit.then(|| lists.draft.list.clone());
+    let may_replace = matches!(action, Action::Edit(Edit::Start(..)) | Action::Adopt)
+        || lists.draft.is_unsaved && matches!(action, Action::Recalled(Stored::Draft, _));
+    let replaced = may_replace.then(|| lists.draft.list.clone());
     let mut requests = apply(lists, action).unwrap_or_default();
+    let replaced = replaced.filter(|list| !list.items.is_empty() && *list != lists.draft.list);
+    requests.extend(replaced.map(Request::SetAside));
     if before.is_some_and(|before| before != lists.draft.list) {
         (lists.draft.copied, lists.draft.is_unsaved) = (None, false);
         requests.push(Request::Store(Stored::Draft, lists.draft.list.link()));

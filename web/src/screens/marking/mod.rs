@@ -262,6 +262,11 @@ impl Exercise {
 }
 
 impl Marking {
+    /// Tells whether any hand-ins have been given.
+    pub(crate) const fn has_files(&self) -> bool {
+        !self.inputs.is_empty() || !self.pasted.is_empty()
+    }
+
     /// Tells whether the lecturer has left the table to watch a hand-in.
     pub(crate) const fn has_watched(&self) -> bool {
         self.watched.is_some()

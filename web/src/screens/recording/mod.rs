@@ -113,6 +113,10 @@ pub enum Item {
 }
 
 impl Viewer {
+    pub(crate) const fn has_files(&self) -> bool {
+        self.shown.is_some()
+    }
+
     /// Tells whether a recording is shown and its window can be scaled by the factor `by`.
     #[must_use]
     pub fn can_zoom(&self, by: f64) -> bool {

@@ -9,6 +9,7 @@ use crate::screens::story::{Action, Telling};
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
+use crate::shared::ui::sending;
 use crate::shared::words::tr;
 
 /// Draws the row below the picture. `command` sends interventions, `signs` is the legend for the
@@ -43,7 +44,7 @@ pub(crate) fn row(
 /// Draws the button that heals all links, if any is cut.
 fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
     let is_cut = !run.scene.view.cuts.is_empty();
-    is_cut.then(|| button(tr!(page.language, "Heal"), command.reform(|_| Command::Heal)))
+    is_cut.then(|| button(tr!(page.language, "Heal"), sending(command, Command::Heal)))
 }
 
 /// Draws the actions for the selected message, if there is one. A node has its menu instead.
@@ -57,7 +58,7 @@ pub(crate) fn selected(
     Some(html! {
         <>
             <b class="chosen-name">{ run.session.names().message(id).to_string() }</b>
-            { button(tr!(page.language, "Lose"), command.reform(|_| Command::Lose)) }
+            { button(tr!(page.language, "Lose"), sending(command, Command::Lose)) }
             { for heal(run, page, command) }
             { button(look, page.on(Action::LookInside)) }
             { button(tr!(page.language, "Clear selection"), page.act(run::Action::Select(None))) }

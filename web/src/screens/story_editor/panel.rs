@@ -3,7 +3,6 @@
 
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::scenario::{ANSWERS, Question, Wording};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::player::stage::message::translate;
@@ -13,8 +12,8 @@ use crate::screens::story_editor::view::{button, field, title};
 use crate::screens::story_editor::{Action, Author, Field, Stage};
 use crate::shared::geometry::Point;
 use crate::shared::run::Run;
-use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{text, tr};
 
@@ -61,13 +60,8 @@ pub(crate) fn head(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
 
 /// Draws the menu of times for the answer.
 fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
-    let dispatch = page.dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(time_us) = select.and_then(|select| select.value().parse().ok()) {
-            dispatch.emit(Action::Answer(time_us));
-        }
-    });
+    let onchange =
+        page.dispatch.filter_reform(|value: String| value.parse().ok().map(Action::Answer));
     let option = |time_us: u64| {
         html! {
             <option
@@ -80,11 +74,12 @@ fn times(asking: &Asking, run: &Run, page: &Page<Action>) -> Html {
         }
     };
     let moments = asking.moments(run);
-    html! {
-        <select class="gap" aria-label={tr!(page.language, "When the run answers")} {onchange}>
+    let list = html! {
+        <select class="gap" aria-label={tr!(page.language, "When the run answers")}>
             { for moments.iter().map(|at| option(at.time_us)) }
         </select>
-    }
+    };
+    inputs::select(onchange, list)
 }
 
 /// Draws the list of questions, or the form for the author's own.

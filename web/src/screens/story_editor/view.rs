@@ -3,14 +3,13 @@
 use lockstep_core::scenario::{
     Caption, LONGEST_ANSWER, LONGEST_CAPTION, LONGEST_QUESTION, LONGEST_TITLE, Wording,
 };
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::screens::story_editor::notes::{at, worded};
 use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel};
 use crate::shared::run::{Origin, Run};
-use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, Text, text, tr};
 
 /// Returns the story's title. A built-in story's title is its question.
@@ -97,12 +96,9 @@ pub(crate) fn field(
     let placeholder = if other.is_empty() { label.clone() } else { other.to_owned() };
     let (value, dispatch) = (value.to_owned(), page.dispatch.clone());
     if field == Field::Sentence {
-        let oninput = Callback::from(move |event: InputEvent| {
-            if let Some(input) = event.target_dyn_into::<HtmlTextAreaElement>() {
-                // A sentence has no line breaks.
-                dispatch.emit(Action::Type(field, input.value().replace('\n', " ")));
-            }
-        });
+        // A sentence has no line breaks.
+        let write = move |text: String| Action::Type(field, text.replace('\n', " "));
+        let oninput = inputs::typed(dispatch.reform(write));
         return html! {
             <textarea
                 id={SENTENCE_FIELD}
@@ -121,11 +117,7 @@ pub(crate) fn field(
         Field::Question => ("field", LONGEST_QUESTION),
         Field::Sentence | Field::Answer(_) => ("field", LONGEST_ANSWER),
     };
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            dispatch.emit(Action::Type(field, input.value()));
-        }
-    });
+    let oninput = inputs::typed(dispatch.reform(move |text: String| Action::Type(field, text)));
     html! {
         <input
             {class}

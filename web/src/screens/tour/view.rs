@@ -7,6 +7,7 @@ use crate::screens::story::Telling;
 use crate::screens::tour::{Action, Tour};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
+use crate::shared::ui::sending;
 use crate::shared::words::{Language, tr};
 
 /// The parts whose claims held.
@@ -53,7 +54,7 @@ pub(crate) fn claims(
         let ([claim, finding], story) = (language.tour_claim(part)?, Story::of_tour(part));
         Some(html! {
             <li key={part.number()}>
-                <button class="question-card" onclick={open.reform(move |_| story)}>
+                <button class="question-card" onclick={sending(open, story)}>
                     <b>{ format!("“{claim}”") }</b>
                     <small>{ language.with_aside(&finding, &language.tour_part(part)) }</small>
                 </button>

@@ -4,8 +4,11 @@ pub(crate) mod dropdown;
 pub(crate) mod file;
 pub mod form;
 pub(crate) mod icons;
+pub(crate) mod inputs;
 pub(crate) mod kinds;
 pub(crate) mod licenses;
+#[cfg(test)]
+pub(crate) mod offered;
 pub(crate) mod scale;
 pub(crate) mod slots;
 pub(crate) mod text_area;
@@ -44,6 +47,8 @@ impl<A: 'static> Page<A> {
     /// Returns a click handler that creates its action. Unlike [`on`](Self::on) it clones nothing,
     /// which keeps the `Clone` code of all actions out of the first chunk.
     pub fn click(&self, make: fn() -> A) -> Callback<MouseEvent> {
+        #[cfg(test)]
+        offered::values(&self.dispatch.reform(move |()| make()), [()]);
         self.dispatch.reform(move |_| make())
     }
 }
@@ -51,7 +56,12 @@ impl<A: 'static> Page<A> {
 impl<A: Clone + 'static> Page<A> {
     /// Returns a handler that sends `action` on any event.
     pub fn on<E: 'static>(&self, action: A) -> Callback<E> {
-        self.dispatch.reform(move |_| action.clone())
+        sending(&self.dispatch, action)
+    }
+
+    /// Returns a form's handler, which sends `action` instead of leaving the page.
+    pub fn submit(&self, action: A) -> Callback<SubmitEvent> {
+        self.on(action).reform(|event: SubmitEvent| event.prevent_default())
     }
 
     /// Returns a handler that sends `action` on Enter or Space.
@@ -70,13 +80,20 @@ impl<A: Clone + 'static> Page<A> {
 impl<A> Page<A> {
     /// Returns a handler that sends `action` to the run on any event.
     pub fn act<E: 'static>(&self, action: run::Action) -> Callback<E> {
-        self.run.reform(move |_| action)
+        sending(&self.run, action)
     }
 
     /// Returns a handler that sends `action` to the run on Enter or Space.
     pub fn act_on_key(&self, action: run::Action) -> Callback<KeyboardEvent> {
         keyed(&self.run, action)
     }
+}
+
+/// Returns a handler that sends `value` on any event.
+pub(crate) fn sending<V: Clone + 'static, E: 'static>(to: &Callback<V>, value: V) -> Callback<E> {
+    #[cfg(test)]
+    offered::values(to, [value.clone()]);
+    to.reform(move |_| value.clone())
 }
 
 fn keyed<A: Clone + 'static>(dispatch: &Callback<A>, action: A) -> Callback<KeyboardEvent> {

@@ -3,6 +3,8 @@
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::shared::ui::inputs;
+
 #[derive(Debug, PartialEq, Properties)]
 pub(crate) struct Props {
     #[prop_or_default]
@@ -21,14 +23,13 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TextArea(props: &Props) -> Html {
     let (node, undrawn) = (use_node_ref(), use_mut_ref(Vec::<String>::new));
-    let oninput = props.on_type.reform({
+    let oninput = inputs::typed(props.on_type.reform({
         let undrawn = undrawn.clone();
-        move |event: InputEvent| {
-            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        move |text: String| {
             undrawn.borrow_mut().push(text.clone());
             text
         }
-    });
+    }));
     use_effect_with((node.clone(), props.value.clone()), move |(node, value)| {
         let Some(field) = node.cast::<HtmlTextAreaElement>() else { return };
         let mut undrawn = undrawn.borrow_mut();

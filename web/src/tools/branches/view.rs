@@ -3,14 +3,13 @@
 
 use lockstep_core::lab::session::BranchInfo;
 use lockstep_core::scenario::{LONGEST_NAME, rehomed};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::player::timeline::{Frame, Timeline};
 use crate::shared::run;
 use crate::shared::run::Run;
 use crate::shared::run::embed::{Control, shows};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::number::{fraction, tenths};
 use crate::shared::words::{Language, Text, text, tr};
 use crate::tools::branches::{Action, Branches, ENTRY_FIELD, compare, pitch};
@@ -196,12 +195,7 @@ fn by_key(page: &Page<Action>, place: usize, is_current: bool) -> Callback<Keybo
 fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
     let (names, current) = (run.branch_names(page.language), run.session.current_branch());
     let other = branches.other();
-    let dispatch = page.dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        let other = select.and_then(|select| select.value().parse().ok());
-        dispatch.emit(Action::Compare(other));
-    });
+    let onchange = page.dispatch.reform(|value: String| Action::Compare(value.parse().ok()));
     let option = |(place, name): (Option<usize>, &str)| {
         let value = place.map_or_else(String::new, |place| place.to_string());
         html! {
@@ -220,9 +214,11 @@ fn branch_row(branches: &Branches, run: &Run, page: &Page<Action>) -> Html {
             { button(page, text!("Delete"), Action::Remove) }
             <label class="picker">
                 <span>{ tr!(page.language, "Compare with") }</span>
-                <select {onchange}>
-                    { for std::iter::once(none).chain(others).map(option) }
-                </select>
+                { inputs::select(onchange, html! {
+                    <select>
+                        { for std::iter::once(none).chain(others).map(option) }
+                    </select>
+                }) }
             </label>
         </div>
     }
@@ -251,16 +247,8 @@ fn removal_row(run: &Run, page: &Page<Action>, branch: usize) -> Html {
 /// Draws the form that renames a branch.
 fn entry_row(run: &Run, page: &Page<Action>, (branch, name): &(usize, String)) -> Html {
     let before = run.branch_names(page.language).get(*branch).map(ToString::to_string);
-    let (draft, enter) = (page.dispatch.clone(), page.dispatch.clone());
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            draft.emit(Action::Draft(input.value()));
-        }
-    });
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        enter.emit(Action::Enter);
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Draft));
+    let onsubmit = page.submit(Action::Enter);
     let label = tr!(page.language, "Branch name");
     html! {
         <form class="author-row" aria-label={label} {onsubmit}>

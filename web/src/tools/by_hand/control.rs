@@ -24,6 +24,8 @@ impl Control {
 
     pub(super) fn draw(self, class: &'static str, face: Html) -> Html {
         let onclick = self.press.as_ref().map(|press| {
+            #[cfg(test)]
+            crate::shared::ui::offered::values(press, [false]);
             press.reform(|event: MouseEvent| {
                 // Release the focus, so that Space delivers all instead of pressing it again.
                 let target = event.target_dyn_into::<web_sys::Element>();

@@ -2,10 +2,9 @@
 //!
 //! The camera (`web/film/still.js`) redraws what the page shows as plain SVG shapes and texts.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, tr};
 
 /// The maximum length of a title, in characters.
@@ -84,9 +83,7 @@ pub(crate) fn label(language: Language) -> &'static str {
 
 pub(crate) fn dialog(still: &Still, page: &Page<Action>) -> Html {
     let language = page.language;
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Title(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Title));
     let option = |subject: Subject, text: &'static str| {
         let (checked, onchange) = (still.subject == subject, page.on(Action::Choose(subject)));
         html! {

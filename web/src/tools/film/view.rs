@@ -1,9 +1,8 @@
 //! The film dialog: the time range, the format and the progress.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Text, text, tr};
 use crate::tools::film::update::read;
 use crate::tools::film::{Action, Film, Kind};
@@ -72,12 +71,7 @@ fn button(page: &Page<Action>, word: Text, action: Action, works: bool) -> Html 
 
 /// Draws the field for the start or the end time.
 fn end(film: &Film, page: &Page<Action>, nth: usize, word: Text) -> Html {
-    let dispatch = page.dispatch.clone();
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            dispatch.emit(Action::Type(nth, input.value()));
-        }
-    });
+    let oninput = inputs::typed(page.dispatch.reform(move |text: String| Action::Type(nth, text)));
     let value = page.language.decimal(&film.ends[nth]);
     html! {
         <label>

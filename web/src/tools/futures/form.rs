@@ -8,7 +8,7 @@ use lockstep_core::sim::time::MILLISECOND_US;
 use yew::prelude::*;
 
 use crate::shared::run::Run;
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Text, text, tr, words};
 use crate::tools::futures::{Action, Form, Mode};
 use crate::tools::search::compose::{fields, is_whole};
@@ -146,7 +146,8 @@ fn list(
     page: &Page<Action>,
 ) -> Html {
     let (label, onchange) = (page.language.translate(label), chosen(page, choose));
-    html! { <select class="field" aria-label={label} {onchange}>{ for options }</select> }
+    let list = html! { <select class="field" aria-label={label}>{ for options }</select> };
+    inputs::select(onchange, list)
 }
 
 fn tick(text: &'static str, checked: bool, action: Action, page: &Page<Action>) -> Html {

@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::sim::process::NodeId;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::player::stage::log_table::rows::fitted;
@@ -12,6 +11,7 @@ use crate::shared::geometry::log_table::{HEAD_HEIGHT, LogTable};
 use crate::shared::geometry::{Area, Layout, Point};
 use crate::shared::run::Run;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{say, tr};
@@ -102,13 +102,8 @@ fn field(typed: &TypedLog, run: &Run, page: &Page<Action>) -> Option<Html> {
     let below = if typed.mistake.is_some() { MISTAKE_HEIGHT } else { 0.0 };
     let [x, y, width, height] =
         [left, log.centre().y - line / 2.0, right - left, line + below].map(tenths);
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Type(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
-    let onsubmit = page.dispatch.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        Action::Apply
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Type));
+    let onsubmit = page.submit(Action::Apply);
     let (node, cancel) = (run.session.names().name(typed.server), tr!(language, "Cancel"));
     let onclick = page.click(|| Action::Cancel);
     let mistake = typed.mistake.as_ref().map(|mistake| words::mistake(language, mistake));

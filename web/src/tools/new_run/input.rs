@@ -1,11 +1,11 @@
 //! The rows and sections that the form of every lab is drawn from.
 
 use lockstep_core::lab::Lab;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::player::interventions::numbers;
 use crate::shared::ui::form::{Blank, Fault};
+use crate::shared::ui::inputs;
 use crate::shared::words::{Language, capitalised, tr};
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::{Parts, Value, form};
@@ -202,11 +202,7 @@ pub(crate) fn described(
 }
 
 fn switch(name: String, about: String, checked: bool, set: Callback<String>) -> Html {
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            set.emit(u8::from(input.checked()).to_string());
-        }
-    });
+    let oninput = inputs::ticked(set.reform(|is_on: bool| u8::from(is_on).to_string()));
     html! { <input type="checkbox" {name} aria-describedby={about} {checked} {oninput} /> }
 }
 
@@ -217,19 +213,15 @@ fn choice(
     text: &str,
     set: Callback<String>,
 ) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-            set.emit(select.value());
-        }
-    });
     let option = |(value, label): (u64, String)| {
         let (key, value) = (format!("{value} {label}"), value.to_string());
         let selected = value == text;
         html! { <option {key} {value} {selected}>{ label }</option> }
     };
-    html! {
-        <select class="field" {name} aria-describedby={about} {onchange}>
+    let list = html! {
+        <select class="field" {name} aria-describedby={about}>
             { for options.into_iter().map(option) }
         </select>
-    }
+    };
+    inputs::select(set, list)
 }

@@ -9,11 +9,10 @@ use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Features;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::network::Transport;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::shared::ui::Page;
 use crate::shared::ui::form::{Blank, Measure};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{capitalised, sentences, tr, words};
 use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{Parts, form};
@@ -100,12 +99,9 @@ impl Parts<'_> {
         let language = self.page.language;
         let dispatch = self.page.dispatch.clone();
         let (config, seed): (LabConfig, u64) = (shown.config().clone(), self.new_run.seed);
-        let onchange = Callback::from(move |event: Event| {
-            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
-                let lab = Lab::named(&select.value()).unwrap_or_default();
-                let new_run = NewRun::of_lab(lab, &config);
-                dispatch.emit(Action::Change(Box::new(NewRun { seed, ..new_run })));
-            }
+        let onchange = dispatch.reform(move |name: String| {
+            let new_run = NewRun::of_lab(Lab::named(&name).unwrap_or_default(), &config);
+            Action::Change(Box::new(NewRun { seed, ..new_run }))
         });
         let option = |lab: Lab| {
             let (name, selected) = (lab.name(), self.new_run.lab == lab);
@@ -117,9 +113,11 @@ impl Parts<'_> {
         html! {
             <div class="row">
                 <label for="lab">{ capitalised(tr!(language, "laboratory")) }</label>
-                <select id="lab" name="lab" class="field" {onchange}>
-                    { for Lab::with_protocol().chain(own).map(option) }
-                </select>
+                { inputs::select(onchange, html! {
+                    <select id="lab" name="lab" class="field">
+                        { for Lab::with_protocol().chain(own).map(option) }
+                    </select>
+                }) }
             </div>
         }
     }
@@ -172,7 +170,8 @@ impl Parts<'_> {
 
     fn own_bug(&self, bug: AnyBug) -> Html {
         let [rule, lesson] = words(bug.lab()).bug(self.page.language, bug);
-        let change = self.change(move |new_run, input| new_run.plant_own(bug, input.checked()));
+        let change =
+            inputs::ticked(self.change(move |new_run, is_on| new_run.plant_own(bug, is_on)));
         html! {
             <label key={bug.name()} class="tick">
                 <input
@@ -213,11 +212,9 @@ impl Parts<'_> {
 
     fn seed(&self) -> Html {
         let page = self.page;
-        let change = self.change(|new_run, input| {
-            if let Ok(seed) = input.value().parse() {
-                new_run.seed = seed;
-            }
-        });
+        let change = inputs::typed(self.change(|new_run, text: String| {
+            new_run.seed = text.parse().unwrap_or(new_run.seed);
+        }));
         html! {
             <div class="row">
                 <label for="seed">{ capitalised(tr!(page.language, "seed")) }</label>
@@ -256,13 +253,13 @@ impl Parts<'_> {
     }
 
     fn bug(&self, bug: Bug) -> Html {
-        let change = self.change(move |new_run, input| {
+        let change = inputs::ticked(self.change(move |new_run, is_on: bool| {
             new_run.bugs.retain(|other| *other != bug);
-            if input.checked() {
+            if is_on {
                 let next = |other: &Bug| other.number() < bug.number();
                 new_run.bugs.insert(new_run.bugs.partition_point(next), bug);
             }
-        });
+        }));
         html! {
             <label key={bug.name()} class="tick">
                 <input
@@ -385,12 +382,7 @@ impl Parts<'_> {
 
     /// Makes a callback that changes the form by a text.
     pub(crate) fn set(&self, set: impl Fn(&mut NewRun, String) + 'static) -> Callback<String> {
-        let (dispatch, new_run) = (self.page.dispatch.clone(), self.new_run.clone());
-        Callback::from(move |text: String| {
-            let mut new_run = new_run.clone();
-            set(&mut new_run, text);
-            dispatch.emit(Action::Change(Box::new(new_run)));
-        })
+        self.change(set)
     }
 
     /// Names the servers whose initial states are carried over from a file.
@@ -403,17 +395,16 @@ impl Parts<'_> {
         }
     }
 
-    /// Makes a callback that changes the form by the state of an input element.
-    pub(super) fn change(
+    /// Makes a callback that changes the form by a control's value.
+    pub(super) fn change<V: 'static>(
         &self,
-        change: impl Fn(&mut NewRun, &HtmlInputElement) + 'static,
-    ) -> Callback<InputEvent> {
-        let (dispatch, new_run) = (self.page.dispatch.clone(), self.new_run.clone());
-        Callback::from(move |event: InputEvent| {
-            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+        change: impl Fn(&mut NewRun, V) + 'static,
+    ) -> Callback<V> {
+        let new_run = self.new_run.clone();
+        self.page.dispatch.reform(move |value| {
             let mut new_run = new_run.clone();
-            change(&mut new_run, &input);
-            dispatch.emit(Action::Change(Box::new(new_run)));
+            change(&mut new_run, value);
+            Action::Change(Box::new(new_run))
         })
     }
 }

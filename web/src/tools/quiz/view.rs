@@ -1,10 +1,9 @@
 //! The quiz's card: the instructions, the status, and the form for the answer.
 
 use lockstep_core::lab::numbered::AnyBug;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Text, text, tr, words};
 use crate::tools::quiz::{Action, Quiz};
 
@@ -67,9 +66,8 @@ fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
     let dispatch = page.dispatch.clone();
     let (guessed, picked) = (Quiz::guessed(quiz.lab()), quiz.picked);
     let names = guessed.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = event.target_dyn_into().map(|select: HtmlSelectElement| select.value());
-        let bug = names.iter().copied().find(|bug| chosen.as_deref() == Some(bug.name()));
+    let onchange = Callback::from(move |chosen: String| {
+        let bug = names.iter().copied().find(|bug| chosen == bug.name());
         dispatch.emit(Action::Pick(bug));
     });
     let option = |bug: AnyBug| {
@@ -86,12 +84,14 @@ fn question(page: &Page<Action>, quiz: &Quiz) -> Html {
     };
     html! {
         <div class="dialog-tools">
-            <select class="field" aria-label={tr!(page.language, "Which bug is it?")} {onchange}>
-                <option value="" selected={picked.is_none()}>
-                    { tr!(page.language, "choose…") }
-                </option>
-                { for words(quiz.lab()).areas(page.language).into_iter().filter_map(group) }
-            </select>
+            { inputs::select(onchange, html! {
+                <select class="field" aria-label={tr!(page.language, "Which bug is it?")}>
+                    <option value="" selected={picked.is_none()}>
+                        { tr!(page.language, "choose…") }
+                    </option>
+                    { for words(quiz.lab()).areas(page.language).into_iter().filter_map(group) }
+                </select>
+            }) }
             <button
                 type="button"
                 class="button strong"

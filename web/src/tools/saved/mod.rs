@@ -1,18 +1,22 @@
 //! Saving and sharing runs: in the browser, as a link, or as a file.
 //!
 //! A run is stored as the fragment of its link, so it is as small and as durable as a link.
-//! [`browser::memory`](crate::browser::memory) stores it under its name. The list here is read
-//! again whenever it is shown, because another window may have changed it. Runs that the user did
-//! not save are autosaved by [`crate::tools::saved::trail`].
+//! `storage` stores it under its name. The list here is read again whenever it is shown, because
+//! another window may have changed it. A run in which the user has written is stored as a
+//! [`draft`], and any other is autosaved by [`trail`].
 //!
 //! `export` writes files for other programs, and `received` describes the changes that a link's
 //! sender made.
 
+pub mod draft;
+pub mod drafts;
 pub(crate) mod export;
 pub mod link;
 #[cfg(test)]
 mod link_tests;
 pub(crate) mod received;
+pub(crate) mod storage;
+pub mod store;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod trail;
@@ -23,8 +27,17 @@ pub(crate) mod words;
 use lockstep_core::scenario::export::Format;
 
 use crate::shared::run::Origin;
+use crate::tools::saved::draft::Draft;
+use crate::tools::saved::drafts::Occasion;
 use crate::tools::saved::link::Inside;
 use crate::tools::saved::trail::Last;
+
+/// The prefix of a saved run's key in the storage.
+pub(crate) const RUN: &str = "run:";
+/// The prefix of an autosaved run's key.
+pub(crate) const LAST: &str = "last:";
+/// The prefix of a draft's key.
+pub(crate) const DRAFT: &str = "draft:";
 
 /// The maximum length of a run's name, in characters.
 pub const LONGEST_NAME: usize = 60;
@@ -36,6 +49,10 @@ pub struct Saved {
     pub kept: Vec<Kept>,
     /// The autosaved runs, newest first.
     pub last: Vec<Last>,
+    /// The drafts, newest first.
+    pub drafts: Vec<Draft>,
+    /// The key of the draft whose deletion awaits confirmation.
+    pub deleting: Option<String>,
     /// The name under which the current run will be saved.
     pub name: String,
     /// The name of the saved run that is being renamed or deleted, and that edit.
@@ -74,8 +91,17 @@ pub enum Edit {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Show,
-    /// Delivers the saved and the autosaved runs from the storage.
-    Listed(Vec<Kept>, Vec<Last>),
+    /// Opens the list of drafts.
+    ShowDrafts,
+    OpenDraft(Box<Draft>),
+    /// Asks whether to delete the draft with this key. `None` cancels that.
+    AskToDelete(Option<String>),
+    /// Deletes the draft with this key.
+    DeleteDraft(String),
+    /// Another tab has changed the saved runs or the drafts.
+    ChangedElsewhere,
+    /// Delivers the saved runs, the autosaved runs and the drafts from the storage.
+    Listed(Vec<Kept>, Vec<Last>, Vec<Draft>),
     /// The browser's storage is full or blocked.
     Refused,
     /// Opens an autosaved run.
@@ -112,6 +138,11 @@ pub enum Action {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
     Show,
+    ShowDrafts,
+    /// Open a draft for editing.
+    OpenDraft(Box<Draft>),
+    /// Read the lists again, if they are shown.
+    Refresh,
     /// Show a notice.
     Say(Said),
     /// Access the browser's storage.
@@ -137,7 +168,7 @@ pub enum Request {
     OpenAlone,
 }
 
-/// An operation on the browser's storage. Each is answered with the list of runs.
+/// An operation on the browser's storage. All but `PutDraft` are answered with the lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Memory {
     /// Only list the runs.
@@ -153,6 +184,9 @@ pub enum Memory {
         from: String,
         to: String,
     },
+    PutDraft(Box<Draft>, Occasion),
+    /// Delete the draft with this key.
+    RemoveDraft(String),
 }
 
 /// A notice about saving or copying.

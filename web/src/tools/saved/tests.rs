@@ -41,7 +41,7 @@ fn a_run_is_kept_and_opened_as_the_same_moment() {
     };
     assert_eq!((name.as_str(), &model.notice), ("mine", &Some(Notice::Saved(Said::Kept))));
     let one = kept(name, fragment);
-    act(&mut model, [Keep::Listed(vec![one.clone()], Vec::new())]);
+    act(&mut model, [Keep::Listed(vec![one.clone()], Vec::new(), Vec::new())]);
     assert!(model.saved.has("mine"));
     let mut other = page_at(0);
     act(&mut other, [Keep::Show, Keep::Open(one)]);
@@ -64,7 +64,7 @@ fn a_kept_run_that_cannot_be_opened_stays_in_the_list() {
 #[test]
 fn renaming_takes_no_other_runs_name_and_deleting_asks_first() {
     let mut model = page_at(0);
-    act(&mut model, [Keep::Listed(vec![kept("a", "x"), kept("b", "y")], Vec::new())]);
+    act(&mut model, [Keep::Listed(vec![kept("a", "x"), kept("b", "y")], Vec::new(), Vec::new())]);
     let rename = |to: &str| Keep::Edit(Some(("a".to_owned(), Edit::Rename(to.to_owned()))));
     assert_eq!(act(&mut model, [rename("b"), Keep::Confirm]), [Effect::ExpireNotice]);
     assert_eq!(model.notice, Some(Notice::Saved(Said::NameTaken)));

@@ -13,6 +13,7 @@ use lockstep_core::scenario::{Branch, Scenario};
 
 use crate::shared::run::Origin;
 use crate::shared::run::stories;
+use crate::tools::saved::draft::Kind;
 use crate::tools::saved::link::Inside;
 
 /// The number of last runs that the browser keeps.
@@ -30,6 +31,8 @@ pub struct Place {
     pub link: String,
     /// Whether it is an unchanged built-in story.
     pub is_mere_story: bool,
+    /// Whether it is stored as a draft, and therefore not autosaved.
+    pub is_draft: bool,
 }
 
 impl Place {
@@ -39,7 +42,12 @@ impl Place {
             Origin::Gallery(story) => is_only_told(scenario, &stories::scenario(story)),
             _ => false,
         };
-        Self { origin, link: scenario.encode(), is_mere_story }
+        Self {
+            origin,
+            link: scenario.encode(),
+            is_mere_story,
+            is_draft: Kind::of(scenario, origin).is_some(),
+        }
     }
 
     /// Encodes the place as its origin's name, a space and its link.
@@ -53,7 +61,7 @@ impl Place {
     pub fn of_text(text: &str) -> Option<Self> {
         let (origin, link) = text.split_once(' ')?;
         let origin = Origin::of_name(origin)?;
-        Some(Self { origin, link: link.to_owned(), is_mere_story: false })
+        Some(Self { origin, link: link.to_owned(), is_mere_story: false, is_draft: false })
     }
 }
 
@@ -210,6 +218,8 @@ pub struct Trail {
     pub revision: u64,
     /// Whether the user has been warned that the run is not being stored.
     pub told: bool,
+    /// Whether the run has outgrown a link, so that its entry is out of date.
+    pub is_outgrown: bool,
 }
 
 /// A change from one run to another.

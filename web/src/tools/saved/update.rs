@@ -12,14 +12,20 @@ pub(crate) fn update(
     action: Action,
 ) -> Vec<Request> {
     match action {
-        Action::Show => {
-            saved.editing = None;
+        Action::Show | Action::ShowDrafts => {
+            (saved.editing, saved.deleting) = (None, None);
             run.player.playing = false;
-            return vec![Request::Show, Request::Ask(Memory::List)];
+            let show =
+                if matches!(action, Action::Show) { Request::Show } else { Request::ShowDrafts };
+            return vec![show, Request::Ask(Memory::List)];
         }
-        Action::Listed(kept, mut last) => {
+        Action::OpenDraft(draft) => return vec![Request::OpenDraft(draft)],
+        Action::AskToDelete(key) => saved.deleting = key,
+        Action::DeleteDraft(key) => return vec![Request::Ask(Memory::RemoveDraft(key))],
+        Action::ChangedElsewhere => return vec![Request::Refresh],
+        Action::Listed(kept, mut last, drafts) => {
             last.retain(|last| Some(&last.place) != here);
-            (saved.kept, saved.last) = (kept, last);
+            (saved.kept, saved.last, saved.drafts) = (kept, last, drafts);
         }
         Action::Refused => return vec![Request::Say(Said::Refused)],
         Action::Resume(Last { place: Place { link, origin, .. }, .. }) => {

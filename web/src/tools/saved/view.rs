@@ -6,8 +6,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::shared::run::Origin;
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{text, tr};
+use crate::tools::saved::draft::Draft;
 use crate::tools::saved::link::{LONGEST_LINK, embed_code};
 use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Action, Edit, Kept, LONGEST_NAME, Saved, clean_name};
@@ -17,6 +18,12 @@ pub(crate) fn dialog(saved: &Saved, page: &Page<Action>, files: Html) -> Html {
     html! {
         <>
             { keep(saved, page) }
+            if !saved.drafts.is_empty() {
+                <section>
+                    <h3>{ tr!(page.language, "My drafts") }</h3>
+                    { drafts(saved, page) }
+                </section>
+            }
             if !saved.last.is_empty() {
                 <section>
                     <h3>{ tr!(page.language, "Recent runs") }</h3>
@@ -65,7 +72,7 @@ fn keep(saved: &Saved, page: &Page<Action>) -> Html {
     html! {
         <section>
             <h3>{ tr!(page.language, "Save in this browser") }</h3>
-            <form class="dialog-tools" onsubmit={submit(page, Action::Save)}>
+            <form class="dialog-tools" onsubmit={page.submit(Action::Save)}>
                 { name(page, &saved.name, Action::Name) }
                 <button class="primary" type="submit">{ page.language.translate(save) }</button>
             </form>
@@ -83,6 +90,45 @@ fn keep(saved: &Saved, page: &Page<Action>) -> Html {
                 { for saved.kept.iter().map(|kept| row(page, saved.editing.as_ref(), kept)) }
             </ul>
         </section>
+    }
+}
+
+/// Draws the list of drafts.
+pub(crate) fn drafts(saved: &Saved, page: &Page<Action>) -> Html {
+    let row = |it: &Draft| draft(page, it, saved.deleting.as_ref() == Some(&it.key));
+    html! {
+        <>
+            <p class="hint">
+                { tr!(
+                    page.language,
+                    "The stories and exercises that you write stay in this browser until you \
+                     delete them.",
+                ) }
+            </p>
+            if saved.drafts.is_empty() {
+                <p class="hint">{ tr!(page.language, "No drafts yet.") }</p>
+            }
+            <ul class="kept drafts">{ for saved.drafts.iter().map(row) }</ul>
+        </>
+    }
+}
+
+/// Draws a draft. Delete turns into Cancel, so it keeps the focus, and a double click is harmless.
+fn draft(page: &Page<Action>, draft: &Draft, is_deleting: bool) -> Html {
+    let (language, key) = (page.language, || draft.key.clone());
+    let (title, open) = (language.draft_title(draft), Action::OpenDraft(Box::new(draft.clone())));
+    let text = if is_deleting { tr!(language, "Cancel") } else { tr!(language, "Delete") };
+    let onclick = page.on::<MouseEvent>(Action::AskToDelete((!is_deleting).then(key)));
+    html! {
+        <li key={key()} class={classes!("dialog-tools", draft.is_unsaved.then_some("unsaved"))}>
+            { kept_run(page, open, &title, language.about_draft(draft)) }
+            if is_deleting {
+                { button(page, Action::DeleteDraft(key()), tr!(language, "Delete for good")) }
+            }
+            <button class="button" aria-label={language.with_label(&text, &title)} {onclick}>
+                { text }
+            </button>
+        </li>
     }
 }
 
@@ -113,12 +159,7 @@ fn kept_run(page: &Page<Action>, keep: Action, name: &str, about: String) -> Htm
 
 /// Draws the field for a run's name.
 fn name(page: &Page<Action>, value: &str, typed: impl Fn(String) -> Action + 'static) -> Html {
-    let dispatch = page.dispatch.clone();
-    let oninput = Callback::from(move |event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            dispatch.emit(typed(input.value()));
-        }
-    });
+    let oninput = inputs::typed(page.dispatch.reform(typed));
     html! {
         <input
             class="field"
@@ -130,13 +171,6 @@ fn name(page: &Page<Action>, value: &str, typed: impl Fn(String) -> Action + 'st
             {oninput}
         />
     }
-}
-
-fn submit(page: &Page<Action>, keep: Action) -> Callback<SubmitEvent> {
-    page.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        keep.clone()
-    })
 }
 
 /// Draws a saved run with its buttons, or the form that renames or deletes it.
@@ -160,7 +194,7 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
             let old = old.clone();
             let typed_on = move |typed| Action::Edit(Some((old.clone(), Edit::Rename(typed))));
             html! {
-                <form class="dialog-tools" onsubmit={submit(page, Action::Confirm)}>
+                <form class="dialog-tools" onsubmit={page.submit(Action::Confirm)}>
                     { name(page, typed, typed_on) }
                     <button class="button" type="submit">{ tr!(page.language, "Rename") }</button>
                     { cancel() }

@@ -1,7 +1,10 @@
 //! The texts of the save and share dialogs.
 
+use lockstep_core::scenario::LONGEST_TITLE;
+
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, tr};
+use crate::tools::saved::draft::{Draft, Kind};
 use crate::tools::saved::link::{Inside, LONGEST_LINK};
 use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Kept, Said, to_the_minute};
@@ -44,6 +47,28 @@ impl Language {
         let date = to_the_minute(&kept.date);
         let characters = grouped(kept.fragment.len() as u64);
         say!(self, "{date} · {characters} characters")
+    }
+
+    /// Returns a draft's title. A sentence that stands in for it is shortened.
+    pub(crate) fn draft_title(self, draft: &Draft) -> String {
+        let title = self.text(&draft.title);
+        match title.char_indices().nth(LONGEST_TITLE) {
+            Some((end, _)) => format!("{}…", &title[..end]),
+            None if title.is_empty() => say!(self, "Untitled"),
+            None => title.to_owned(),
+        }
+    }
+
+    /// Describes a draft by its kind and date, or warns that it is not stored.
+    pub(crate) fn about_draft(self, draft: &Draft) -> String {
+        let kind = match draft.kind {
+            Kind::Story => tr!(self, "Story"),
+            Kind::Exercise => tr!(self, "Exercise"),
+            Kind::List => tr!(self, "Earlier list"),
+        };
+        let unsaved = tr!(self, "Only in this tab: the storage is full or blocked");
+        let state = if draft.is_unsaved { unsaved } else { to_the_minute(&draft.date) };
+        if state.is_empty() { kind.to_owned() } else { format!("{kind} · {state}") }
     }
 
     /// Describes an autosaved run by its date, lab, time and interventions.

@@ -6,11 +6,10 @@ use lockstep_core::analysis::condition::{Condition, Fact, MAX_TIMES, Occasion, R
 use lockstep_core::lab::query::{Subject, Subjects, Topic, topics};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::shared::run::Run;
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{text, tr};
 use crate::tools::search::events::{chosen, option};
 use crate::tools::search::target::breakpoints;
@@ -160,14 +159,15 @@ fn occasions(draft: &Condition, run: &Run, subjects: &Subjects, page: &Page<Edit
     }
     let onchange = chosen(page, move |value| actions.get(value.parse::<usize>().ok()?).cloned());
     let label = tr!(page.language, "What", context = "subject of a condition");
-    html! {
-        <select class="field" aria-label={label} {onchange}>
+    let list = html! {
+        <select class="field" aria-label={label}>
             <optgroup label={tr!(page.language, "States", context = "kinds of conditions")}>
                 { facts }
             </optgroup>
             <optgroup label={tr!(page.language, "Events")}>{ events }</optgroup>
         </select>
-    }
+    };
+    inputs::select(onchange, list)
 }
 
 /// Draws the fields for a fact's subjects, relation and answer.
@@ -315,11 +315,12 @@ fn select(
     page: &Page<Edit>,
 ) -> Html {
     let onchange = chosen(page, move |value| change(value).map(Edit::Whole));
-    html! {
-        <select class="field" aria-label={label} {onchange}>
+    let list = html! {
+        <select class="field" aria-label={label}>
             { for all.iter().map(|one| option(one, name(one), one == now)) }
         </select>
-    }
+    };
+    inputs::select(onchange, list)
 }
 
 /// Draws a text field that edits the draft. Invalid text leaves the draft unchanged, and stays in
@@ -330,13 +331,8 @@ fn typed(
     change: impl Fn(String) -> Option<Condition> + 'static,
     page: &Page<Edit>,
 ) -> Html {
-    let dispatch = page.dispatch.clone();
-    let oninput = Callback::from(move |event: InputEvent| {
-        let field = event.target_dyn_into::<HtmlInputElement>();
-        if let Some(draft) = field.and_then(|field| change(field.value())) {
-            dispatch.emit(Edit::Whole(draft));
-        }
-    });
+    let oninput =
+        inputs::typed(page.dispatch.filter_reform(move |text| change(text).map(Edit::Whole)));
     html! {
         <label>
             <small>{ label }</small>

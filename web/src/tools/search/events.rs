@@ -4,11 +4,10 @@
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::shared::run::{Run, Selection};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::number::rest_of_seconds;
 use crate::shared::words::{text, tr};
 use crate::tools::search::expression::{FROM, TO};
@@ -157,25 +156,28 @@ fn filters(page: &Page<Action>, lab: Lab, names: Names, listing: &Listing) -> Ht
         filter.kind = place.and_then(|place| Kind::ALL.get(place).copied());
     });
     let (dispatch, before) = (page.dispatch.clone(), filter.clone());
-    let on_text = Callback::from(move |event: InputEvent| {
-        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        let filter = Filter { text: input.value(), ..before.clone() };
-        dispatch.emit(Action::Filter(filter));
-    });
+    let on_text = inputs::typed(
+        dispatch.reform(move |text| Action::Filter(Filter { text, ..before.clone() })),
+    );
     let wrong = filter.expression().err().map(|why| page.language.wrong_expression(&why));
     let details = Filter { details: !filter.details, ..filter.clone() };
     let details_label = tr!(page.language, "details", context = "checkbox of the event list");
+    let (all_nodes, all_kinds) = (tr!(page.language, "all nodes"), tr!(page.language, "all kinds"));
     let follow_label = tr!(page.language, "follow", context = "keep the list at the cursor");
     html! {
         <div class="filters">
-            <select class="field" aria-label={tr!(page.language, "Node")} onchange={on_node}>
-                { option("", tr!(page.language, "all nodes").to_owned(), filter.node.is_none()) }
-                { for names.nodes().map(node) }
-            </select>
-            <select class="field" aria-label={tr!(page.language, "Kind")} onchange={on_kind}>
-                { option("", tr!(page.language, "all kinds").to_owned(), filter.kind.is_none()) }
-                { for Kind::ALL.into_iter().enumerate().filter(is_here).map(kind) }
-            </select>
+            { inputs::select(on_node, html! {
+                <select class="field" aria-label={tr!(page.language, "Node")}>
+                    { option("", all_nodes.to_owned(), filter.node.is_none()) }
+                    { for names.nodes().map(node) }
+                </select>
+            }) }
+            { inputs::select(on_kind, html! {
+                <select class="field" aria-label={tr!(page.language, "Kind")}>
+                    { option("", all_kinds.to_owned(), filter.kind.is_none()) }
+                    { for Kind::ALL.into_iter().enumerate().filter(is_here).map(kind) }
+                </select>
+            }) }
             <input
                 id={SEARCH_FIELD}
                 class="field"
@@ -215,15 +217,14 @@ pub(crate) fn toggle<A: Clone + 'static>(
     }
 }
 
-/// Returns the `onchange` callback of a `select`, which maps the chosen value to an action.
+/// Returns the callback of a `select`, which maps the chosen value to an action.
 pub(crate) fn chosen<A: 'static>(
     page: &Page<A>,
     action: impl Fn(String) -> Option<A> + 'static,
-) -> Callback<yew::Event> {
+) -> Callback<String> {
     let dispatch = page.dispatch.clone();
-    Callback::from(move |event: yew::Event| {
-        let select = event.target_dyn_into::<HtmlSelectElement>();
-        if let Some(action) = select.and_then(|select| action(select.value())) {
+    Callback::from(move |value| {
+        if let Some(action) = action(value) {
             dispatch.emit(action);
         }
     })
@@ -233,7 +234,7 @@ fn changed(
     page: &Page<Action>,
     filter: &Filter,
     change: fn(&mut Filter, String),
-) -> Callback<yew::Event> {
+) -> Callback<String> {
     let filter = filter.clone();
     chosen(page, move |value| {
         let mut filter = filter.clone();

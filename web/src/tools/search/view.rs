@@ -5,8 +5,8 @@ use lockstep_core::check::{Check, Kind};
 use yew::prelude::*;
 
 use crate::shared::run::Run;
-use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{text, tr};
 use crate::tools::search::compose;
 use crate::tools::search::events::{chosen, option, toggle};
@@ -43,9 +43,11 @@ pub(crate) fn steps(target: Target, run: &Run, page: &Page<Action>) -> Html {
         <div class="step-to">
             <span>{ label }</span>
             { button(text!("Previous", context = "search result"), paths::BACK_TO, true) }
-            <select class="field" aria-label={label} {onchange}>
-                { for Target::all().enumerate().filter(is_here).map(item) }
-            </select>
+            { inputs::select(onchange, html! {
+                <select class="field" aria-label={label}>
+                    { for Target::all().enumerate().filter(is_here).map(item) }
+                </select>
+            }) }
             { button(text!("Next", context = "search result"), paths::FORWARD_TO, false) }
         </div>
     }
@@ -101,9 +103,11 @@ pub(crate) fn list(search: &Search, run: &Run, page: &Page<Action>) -> Html {
             <h3 class="section">{ tr!(page.language, "Breakpoints") }</h3>
             <p class="nothing">{ tr!(page.language, "Playback stops at each breakpoint.") }</p>
             <ul>{ for set.iter().map(item) }</ul>
-            <select key={set.len()} class="field" aria-label={add} {onchange}>
-                { for options }
-            </select>
+            { inputs::select(onchange, html! {
+                <select key={set.len()} class="field" aria-label={add}>
+                    { for options }
+                </select>
+            }) }
             { compose::form(search, run, page) }
         </div>
     }

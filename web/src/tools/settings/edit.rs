@@ -51,6 +51,7 @@ pub(crate) struct Edit {
     /// Whether a value has changed that is fixed for a run.
     pub(crate) changes_fixed: bool,
     pub(crate) changes_seed: bool,
+    is_same_lab: bool,
 }
 
 impl Edit {
@@ -84,6 +85,7 @@ impl Edit {
             settings,
             changes_fixed: rest != shown,
             changes_seed: form.seed != session.seed(),
+            is_same_lab,
         })
     }
 
@@ -104,5 +106,10 @@ impl Edit {
         };
         let is_possible = !self.changes_fixed && !self.settings.is_empty();
         is_possible.then(|| self.settings.iter().filter_map(set).collect())
+    }
+
+    /// Tells whether the changed run can be shown beside the open one.
+    pub(crate) const fn can_compare(&self) -> bool {
+        self.changes_config() && self.is_same_lab
     }
 }

@@ -48,7 +48,7 @@ impl Foot<'_> {
             <div class="dialog-foot">
                 <p {class} role="status">{ status }</p>
                 { button(tr!(language, "New run"), edit.is_some(), pane == Pane::NewRun, begin) }
-                { of_edit(tr!(language, "Compare"), Action::Compare, Edit::changes_config) }
+                { of_edit(tr!(language, "Compare"), Action::Compare, Edit::can_compare) }
                 { of_edit(tr!(language, "From now on"), Action::FromNowOn, is_move) }
                 { of_edit(tr!(language, "Apply"), Action::Apply, Edit::changes_run) }
             </div>

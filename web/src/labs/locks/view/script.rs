@@ -3,7 +3,6 @@
 use lockstep_core::lab::Names;
 use lockstep_core::labs::locks::protocol::Resource;
 use lockstep_core::labs::locks::protocol::script::{Script, ScriptError};
-use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::labs::locks::form::{
@@ -12,6 +11,7 @@ use crate::labs::locks::form::{
 use crate::labs::locks::update::{Ordered, is_busy};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::{Action as Act, view as tools};
+use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, Page};
 use crate::shared::words::Language;
 
@@ -57,11 +57,7 @@ impl Editor<'_> {
 
     fn field(&self, wrong: bool, about: String) -> Html {
         let change = self.change.clone();
-        let oninput = Callback::from(move |event: InputEvent| {
-            if let Some(area) = event.target_dyn_into::<HtmlTextAreaElement>() {
-                change.emit(area.value());
-            }
-        });
+        let oninput = inputs::typed(change);
         let enter = self.enter.clone();
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if let Some(enter) = &enter
@@ -132,11 +128,7 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &S
     let client = names.name(form.client).to_string();
     let (language, busy) = (page.language, is_busy(shown.run, form.client));
     let confirm = Action::Interventions(Act::Confirm);
-    let (send, run) = (page.dispatch.clone(), confirm.clone());
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        send.emit(run.clone());
-    });
+    let onsubmit = page.submit(confirm.clone());
     let (send, enter) = (page.dispatch.clone(), confirm);
     let resources = resources(&shown.run.session);
     let editor = Editor {
@@ -197,9 +189,8 @@ fn snippets(page: &Page<Action>, form: &ScriptForm, resources: &[Resource]) -> H
     let texts: Vec<String> = Snippet::ALL.map(|snippet| snippet.script(resources)).into();
     let change = typed(page, form);
     let known = texts.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = event.target_dyn_into().map(|select: HtmlSelectElement| select.value());
-        let place = chosen.and_then(|chosen| chosen.parse::<usize>().ok());
+    let onchange = Callback::from(move |chosen: String| {
+        let place = chosen.parse::<usize>().ok();
         if let Some(text) = place.and_then(|place| known.get(place)) {
             change.emit(text.clone());
         }
@@ -213,14 +204,15 @@ fn snippets(page: &Page<Action>, form: &ScriptForm, resources: &[Resource]) -> H
             </option>
         }
     };
-    html! {
-        <select class="field" aria-label={page.language.snippets()} {onchange}>
+    let list = html! {
+        <select class="field" aria-label={page.language.snippets()}>
             <option value="" selected={!is_one}>
                 { format!("{} …", page.language.snippets()) }
             </option>
             { for Snippet::ALL.into_iter().enumerate().map(option) }
         </select>
-    }
+    };
+    inputs::select(onchange, list)
 }
 
 #[cfg(test)]

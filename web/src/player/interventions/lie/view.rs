@@ -10,6 +10,7 @@ use super::{KEY, Sides, VALUES, copy_without_client, numbered, selected, sides};
 use crate::player::interventions::Action;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
+use crate::shared::ui::sending;
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::{Language, say, sentences, tr};
 
@@ -92,7 +93,7 @@ fn peers(
     let peer = |peer: NodeId| {
         let toggled = others(names, liar).filter(|other| on.contains(other) != (*other == peer));
         let toggled: Vec<NodeId> = toggled.collect();
-        let onclick = change.reform(move |_| toggled.clone());
+        let onclick = sending(change, toggled);
         switch(&names.name(peer).to_string(), on.contains(&peer), onclick)
     };
     others(names, liar).filter(|other| *other >= first).map(peer).collect()

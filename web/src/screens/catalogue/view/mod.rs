@@ -15,7 +15,6 @@ mod own_code;
 pub(crate) mod progress;
 mod section;
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::catalogue::view::index::Index;
@@ -24,8 +23,8 @@ use crate::screens::list::view::Picker;
 use crate::screens::screen::LONGEST_SEARCH;
 use crate::screens::screen::Screen;
 use crate::screens::tour;
-use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Text, tr};
 
 const MAGNIFIER: &str = "M8.5 2.5a6 6 0 1 0 3.5 10.9l4.2 4.2 1.4-1.4-4.2-4.2A6 6 0 0 0 8.5 2.5z\
@@ -96,13 +95,8 @@ pub(crate) fn finder(
 /// Draws the search field. The overview and the search share the element, so it keeps the focus.
 fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
     let language = page.language;
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Type(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
-    let onsubmit = page.dispatch.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        Action::PlayChosen
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Type));
+    let onsubmit = page.submit(Action::PlayChosen);
     let clear = tr!(language, "Clear the search");
     let is_typed = !text.is_empty();
     let found = if is_typed { language.found(find.hits.count_with_links()) } else { String::new() };
@@ -138,11 +132,11 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
 
 /// Returns a handler that takes a plain click, and leaves one with a modifier key to the browser.
 fn follow(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
-    let dispatch = page.dispatch.clone();
+    let send = page.on(action);
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
             event.prevent_default();
-            dispatch.emit(action.clone());
+            send.emit(());
         }
     })
 }

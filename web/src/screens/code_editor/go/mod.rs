@@ -105,6 +105,10 @@ impl State {
         self.loaded.as_ref().is_some_and(|binary| binary.hash == hash)
     }
 
+    pub(crate) const fn has_files(&self) -> bool {
+        self.loaded.is_some()
+    }
+
     /// Returns a file of the source code, or an empty text.
     pub(super) fn source(&self, file: &str) -> &str {
         let mut sources = self.loaded.iter().flat_map(|binary| &binary.sources);

@@ -27,7 +27,7 @@ impl Tab {
     }
 
     fn failed() -> Self {
-        let mut tab = Self::at("go", &Memory::default());
+        let mut tab = Self::at("go", &InMemory::default());
         tab.drop_file(file("broadcast", WRONG));
         while !tab.jobs.is_empty() {
             tab.work();
@@ -52,7 +52,7 @@ fn a_dropped_program_is_tested_and_its_next_build_gets_its_failure_first() {
 
 #[test]
 fn shrinking_does_not_wait_for_the_queued_runs() {
-    let mut tab = Tab::at("go", &Memory::default());
+    let mut tab = Tab::at("go", &InMemory::default());
     tab.drop_file(file("broadcast", WRONG));
     assert_eq!(tab.stops, 0);
     tab.work();
@@ -74,7 +74,7 @@ fn the_test_goes_on_until_stop() {
 
 #[test]
 fn a_pass_says_that_an_earlier_failure_was_repeated() {
-    let mut tab = Tab::at("go", &Memory::default());
+    let mut tab = Tab::at("go", &InMemory::default());
     tab.drop_file(file("blank", r#"{"dest":7}"#));
     while !tab.jobs.is_empty() {
         tab.work();
@@ -90,7 +90,7 @@ fn a_pass_says_that_an_earlier_failure_was_repeated() {
 fn a_link_asks_for_its_file_and_a_saved_file_needs_no_link() {
     let mut sender = Tab::failed();
     let link = sender.model.scenario().encode();
-    let mut tab = Tab::at(&link, &Memory::default());
+    let mut tab = Tab::at(&link, &InMemory::default());
     assert_eq!(tab.model.screen, Screen::Go(link.clone()));
     assert_eq!(Screen::of_fragment(&tab.model.screen.fragment()).as_ref(), Some(&tab.model.screen));
     for (bytes, reason) in [(file("broadcast", "other"), "not one of this"), (vec![1], "not a Web")]

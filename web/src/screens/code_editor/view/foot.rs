@@ -3,12 +3,13 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::screens::code_editor::drafts::RECENT_VERSIONS;
 use crate::screens::code_editor::view::button;
 use crate::screens::code_editor::{Action, Drawer, Writing, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::file::read;
-use crate::shared::words::tr;
+use crate::shared::words::{say, tr};
 
 pub(super) fn row(writing: &Writing, page: &Page<Action>, hand_in: Html) -> Html {
     let language = page.language;
@@ -46,6 +47,8 @@ fn menu(writing: &Writing, page: &Page<Action>) -> Html {
         files.and_then(|files| files.get(0)).iter().for_each(|file| read(file, load.clone()));
     };
     let versions = &writing.record().earlier;
+    let count = RECENT_VERSIONS;
+    let delete = say!(language, "Delete all but the newest {count}");
     let version = |(index, text): (usize, &String)| {
         button(page, "button", &words::version(language, index, text), Action::Restore(index))
     };
@@ -61,6 +64,9 @@ fn menu(writing: &Writing, page: &Page<Action>) -> Html {
             if !versions.is_empty() {
                 <p>{ earlier }</p>
                 { for versions.iter().enumerate().map(version) }
+            }
+            if versions.len() > count {
+                { button(page, "button", &delete, Action::DeleteOldVersions) }
             }
         </Dropdown>
     }

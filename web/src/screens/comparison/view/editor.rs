@@ -1,15 +1,15 @@
 //! The editor: the machines, the duration, and a row for each fault.
 
 use lockstep_core::comparison::{Comparison, MACHINES, Target};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::comparison::draft::{Draft, Mistake, Row};
 use crate::screens::comparison::view::{ADD, EDITOR};
 use crate::screens::comparison::{Action, Edit, Kind, words};
-use crate::shared::ui::Page;
 use crate::shared::ui::file::read;
 use crate::shared::ui::icons::{icon, icon_button, paths};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, say, sentences, tr};
 
 /// The id of the error message.
@@ -143,16 +143,16 @@ fn select(
     label: &'static str,
     options: Vec<(String, bool, Edit)>,
 ) -> Html {
-    let option = |(text, selected, _): &(String, bool, Edit)| {
-        html! { <option key={text.clone()} selected={*selected}>{ text }</option> }
+    let option = |(index, (text, selected, _)): (usize, &(String, bool, Edit))| {
+        let value = index.to_string();
+        html! { <option key={text.clone()} {value} selected={*selected}>{ text }</option> }
     };
-    let drawn: Html = options.iter().map(option).collect();
-    let onchange = page.dispatch.filter_reform(move |event: Event| {
-        let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        options.get(usize::try_from(chosen).ok()?).map(|(.., edit)| edit.clone())
+    let drawn: Html = options.iter().enumerate().map(option).collect();
+    let onchange = page.dispatch.filter_reform(move |value: String| {
+        options.get(value.parse::<usize>().ok()?).map(|(.., edit)| edit.clone())
     });
-    let onchange = Callback::from(move |event| onchange.emit(event).unwrap_or_default());
-    html! { <select {key} class="field" aria-label={label} {onchange}>{ drawn }</select> }
+    let list = html! { <select {key} class="field" aria-label={label}>{ drawn }</select> };
+    inputs::select(onchange, list)
 }
 
 fn number(
@@ -162,9 +162,7 @@ fn number(
     is_wrong: bool,
     edit: impl Fn(String) -> Edit + 'static,
 ) -> Html {
-    let oninput = page.dispatch.reform(move |event: InputEvent| {
-        edit(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
+    let oninput = inputs::typed(page.dispatch.reform(edit));
     html! {
         <input
             class="field"

@@ -2,11 +2,10 @@
 
 use lockstep_core::lab::declared::Number;
 use lockstep_core::lab::{Lab, LabConfig};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::exercise::{Action, MoveForm};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::words;
 
 /// Draws a control for each argument. Returns `None` unless the move is a declared lab's request.
@@ -55,10 +54,10 @@ fn number(
     page: &Page<Action>,
 ) -> Html {
     let (name, before) = (words(lab).term(page.language, row.name), form.clone());
-    let oninput = page.dispatch.reform(move |event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        Action::Form(Some(before.with_argument(index, &text)))
-    });
+    let oninput = inputs::typed(
+        page.dispatch
+            .reform(move |text: String| Action::Form(Some(before.with_argument(index, &text)))),
+    );
     html! {
         <label key={row.name} class="move-text">
             { page.language.with_aside(&name, &format!("{}–{}", row.bounds.low, row.bounds.high)) }

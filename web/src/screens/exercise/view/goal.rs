@@ -1,11 +1,10 @@
 //! The task, and the lines of the goal with their ticks.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::{TASK, button};
 use crate::screens::exercise::{Action, Solving, words};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, columns, say, tr};
 
 /// The longest task that is not folded, in Latin letters.
@@ -91,17 +90,19 @@ fn named_setting(solving: &Solving, page: &Page<Action>) -> Html {
     let option = |(index, setting): (usize, &Option<_>)| {
         let none = || say!(language, "Choose…");
         let label = setting.map_or_else(none, |setting| words::setting(language, setting));
-        html! { <option key={index} selected={*setting == named}>{ label }</option> }
+        let value = index.to_string();
+        html! { <option key={index} {value} selected={*setting == named}>{ label }</option> }
     };
     let options: Html = all.iter().enumerate().map(option).collect();
-    let onchange = page.dispatch.reform(move |event: Event| {
-        let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-        Action::Name(usize::try_from(index).ok().and_then(|index| *all.get(index)?))
+    let onchange = page.dispatch.reform(move |value: String| {
+        Action::Name(value.parse::<usize>().ok().and_then(|index| *all.get(index)?))
     });
     html! {
         <label class="named-setting">
             { tr!(language, "Your setting") }
-            <select class="field" {onchange}>{ options }</select>
+            { inputs::select(onchange, html! {
+                <select class="field">{ options }</select>
+            }) }
         </label>
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_core::scenario::exercise::MAX_REASON_CHARS;
 use yew::prelude::*;
 
-use super::{LINK, REASON, button, submit};
+use super::{LINK, REASON, button};
 use crate::screens::exercise::{Action, Solving};
 use crate::shared::ui::Page;
 use crate::shared::ui::text_area::TextArea;
@@ -48,7 +48,7 @@ pub(super) fn form(solving: &Solving, page: &Page<Action>) -> Html {
     let (number, other) = (&solving.own.student, tr!(page.language, "Not my number"));
     let back = button(page, "button", back, Action::HandingIn(false));
     html! {
-        <form class="hand-in" onsubmit={submit(page, action)}>
+        <form class="hand-in" onsubmit={page.submit(action)}>
             if solving.own.student.is_empty() {
                 <p id={REASON} tabindex="-1">{ needs_number }</p>
                 <div class="exercise-buttons">

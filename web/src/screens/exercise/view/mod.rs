@@ -94,11 +94,3 @@ fn button(page: &Page<Action>, class: &'static str, label: &str, action: Action)
     let onclick = page.on::<MouseEvent>(action);
     html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
-
-/// Makes the callback of a form that sends `action` in place of leaving the page.
-fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
-    page.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        action.clone()
-    })
-}

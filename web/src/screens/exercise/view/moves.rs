@@ -6,15 +6,14 @@ use lockstep_core::lab::{Choice, LabConfig, Names, Session};
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{FORM, arguments, button, submit};
+use super::{FORM, arguments, button};
 use crate::screens::exercise::form::DISK_SPEEDS;
 use crate::screens::exercise::form::{BOTH_SIDES, example};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::run::{self, Play, Run};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::{Language, say, sentences, tr};
 
@@ -90,7 +89,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             class="exercise-moves move-form"
             aria-label={name.clone()}
             tabindex="-1"
-            onsubmit={submit(page, Action::Submit)}
+            onsubmit={page.submit(Action::Submit)}
         >
             <p>
                 <b>{ name }{ liar }{ language.with_label("", "") }</b>
@@ -259,9 +258,7 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
         _ => return Html::default(),
     };
     let is_long = is_script(&form.permission.kind);
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Type(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Type));
     html! {
         <label class={classes!("move-text", is_long.then_some("long"))}>
             { label }

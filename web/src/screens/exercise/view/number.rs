@@ -1,12 +1,11 @@
 //! The start of an exercise: the form for the student number.
 
 use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{NUMBER, button, submit};
+use super::{NUMBER, button};
 use crate::screens::exercise::{Action, Solving};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, tr};
 
 /// Returns "Exercise · Raft · The vanishing entry".
@@ -35,11 +34,9 @@ pub(crate) fn form(solving: &Solving, page: &Page<Action>) -> Html {
     let without = tr!(page.language, "Practise without a number");
     let changes =
         tr!(page.language, "Another number gives another variant, so your moves will be removed.");
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Number(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Number));
     html! {
-        <form class="card" onsubmit={submit(page, Action::Start)}>
+        <form class="card" onsubmit={page.submit(Action::Start)}>
             <p class="kicker">{ kicker(solving, page.language) }</p>
             <h2><label for={NUMBER}>{ question }</label></h2>
             <input

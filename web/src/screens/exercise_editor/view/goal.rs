@@ -86,10 +86,7 @@ fn line(editor: &Editor, text: &str, page: &Page<Action>) -> Html {
 
 fn form(editor: &Editor, page: &Page<Action>) -> Html {
     let (language, (text, refused)) = (page.language, &editor.line);
-    let onsubmit = page.dispatch.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        Action::AddLine
-    });
+    let onsubmit = page.submit(Action::AddLine);
     let form = |(form, meaning): (&'static str, crate::shared::words::Text)| {
         html! { <li key={form}><code>{ form }</code>{ " " }{ language.translate(meaning) }</li> }
     };

@@ -5,11 +5,10 @@ mod solution;
 mod task;
 mod trial;
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{Action, Draft, Editor, Number, Step, Work, words};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::Text;
 
 /// Draws the panel. `address` is the page's address as students can open it.
@@ -64,8 +63,7 @@ pub(crate) fn panel(editor: &Editor, address: &str, page: &Page<Action>) -> Html
 
 /// Makes a callback that sends an input field's text.
 fn typed(page: &Page<Action>, action: impl Fn(String) -> Action + 'static) -> Callback<InputEvent> {
-    let input = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>();
-    page.dispatch.reform(move |event| action(input(event).value()))
+    inputs::typed(page.dispatch.reform(action))
 }
 
 /// Draws the field of a number, and its bounds while the typed text is outside them.

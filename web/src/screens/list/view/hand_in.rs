@@ -3,7 +3,7 @@
 use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 use yew::prelude::*;
 
-use super::{HAND_IN, NUMBER, Picker, button, copied_link, submit, typed};
+use super::{HAND_IN, NUMBER, Picker, button, copied_link, typed};
 use crate::screens::list::work::{Gathered, Work};
 use crate::screens::list::{Action, Following, words};
 use crate::shared::words::{Language, plural, say, sentences, tr};
@@ -44,7 +44,7 @@ fn number_form(picker: &Picker<'_>) -> Html {
         "It gives you your own variant of each exercise. This browser keeps it with your work."
     );
     html! {
-        <form onsubmit={submit(page, Action::UseNumber)}>
+        <form onsubmit={page.submit(Action::UseNumber)}>
             <label for={NUMBER}>{ label }</label>
             <input
                 id={NUMBER}

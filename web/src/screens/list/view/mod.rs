@@ -15,7 +15,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::list::{Action, Edit, Lists, words};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{say, tr};
 
 /// The ids of the elements that take the focus.
@@ -90,17 +90,7 @@ fn mark_button(page: &Page<Action>, link: String) -> Html {
 
 /// Returns the `oninput` callback of a text field.
 fn typed(page: &Page<Action>, action: impl Fn(String) -> Action + 'static) -> Callback<InputEvent> {
-    page.dispatch.reform(move |event: InputEvent| {
-        action(event.target_unchecked_into::<HtmlInputElement>().value())
-    })
-}
-
-/// Returns an `onsubmit` callback that sends `action` instead of submitting the form.
-fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
-    page.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        action.clone()
-    })
+    inputs::typed(page.dispatch.reform(action))
 }
 
 /// Draws the copied link in a field, in case the clipboard was not accessible.

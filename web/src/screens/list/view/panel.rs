@@ -5,7 +5,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{ADD_LINK, DOWN, LINK_FIELD, NAME, Picker, UNDO, UP};
-use super::{button, copied_link, mark_button, submit, typed};
+use super::{button, copied_link, mark_button, typed};
 use crate::screens::list::draft::{Draft, Loss};
 use crate::screens::list::{Action, Edit, words};
 use crate::shared::ui::Page;
@@ -150,7 +150,7 @@ fn own_link(draft: &Draft, page: &Page<Action>) -> Html {
         };
     };
     html! {
-        <form class="my-list-form" onsubmit={submit(page, Action::Edit(Edit::AddLink))}>
+        <form class="my-list-form" onsubmit={page.submit(Action::Edit(Edit::AddLink))}>
             <label for={LINK_FIELD}>{ label }</label>
             <input
                 id={LINK_FIELD}

@@ -1,12 +1,11 @@
 //! The columns that were read from each table, and the controls that correct them.
 
 use lockstep_core::marking::read::{Basis, Layout, Pick, Role, Taken};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::screens::marking::{Action, Marking, words};
-use crate::shared::ui::Page;
 use crate::shared::ui::slots::{SLOT, filled};
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::say;
 
 /// The maximum number of tables that are listed without folding.
@@ -82,8 +81,7 @@ fn labels(layout: &Layout, taken: &Taken, page: &Page<Action>) -> String {
 /// Draws the field that chooses a role's column.
 fn field(file: usize, layout: &Layout, taken: &Taken, page: &Page<Action>) -> Html {
     let (language, table, role) = (page.language, layout.source.clone(), taken.role);
-    let onchange = page.dispatch.reform(move |event: Event| {
-        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+    let onchange = page.dispatch.reform(move |value: String| {
         let pick =
             value.parse().ok().map(Pick::Index).or((value == NOTHING).then_some(Pick::Nothing));
         Action::Correct { file, table: table.clone(), role, pick }
@@ -104,9 +102,11 @@ fn field(file: usize, layout: &Layout, taken: &Taken, page: &Page<Action>) -> Ht
     html! {
         <label>
             { words::role(language, role) }
-            <select class="field" {onchange}>
-                { for fixed.into_iter().chain(columns).map(option) }
-            </select>
+            { inputs::select(onchange, html! {
+                <select class="field">
+                    { for fixed.into_iter().chain(columns).map(option) }
+                </select>
+            }) }
         </label>
     }
 }

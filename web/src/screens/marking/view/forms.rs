@@ -3,7 +3,7 @@
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::List;
-use web_sys::{FileList, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use super::{button, code};
@@ -11,6 +11,7 @@ use crate::screens::list::words::name;
 use crate::screens::marking::{
     Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files, words,
 };
+use crate::shared::ui::inputs;
 use crate::shared::ui::{Page, file};
 use crate::shared::words::{Language, Text};
 
@@ -25,10 +26,8 @@ enum Takes {
 /// Draws the form for the exercise. It offers the lecturer's `own` list.
 pub(super) fn exercise(marking: &Marking, own: &List, page: &Page<Action>) -> Html {
     let language = page.language;
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::TypeExercise(event.target_unchecked_into::<HtmlInputElement>().value())
-    });
-    let onsubmit = submit(page, Action::Choose(marking.exercise_text.clone()));
+    let oninput = inputs::typed(page.dispatch.reform(Action::TypeExercise));
+    let onsubmit = page.submit(Action::Choose(marking.exercise_text.clone()));
     let chosen = page.dispatch.reform(Action::ChooseFile);
     let read =
         move |list: &FileList| list.get(0).iter().for_each(|it| file::read(it, chosen.clone()));
@@ -115,17 +114,14 @@ fn built_ins(marking: &Marking, page: &Page<Action>) -> Html {
     let all = BuiltIn::all().map(Proposal::Exercise).chain(Challenge::ALL.map(Proposal::Challenge));
     let none = (String::new(), page.language.translate(words::CHOOSE).to_owned());
     let options = [none].into_iter().chain(all.map(|task| choice(page.language, task)));
-    let onchange = page.dispatch.reform(|event: Event| {
-        Action::Choose(event.target_unchecked_into::<HtmlSelectElement>().value())
-    });
-    html! { <select class="field" {onchange}>{ for options.map(option) }</select> }
+    let onchange = page.dispatch.reform(Action::Choose);
+    let list = html! { <select class="field">{ for options.map(option) }</select> };
+    inputs::select(onchange, list)
 }
 
 pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) -> Html {
     let (language, dispatch) = (page.language, page.dispatch.clone());
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::TypeHandIns(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::TypeHandIns));
     let for_folder = dispatch.clone();
     let add_folder = move |list: &FileList| files::add_folder(list, for_folder.clone());
     let add = move |list: &FileList| files::add(list, dispatch.clone());
@@ -152,14 +148,6 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
             { button(page, "primary", words::ADD_PASTED, Action::AddPasted) }
         </section>
     }
-}
-
-/// Returns an `onsubmit` callback that sends `action` instead of submitting the form.
-pub(super) fn submit(page: &Page<Action>, action: Action) -> Callback<SubmitEvent> {
-    page.dispatch.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        action.clone()
-    })
 }
 
 fn file_button(label: &'static str, takes: Takes, take: impl Fn(&FileList) + 'static) -> Html {

@@ -82,10 +82,10 @@ fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) 
 
 /// Ignores the second click of a double click, which would hit the next view's button.
 fn once(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
-    let dispatch = page.dispatch.clone();
+    let send = page.on(action);
     Callback::from(move |event: MouseEvent| {
         if event.detail() < 2 {
-            dispatch.emit(action.clone());
+            send.emit(());
         }
     })
 }

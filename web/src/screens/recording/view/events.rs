@@ -1,11 +1,10 @@
 //! The list of the events and operations that the timeline shows.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::recording::rows::{PAGE, Rows};
 use crate::screens::recording::{Action, Item, Shown};
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::number::grouped;
 use crate::shared::words::{say, tr};
 
@@ -30,11 +29,7 @@ pub(super) fn card(shown: &Shown, page: &Page<Action>) -> Html {
             </li>
         }
     };
-    let oninput = page.dispatch.reform(|event: InputEvent| {
-        Action::Search(
-            event.target_dyn_into::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default(),
-        )
-    });
+    let oninput = inputs::typed(page.dispatch.reform(Action::Search));
     let turn = |label, skipped: Option<usize>| {
         let onclick = skipped.map(|skipped| page.on::<MouseEvent>(Action::Skip(skipped)));
         html! {

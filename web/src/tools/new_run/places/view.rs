@@ -4,12 +4,12 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::lab::config::Places;
 use lockstep_core::labs::raft::advice::Warning;
 use lockstep_core::sim::place::{MAX_NAME_BYTES, Place, round_trip_us};
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::player::interventions::numbers;
+use crate::shared::ui::inputs;
+use crate::shared::ui::sending;
 use crate::shared::words::capitalised;
-use crate::tools::new_run::Action;
 use crate::tools::new_run::input::described;
 use crate::tools::new_run::lab::Parts;
 use crate::tools::new_run::places::{PlacesForm, ROUND_TRIP, pairs, short_timeout};
@@ -62,12 +62,7 @@ impl Parts<'_> {
 
     /// Makes a callback that changes the places.
     fn on_places<E: 'static>(&self, change: impl Fn(&mut PlacesForm, E) + 'static) -> Callback<E> {
-        let new_run = self.new_run.clone();
-        self.page.dispatch.reform(move |input| {
-            let mut new_run = new_run.clone();
-            new_run.change_places(|form| change(form, input));
-            Action::Change(Box::new(new_run))
-        })
+        self.change(move |new_run, input| new_run.change_places(|form| change(form, input)))
     }
 
     fn region(&self, form: &PlacesForm, place: Place) -> Html {
@@ -89,7 +84,7 @@ impl Parts<'_> {
         let [label, add_label, rule] = self.page.language.new_place();
         let is_wrong = !form.name.trim().is_empty() && form.named().is_none();
         let add = self.on_places(|form, ()| form.add_named());
-        let onclick = add.reform(|_: MouseEvent| ());
+        let onclick = sending(&add, ());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 // Enter would otherwise begin the run.
@@ -97,8 +92,7 @@ impl Parts<'_> {
                 add.emit(());
             }
         });
-        let oninput =
-            self.change(|new_run, input| new_run.change_places(|form| form.name = input.value()));
+        let oninput = inputs::typed(self.on_places(|form, name| form.name = name));
         html! {
             <div class="regions">
                 <input
@@ -130,16 +124,17 @@ impl Parts<'_> {
                 </option>
             }
         };
-        let onchange = self.on_places(move |form, event: Event| {
-            let select = event.target_unchecked_into::<HtmlSelectElement>();
-            form.put(node, Place::named(&select.value()));
+        let onchange = self.on_places(move |form, value: String| {
+            form.put(node, Place::named(&value));
         });
         html! {
             <label key={format!("{node} {key}")}>
                 { node.to_string() }
-                <select class="field" name={format!("place-{node}")} {onchange}>
-                    { for form.known().into_iter().map(Some).chain([None]).map(option) }
-                </select>
+                { inputs::select(onchange, html! {
+                    <select class="field" name={format!("place-{node}")}>
+                        { for form.known().into_iter().map(Some).chain([None]).map(option) }
+                    </select>
+                }) }
             </label>
         }
     }

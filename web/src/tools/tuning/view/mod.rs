@@ -4,10 +4,9 @@ mod plot;
 mod table;
 
 use lockstep_core::tuning::Report;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::shared::ui::Page;
+use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Text, tr};
 use crate::tools::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning, words};
 
@@ -52,10 +51,9 @@ pub(crate) fn dialog(tuning: &Tuning, page: &Page<Action>) -> Html {
 /// Draws the limit on heartbeat traffic, the progress, and Stop.
 fn controls(tuning: &Tuning, page: &Page<Action>) -> Html {
     let language = page.language;
-    let onchange = page.dispatch.reform(|event: Event| {
-        let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        Action::Search(value.parse().unwrap_or(DEFAULT_TRAFFIC))
-    });
+    let onchange = page
+        .dispatch
+        .reform(|value: String| Action::Search(value.parse().unwrap_or(DEFAULT_TRAFFIC)));
     let option = |factor: u64| {
         html! {
             <option value={factor.to_string()} selected={factor == tuning.traffic}>
@@ -74,7 +72,9 @@ fn controls(tuning: &Tuning, page: &Page<Action>) -> Html {
         <div class="tuning-controls">
             <label>
                 { language.translate(words::TRAFFIC) }
-                <select class="field" {onchange}>{ for TRAFFIC.map(option) }</select>
+                { inputs::select(onchange, html! {
+                    <select class="field">{ for TRAFFIC.map(option) }</select>
+                }) }
             </label>
             { button(page, "button", text, action) }
             if tuning.status == Status::Running {

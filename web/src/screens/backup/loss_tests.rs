@@ -1,0 +1,432 @@
+//! Attempts to lose written work, in simulated browsers with several tabs.
+
+use lockstep_core::exercise::BuiltIn;
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::list::Target;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+
+use super::collect;
+use super::restore::{Outcome, restore};
+use crate::app::action::{Action, Open, Page};
+use crate::app::effect::{Effect, Slot};
+use crate::app::features::backup::{never_stored, unsaved};
+use crate::app::features::script::make_move;
+use crate::app::lazy_ui::{LAZY_UI, LazyUi};
+use crate::app::model::{Model, Notice};
+use crate::app::update::tests::{Random, page, seeds, settle};
+use crate::app::update::update;
+use crate::app::view::rendered::Rendered;
+use crate::screens::code_editor::drafts::Shelf;
+use crate::screens::code_editor::{self, Task};
+use crate::screens::exercise_editor::{self, Text};
+use crate::screens::list::{self, Stored};
+use crate::screens::marking;
+use crate::screens::screen::Screen;
+use crate::screens::story_editor::{self, Field};
+use crate::shared::run::Play;
+use crate::tools::saved::draft::Draft;
+use crate::tools::saved::drafts::Drafts;
+use crate::tools::saved::store::{Entries, InMemory, Store};
+use crate::tools::saved::trail::{self, MAX_LAST};
+use crate::tools::saved::{self, Said, storage};
+
+/// A story's draft, as the sixth release stored it.
+const RELEASED_DRAFT: &str = "last:own gVx397B9yT0OQDAYANAiYvUzSuQ7gNjEGQziDI02QaRN2orUZOU\
+    UdrdwFRubE-ACxpfnINuwzGkePbTuEfLv8miv7VyCTyFLoaOYyBgwI5DDILiioOpGJn-XuYV-s1K9oCAVFxo9";
+
+struct Tab {
+    model: Model,
+    drafts: Drafts,
+    shelf: Shelf,
+}
+
+impl Default for Tab {
+    fn default() -> Self {
+        Self { model: page(), drafts: Drafts::default(), shelf: Shelf::default() }
+    }
+}
+
+impl Tab {
+    fn unsaved(&self) -> Vec<(String, String)> {
+        self.drafts.unsaved.iter().map(Draft::entry).chain(unsaved(&self.model)).collect()
+    }
+}
+
+/// A browser with two tabs. Neither hears of the other's writes.
+#[derive(Default)]
+struct Browser {
+    store: InMemory,
+    tab: Tab,
+    other: Tab,
+    clock: u64,
+}
+
+impl Browser {
+    fn send(&mut self, action: Action) {
+        let is_woken = action == Action::Trail(trail::Action::Wake);
+        let effects = update(&mut self.tab.model, action);
+        settle(&mut self.tab.model);
+        let followed = LAZY_UI.follow(&mut self.tab.model, is_woken);
+        let answers =
+            Vec::from_iter(followed.into_iter().chain(effects).flat_map(|it| self.perform(it)));
+        answers.into_iter().for_each(|answer| self.send(answer));
+    }
+
+    fn perform(&mut self, effect: Effect) -> Vec<Action> {
+        self.clock += 1;
+        let (store, tab, now) = (&mut self.store, &mut self.tab, format!("2027 {:06}", self.clock));
+        vec![match effect {
+            Effect::Memory(memory) => {
+                let answers = storage::perform(store, &mut tab.drafts, memory, &now);
+                return answers.into_iter().map(Action::Saved).collect();
+            }
+            Effect::Tell(step) if !storage::autosave(store, &step, &now) => {
+                Action::Trail(trail::Action::Refused)
+            }
+            Effect::Store(Slot::List(Stored::Draft), link) if !store.set("list", &link) => {
+                Action::List(list::Action::Refused)
+            }
+            Effect::GoBack => {
+                let state = tab.model.trail.beneath.last().and_then(|held| held.text());
+                Action::Open(Open::Visit(state, String::new()))
+            }
+            Effect::Write(task) => Action::Write(match *task {
+                Task::Recall => code_editor::Action::Recalled(tab.shelf.read(store)),
+                Task::Store(challenge, record) => code_editor::Action::Stored(
+                    challenge,
+                    tab.shelf.write(store, challenge, record),
+                ),
+                _ => return Vec::new(),
+            }),
+            _ => return Vec::new(),
+        }]
+    }
+
+    fn switch_tabs(&mut self) {
+        std::mem::swap(&mut self.tab, &mut self.other);
+    }
+
+    fn visit(&mut self, fragment: &str) {
+        self.send(Action::Open(Open::Visit(None, fragment.to_owned())));
+    }
+
+    fn look_at_links(&mut self, count: usize) {
+        for _ in 0..count {
+            self.visit(&Scenario { seed: 100 + self.clock, ..Scenario::default() }.encode());
+        }
+    }
+
+    fn begin_story(&mut self) {
+        self.visit("story=split-vote");
+        self.send(Action::Author(story_editor::Action::New));
+    }
+
+    fn begin_exercise(&mut self) {
+        self.send(Action::Open(Open::FirstRun(Lab::Raft)));
+        self.send(Action::ExerciseEditor(exercise_editor::Action::MakeOwn));
+    }
+
+    fn begin_code(&mut self) {
+        lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
+        self.visit("write=echo");
+    }
+
+    /// Appends a word to the text in the open editor. Returns `false` if there is no editor.
+    fn write(&mut self, word: &str) -> bool {
+        let (model, run) = (&self.tab.model, self.tab.model.scenario());
+        let action = match model.screen {
+            Screen::StoryEditor => {
+                let note = run.captions.into_iter().find(|it| it.at == model.run.scene.moment);
+                let text = note.map(|note| note.english).unwrap_or_default();
+                Action::Author(story_editor::Action::Type(Field::Sentence, text + word))
+            }
+            Screen::ExerciseEditor => {
+                let text =
+                    run.exercise.map(|it| it.task.english.replace('…', "")).unwrap_or_default();
+                Action::ExerciseEditor(exercise_editor::Action::Write(Text::Task, text + word))
+            }
+            Screen::CodeEditor => {
+                let text = model.writing.as_ref().unwrap().text();
+                Action::Write(code_editor::Action::Edit(format!("{text}// {word}\n")))
+            }
+            _ => return false,
+        };
+        self.send(action);
+        true
+    }
+
+    fn drafts(&mut self) -> Vec<Draft> {
+        self.send(Action::Saved(saved::Action::ShowDrafts));
+        self.send(Action::Page(Page::CloseDialog));
+        self.tab.model.saved.drafts.clone()
+    }
+
+    /// Returns the titles that the list of drafts shows.
+    fn titles(&mut self) -> Vec<String> {
+        self.send(Action::Saved(saved::Action::ShowDrafts));
+        let titles = Rendered::of(&self.tab.model).texts(".drafts b");
+        self.send(Action::Page(Page::CloseDialog));
+        titles
+    }
+
+    fn open_draft(&mut self, index: usize) {
+        if let Some(draft) = self.drafts().into_iter().cycle().nth(index) {
+            self.send(Action::Saved(saved::Action::OpenDraft(Box::new(draft))));
+        }
+    }
+
+    fn backup(&self) -> Entries {
+        collect(&self.store, self.tab.unsaved())
+    }
+
+    /// Returns all that is stored, or that a tab knows to be unsaved, as plain text.
+    fn contents(&self) -> String {
+        plain(
+            self.store
+                .texts
+                .clone()
+                .into_iter()
+                .chain(self.tab.unsaved())
+                .chain(self.other.unsaved()),
+        )
+    }
+}
+
+/// Returns the drafts, the code and the names among these entries as plain text.
+fn plain(entries: impl IntoIterator<Item = (String, String)>) -> String {
+    let decoded = |(key, text): (String, String)| match Draft::of_entry(&key, &text) {
+        Some(draft) => Scenario::decode(&draft.link).unwrap().to_json(),
+        None => key + &text,
+    };
+    entries.into_iter().map(decoded).collect()
+}
+
+/// Takes a random step in `browser`, and updates the `words` that it must hold. `elsewhere` is
+/// another browser's backup.
+fn take_step(
+    browser: &mut Browser,
+    words: &mut Vec<String>,
+    elsewhere: &Entries,
+    random: &mut Random,
+) {
+    let words_in = |text: String| {
+        let marked = text.split('«').skip(1).filter_map(|it| it.split_once('»'));
+        Vec::from_iter(marked.map(|(word, _)| format!("«{word}»")))
+    };
+    match random.below(15) {
+        0 => browser.begin_story(),
+        1 => browser.begin_exercise(),
+        2 => browser.begin_code(),
+        3 | 4 => browser.open_draft(random.below(3)),
+        5 | 6 => browser.switch_tabs(),
+        7 => browser.look_at_links(MAX_LAST + 1),
+        8 => browser.send(Action::Page(Page::Stories)),
+        9 => {
+            browser.send(Action::Play(Play::SeekBy(50_000)));
+            browser.send(Action::Trail(trail::Action::Wake));
+        }
+        10 => browser.store.room_bytes = random.pick(&[None, None, Some(0), Some(100)]),
+        11 | 12 => {
+            let is_whole = restore(elsewhere, &mut browser.store).refused == 0;
+            assert!(is_whole || browser.store.room_bytes.is_some());
+            if is_whole {
+                words.extend(words_in(plain(elsewhere.clone())));
+            }
+        }
+        13 => {
+            // A tab closes without any last event. If it has warned, its backup is restored.
+            let backup = (!browser.tab.unsaved().is_empty()).then(|| browser.backup());
+            (browser.tab, browser.store.room_bytes) = (Tab::default(), None);
+            restore(&backup.unwrap_or_default(), &mut browser.store);
+        }
+        _ => {
+            let Some(draft) = browser.drafts().pop() else { return };
+            browser.send(Action::Saved(saved::Action::DeleteDraft(draft.key.clone())));
+            assert!(browser.drafts().iter().all(|other| other.key != draft.key));
+            let deleted = words_in(plain([draft.entry()]));
+            words.retain(|word| !deleted.contains(word));
+        }
+    }
+    for _ in 0..random.below(3) {
+        let word = format!("«{}»", random.below(1_000_000));
+        words.extend(browser.write(&word).then_some(word));
+    }
+}
+
+#[test]
+fn every_written_word_stays_until_its_draft_is_deleted() {
+    let mut checked = 0;
+    for seed in seeds(6, 200) {
+        let mut random = Random::new(seed);
+        let mut browsers: [(Browser, Vec<String>); 2] = Default::default();
+        for step in 0..80 {
+            let index = usize::from(random.below(4) == 0);
+            let elsewhere = browsers[1 - index].0.backup();
+            let (browser, words) = &mut browsers[index];
+            take_step(browser, words, &elsewhere, &mut random);
+            let contents = browser.contents();
+            let lost = words.iter().find(|word| !contents.contains(*word));
+            assert_eq!(lost, None, "seed {seed}, step {step}");
+            checked += words.len();
+        }
+    }
+    assert!(checked > 1_000, "only {checked} words were looked for");
+}
+
+#[test]
+fn each_draft_is_listed_once_by_its_title_however_much_is_looked_at() {
+    let mut browser = Browser::default();
+    browser.begin_story();
+    browser.write("A sentence.");
+    browser.send(Action::Author(story_editor::Action::Type(Field::Title, "Week 3".to_owned())));
+    browser.begin_exercise();
+    browser.write("Stop n1.");
+    make_move(&mut browser.tab.model, vec![Choice::Crash(NodeId(0))]);
+    browser.send(Action::Page(Page::Stories));
+    for exercise in BuiltIn::all().take(MAX_LAST + 1) {
+        browser.visit(&format!("exercise={}", exercise.name));
+    }
+    browser.visit(&Story::SplitVote.scenario().encode());
+    for (index, screen) in [Screen::ExerciseEditor, Screen::StoryEditor].into_iter().enumerate() {
+        browser.open_draft(index);
+        assert_eq!(browser.tab.model.screen, screen);
+        assert_eq!(browser.titles(), ["Stop n1.", "Week 3"]);
+    }
+    assert_eq!(browser.tab.model.saved.last.len(), MAX_LAST);
+}
+
+#[test]
+fn an_exercise_without_a_move_keeps_its_task() {
+    let mut browser = Browser::default();
+    browser.begin_exercise();
+    assert_eq!(browser.drafts(), []);
+    browser.write("Stop n1.");
+    browser.switch_tabs();
+    browser.open_draft(0);
+    let [opened, written] =
+        [browser.tab, browser.other].map(|tab| tab.model.per_run.exercise_editor.unwrap().draft);
+    assert_eq!(opened, written);
+}
+
+#[test]
+fn a_released_draft_survives_a_restore_in_either_order_and_a_full_storage() {
+    let draft = Entries::from([(RELEASED_DRAFT.to_owned(), "2026-12-20 10:00:00.000".to_owned())]);
+    let mut elsewhere = Browser::default();
+    elsewhere.look_at_links(MAX_LAST);
+    let runs = elsewhere.backup();
+    // 30 bytes are enough for an autosaved run's date, but not for a draft.
+    for (own, file, room_bytes) in
+        [(&draft, &runs, None), (&runs, &draft, None), (&draft, &runs, Some(30))]
+    {
+        let store = InMemory { texts: own.clone(), room_bytes };
+        let mut browser = Browser { store, clock: 1_000, ..Browser::default() };
+        assert_eq!(restore(file, &mut browser.store).added, file.len());
+        assert_eq!(restore(file, &mut browser.store), Outcome::default());
+        browser.look_at_links(MAX_LAST + 1);
+        let [listed] = browser.drafts().try_into().unwrap();
+        assert!(RELEASED_DRAFT.ends_with(&listed.link) && !listed.title.is_empty());
+        browser.store.room_bytes = None;
+        browser.open_draft(0);
+        assert_eq!((browser.drafts().len(), browser.store.get(RELEASED_DRAFT)), (1, None));
+    }
+}
+
+#[test]
+fn a_restore_keeps_the_autosaved_runs_of_both_sides() {
+    let [mut own, other] = [0, 1_000].map(|clock| {
+        let mut browser = Browser { clock, ..Browser::default() };
+        browser.look_at_links(MAX_LAST);
+        browser
+    });
+    restore(&other.backup(), &mut own.store);
+    own.look_at_links(1);
+    assert_eq!(own.store.texts.len(), 2 * MAX_LAST);
+}
+
+#[test]
+fn a_second_tab_leaves_a_second_draft_only_if_it_writes() {
+    let mut browser = Browser::default();
+    browser.begin_story();
+    browser.write("a");
+    browser.switch_tabs();
+    browser.open_draft(0);
+    browser.write("b");
+    browser.switch_tabs();
+    assert_eq!(browser.titles(), ["ab"]);
+    browser.write("b");
+    browser.write("c");
+    assert_eq!(browser.titles(), ["abc", "ab"]);
+}
+
+#[test]
+fn work_that_finds_no_room_is_reported_and_backed_up_and_a_draft_is_stored_later() {
+    let mut browser = Browser::default();
+    browser.begin_story();
+    browser.store.room_bytes = Some(0);
+    browser.write("my story");
+    assert_eq!(browser.tab.model.notice, Some(Notice::Saved(Said::Refused)));
+    browser.begin_code();
+    browser.write("my code");
+    let backup = plain(browser.backup());
+    assert!(backup.contains("my story") && backup.contains("my code"));
+    assert!(browser.drafts()[0].is_unsaved);
+    browser.store.room_bytes = None;
+    assert!(!browser.drafts()[0].is_unsaved);
+}
+
+#[test]
+fn earlier_versions_of_code_stay_until_they_are_deleted() {
+    let mut browser = Browser::default();
+    browser.begin_code();
+    for version in 0..13 {
+        browser.write(&format!("«{version}»"));
+        browser.send(Action::Write(code_editor::Action::Reset));
+    }
+    let mut other = Browser::default();
+    other.begin_code();
+    other.write("own");
+    other.send(Action::Write(code_editor::Action::Reset));
+    restore(&browser.backup(), &mut other.store);
+    assert!(other.contents().contains("«0»"));
+    browser.send(Action::Write(code_editor::Action::DeleteOldVersions));
+    assert!(!browser.contents().contains("«0»") && browser.contents().contains("«1»"));
+}
+
+#[test]
+fn a_list_that_is_replaced_or_cannot_be_joined_becomes_a_draft() {
+    let start = |name: &str| {
+        let items = vec![Target::Story(Story::SplitVote)];
+        Action::List(list::Action::Edit(list::Edit::Start(name.to_owned(), items)))
+    };
+    let [mut own, mut other] = <[Browser; 2]>::default();
+    own.send(start("Week 1"));
+    own.send(start("Week 2"));
+    other.store.room_bytes = Some(0);
+    other.send(start("Week 3"));
+    restore(&other.backup(), &mut own.store);
+    assert_eq!(own.titles(), ["Week 1", "Week 3"]);
+    own.open_draft(0);
+    own.send(Action::List(list::Action::Adopt));
+    assert_eq!(own.tab.model.lists.own().name, "Week 1");
+}
+
+#[test]
+fn a_name_that_another_tab_has_just_taken_is_not_overwritten_unannounced() {
+    let mut browser = Browser::default();
+    browser.send(Action::Saved(saved::Action::Show));
+    browser.send(Action::Saved(saved::Action::Name("mine".to_owned())));
+    browser.store.set("run:mine", "2027 link");
+    browser.send(Action::Saved(saved::Action::ChangedElsewhere));
+    assert_eq!(Rendered::of(&browser.tab.model).text(".keeping .primary"), "Overwrite");
+}
+
+#[test]
+fn a_reload_is_known_to_lose_hand_ins() {
+    let mut browser = Browser::default();
+    browser.visit("marking");
+    assert_eq!(never_stored(&browser.tab.model), [""; 0]);
+    browser.send(Action::Marking(marking::Action::AddFile("a.txt".to_owned(), Some(Vec::new()))));
+    assert_eq!(never_stored(&browser.tab.model), ["files"]);
+}
