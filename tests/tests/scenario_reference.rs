@@ -1,31 +1,14 @@
-//! The reference of scenario files (`docs/scenario-files.md` and `docs/labs/`) is complete and
-//! correct: its examples open, and it names everything that a file can name.
+//! The reference of scenario files (`docs/scenario-files.md` and `docs/labs/`) is complete: it
+//! names everything that a file can name.
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::scenario::{Expected, Scenario};
+use lockstep_core::scenario::Expected;
 use lockstep_core::sim::process::TimerKind;
 use lockstep_tests::manual::REFERENCE;
-
-/// The scenarios among its examples.
-fn examples() -> Vec<&'static str> {
-    let blocks = REFERENCE.split("```json").skip(1).filter_map(|block| block.split("```").next());
-    let blocks = blocks.map(|block| block.trim_start_matches('5'));
-    blocks.filter(|block| block.contains("lockstep")).collect()
-}
-
-#[test]
-fn every_example_is_a_scenario() {
-    let all = examples();
-    assert!(all.len() >= 4, "{}", all.len());
-    for example in all {
-        let read = Scenario::from_json(example);
-        assert!(read.is_ok(), "{example}: {}", read.expect_err("it was looked at"));
-    }
-}
 
 #[test]
 fn every_name_is_in_the_reference() {

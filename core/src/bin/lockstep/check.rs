@@ -17,7 +17,6 @@ mod options;
 mod text;
 
 use std::fmt::Display;
-use std::fs::File;
 use std::io::{self, Read};
 use std::process::ExitCode;
 
@@ -247,7 +246,7 @@ fn memory(options: &Arguments) -> Printed {
 /// Reads a file, but stops at the size limit, since a device or a pipe may never end.
 fn read_file(name: &str) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(name)?.take(LONGEST_HISTORY + 1).read_to_end(&mut bytes)?;
+    crate::source::open(name)?.take(LONGEST_HISTORY + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > LONGEST_HISTORY {
         let what = format!("more than the {LONGEST_HISTORY} bytes allowed");
         return Err(io::Error::new(io::ErrorKind::FileTooLarge, what));

@@ -14,8 +14,8 @@ use crate::failure::Failure;
 use crate::futures::odds;
 use crate::terminal::print;
 use crate::{
-    bench, challenge, check, compare, convert, exercises, export, go, help, log, mark, metrics,
-    random, run, stories, trace, tune, usage,
+    bench, challenge, check, compare, convert, exercises, export, go, help, labs, log, mark,
+    metrics, random, run, stories, trace, tune, usage,
 };
 
 /// The option that loads a Go program, in the commands that run a scenario.
@@ -71,6 +71,9 @@ enum Command {
     /// List the built-in stories, or print one as a scenario file.
     #[command(after_help = help::STORIES)]
     Stories(stories::Arguments),
+    /// List the labs, or the planted bugs and the checks of one.
+    #[command(after_help = help::LABS)]
+    Labs(labs::Arguments),
     /// List the built-in exercises, or print one as a scenario file.
     #[command(after_help = help::EXERCISES)]
     Exercises(exercises::Arguments),
@@ -140,6 +143,7 @@ pub(crate) fn run(mut arguments: Vec<OsString>) -> Result<ExitCode, Failure> {
         Command::Challenge(arguments) => challenge::run(arguments),
         Command::Go(arguments) => go::run(arguments),
         Command::Stories(arguments) => stories::run(arguments),
+        Command::Labs(arguments) => labs::run(arguments),
         Command::Exercises(arguments) => exercises::run(arguments),
         Command::Mark(arguments) => mark::run(arguments),
         Command::Bench(arguments) => bench::run(arguments),

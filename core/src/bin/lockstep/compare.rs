@@ -4,7 +4,6 @@ mod json;
 mod table;
 
 use std::fmt::Display;
-use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
@@ -12,7 +11,7 @@ use lockstep_core::comparison::{Address, DEFAULT_SEEDS, Digests, Figures, Replay
 use lockstep_core::scenario::{Problem, text};
 
 use crate::failure::Failure;
-use crate::source::read_file;
+use crate::source::{is_file, read_file};
 use crate::terminal::{self, print, say};
 
 /// The largest value of `--seeds`.
@@ -86,7 +85,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
 fn read(argument: &str) -> Result<(Script, Option<Digests>), Failure> {
     let in_file = |problem: &dyn Display| Failure::Input(format!("{argument}: {problem}"));
     let mut link = argument.to_owned();
-    if Path::new(argument).exists() {
+    if is_file(argument) {
         let bytes = read_file(argument).map_err(|error| in_file(&error))?;
         match lockstep_core::scenario::fragment::link_in_file(&bytes) {
             Some(held) => link = held,

@@ -9,7 +9,7 @@ use lockstep_core::labs::code::Challenge;
 const COLUMNS: usize = 96;
 
 const SOURCE: &str = "\
-FILE    A scenario in JSON, with comments allowed; see docs/scenario-files.md.
+FILE    A scenario in JSON, or a link; see docs/scenario-files.md. `-` is standard input.
 STORY   A built-in story's name, as `lockstep stories` lists it.
 LINK    A link's fragment, with or without #. If a file of that name exists, the file is read.";
 
@@ -185,7 +185,12 @@ Example:
 pub(crate) const STORIES: &str = "\
 Examples:
   lockstep stories
+  lockstep stories locks deadlock
   lockstep stories leader-crash";
+
+pub(crate) const LABS: &str = "\
+Example:
+  lockstep labs paxos";
 
 pub(crate) const EXERCISES: &str = "\
 Example:

@@ -10,7 +10,7 @@ use regex::Regex;
 use regex_syntax::Error;
 
 use crate::failure::Failure;
-use crate::source::read;
+use crate::source::{Seed, read};
 use crate::terminal;
 use crate::until::Until;
 
@@ -32,12 +32,14 @@ pub(crate) struct Arguments {
     expressions: Vec<Regex>,
     #[command(flatten)]
     until: Until,
+    #[command(flatten)]
+    seed: Seed,
 }
 
 /// Prints the matching lines as the run proceeds. As with grep, the exit code is 1 if none matches.
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
-    let Arguments { source, nodes, expressions, until } = arguments;
-    let scenario = read(&source)?;
+    let Arguments { source, nodes, expressions, until, seed } = arguments;
+    let scenario = seed.apply(read(&source)?);
     let end = until.end(&scenario)?;
     let session = scenario.open();
     let names = session.names();

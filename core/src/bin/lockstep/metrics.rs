@@ -7,7 +7,7 @@ use lockstep_core::lab::metrics::{Survey, text};
 
 use crate::failure::Failure;
 use crate::playback::played;
-use crate::source::read;
+use crate::source::{Seed, read};
 use crate::terminal::print;
 use crate::until::Until;
 
@@ -19,10 +19,12 @@ pub(crate) struct Arguments {
     source: String,
     #[command(flatten)]
     until: Until,
+    #[command(flatten)]
+    seed: Seed,
 }
 
-pub(crate) fn run(Arguments { source, until }: Arguments) -> Result<ExitCode, Failure> {
-    let scenario = read(&source)?;
+pub(crate) fn run(Arguments { source, until, seed }: Arguments) -> Result<ExitCode, Failure> {
+    let scenario = seed.apply(read(&source)?);
     let end = until.end(&scenario)?;
     let session = played(&scenario, end.moment)?;
     let mut survey = Survey::new(&session);

@@ -28,9 +28,8 @@ pub(crate) struct Arguments {
     source: String,
     #[command(flatten)]
     until: Until,
-    /// Use this seed instead of the scenario's.
-    #[arg(long, value_name = "N")]
-    seed: Option<u64>,
+    #[command(flatten)]
+    seed: source::Seed,
     /// Use the rules of this engine version.
     #[arg(long, value_name = "N", value_parser = known_engine)]
     engine: Option<Rules>,
@@ -55,10 +54,7 @@ fn known_engine(text: &str) -> Result<Rules, Failure> {
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let Arguments { source, until, seed, engine, events, latency, text: is_text } = arguments;
     let source::Loaded { mut scenario, mut origin, file } = source::read_with_origin(&source)?;
-    if let Some(seed) = seed {
-        scenario.seed = seed;
-        scenario.digest = None;
-    }
+    scenario = seed.apply(scenario);
     if let Some(engine) = engine {
         (scenario, origin) = (scenario.by_rules(engine), Origin::Versioned);
     }

@@ -19,6 +19,26 @@ use crate::{terminal, usage};
 
 /// The length of the longest argument that is treated as a misspelt story's name, in bytes.
 const MAX_NAME_BYTES: usize = 64;
+/// The argument that stands for standard input.
+const STANDARD_INPUT: &str = "-";
+
+/// The option that replaces a scenario's seed.
+#[derive(clap::Args)]
+pub(crate) struct Seed {
+    /// Use this seed instead of the scenario's.
+    #[arg(long, value_name = "N")]
+    seed: Option<u64>,
+}
+
+impl Seed {
+    /// Returns the scenario with this seed, if one is given. Its digest then no longer applies.
+    pub(crate) fn apply(&self, scenario: Scenario) -> Scenario {
+        match self.seed {
+            Some(seed) => Scenario { seed, digest: None, ..scenario },
+            None => scenario,
+        }
+    }
+}
 
 /// Reads a scenario and prepares it to run. Warns of invalid conditions and queries in it.
 pub(crate) fn read(argument: &str) -> Result<Scenario, Failure> {
@@ -84,7 +104,7 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
     }
     let (path, story) = (Path::new(argument), story_named(argument));
     // A folder cannot be a scenario, so it does not hide a story.
-    if path.exists() && !(path.is_dir() && story.is_some()) {
+    if is_file(argument) && !(path.is_dir() && story.is_some()) {
         let file = read_file(argument).map_err(|error| in_file(&error))?;
         let Some(link) = link_in_file(&file) else { return parse(file) };
         return read_link(&link).map(Loaded::of_link).map_err(|failure| in_file(&failure));
@@ -166,9 +186,19 @@ fn unknown_story(argument: &str) -> Option<String> {
     is_name.then(|| format!("{message}, and it is not a link"))
 }
 
+/// Tells whether an argument names something that [`open`] can read.
+pub(crate) fn is_file(name: &str) -> bool {
+    name == STANDARD_INPUT || Path::new(name).exists()
+}
+
+/// Opens a file, or standard input.
+pub(crate) fn open(name: &str) -> io::Result<Box<dyn Read>> {
+    Ok(if name == STANDARD_INPUT { Box::new(io::stdin()) } else { Box::new(File::open(name)?) })
+}
+
 /// Reads a file up to one byte past the size limit, since a device or a pipe may never end.
 pub(crate) fn read_file(name: &str) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    File::open(name)?.take(LONGEST_FILE as u64 + 1).read_to_end(&mut bytes)?;
+    open(name)?.take(LONGEST_FILE as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
 }

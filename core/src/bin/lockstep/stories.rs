@@ -1,5 +1,6 @@
 //! `lockstep stories`: lists the built-in stories, or prints one as a scenario file.
 
+use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use clap::Args;
@@ -15,20 +16,33 @@ const QUESTIONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/story_que
 /// The arguments of `lockstep stories`.
 #[derive(Args)]
 pub(crate) struct Arguments {
-    /// The story to print. Without it, all are listed.
-    name: Option<String>,
+    /// A story's name, to print that story. Other words list the stories that have them all.
+    #[arg(value_name = "NAME|WORD")]
+    words: Vec<String>,
 }
 
-pub(crate) fn run(Arguments { name }: Arguments) -> Result<ExitCode, Failure> {
-    let Some(name) = name else { return print(&list()) };
+pub(crate) fn run(Arguments { words }: Arguments) -> Result<ExitCode, Failure> {
+    let name = words.join(" ");
     if let Some(story) = Story::ALL.into_iter().find(|story| story.name() == name) {
         return print(story.json());
+    }
+    let wanted = words_of(&name);
+    let has_all = |line: &&str| wanted.is_subset(&words_of(line));
+    let lines: String = list().split_inclusive('\n').filter(has_all).collect();
+    if !lines.is_empty() {
+        return print(&lines);
     }
     let hint = match usage::nearest(&name, Story::ALL.map(Story::name)) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
         None => "see `lockstep stories`".to_owned(),
     };
     Err(Failure::Input(format!("unknown story {name:?}; {hint}")))
+}
+
+/// Splits a text into its words, in lower case and without the s of a plural.
+fn words_of(text: &str) -> BTreeSet<String> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
+    words.map(|word| word.to_lowercase().trim_end_matches('s').to_owned()).collect()
 }
 
 /// Returns one line for each story, lab by lab: its name, lab and question.

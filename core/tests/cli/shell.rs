@@ -1,0 +1,53 @@
+//! The command line in a shell: pipes, seeds, and lists to filter.
+
+use std::path::Path;
+use std::process::Command;
+
+/// Runs a line of the shell in `folder`, and returns all that it prints.
+pub(super) fn shell(line: &str, folder: &Path) -> String {
+    let script = format!("lockstep() {{ \"$0\" \"$@\"; }}; exec 2>&1; {line}");
+    let mut shell = Command::new("sh");
+    shell.current_dir(folder).args(["-c", &script, env!("CARGO_BIN_EXE_lockstep")]);
+    String::from_utf8(shell.output().expect("the shell runs").stdout).expect("UTF-8")
+}
+
+fn printed(line: &str) -> String {
+    let output = shell(line, Path::new("."));
+    assert!(!output.is_empty() && !output.contains("lockstep:"), "{line}: {output}");
+    output
+}
+
+#[test]
+fn a_hyphen_reads_standard_input() {
+    for command in ["run", "log", "metrics", "link"] {
+        let piped = printed(&format!("lockstep stories split-vote | lockstep {command} -"));
+        assert_eq!(piped, printed(&format!("lockstep {command} split-vote")));
+    }
+    assert!(
+        printed("lockstep link split-vote | lockstep run - --text").ends_with(" as expected\n")
+    );
+    let history = "lockstep run first-election | lockstep check --model kv --format json -";
+    assert!(printed(history).starts_with("linearizable"));
+}
+
+#[test]
+fn a_seed_replaces_that_of_the_scenario() {
+    for command in ["log", "metrics"] {
+        let run = |seed: u64, flag: &str| {
+            printed(&format!(
+                "echo '{{ lockstep: 1, lab: \"raft\", seed: {seed} }}' | lockstep {command} - {flag}"
+            ))
+        };
+        assert_eq!(run(1, "--seed 2"), run(2, ""));
+        assert_ne!(run(1, ""), run(2, ""));
+    }
+}
+
+#[test]
+fn stories_can_be_filtered_and_a_lab_lists_its_bugs_and_checks() {
+    let stories = printed("lockstep stories Locks deadlock");
+    assert!(stories.lines().all(|it| it.contains("lock") && it.contains("eadlock")), "{stories}");
+    let raft = printed("lockstep labs raft");
+    assert!(raft.contains("bug    vote_twice\n") && raft.contains("check  election_safety\n"));
+    assert!(printed("lockstep labs").starts_with("raft       bugs:  36  checks:  28\n"));
+}
