@@ -35,6 +35,9 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - run: rustup toolchain install
       - run: rustup target add "$TARGET"
+      # wasmtime has a file in C.
+      - if: endsWith(matrix.target, '-musl')
+        run: sudo apt-get update && sudo apt-get install --yes musl-tools
       # The program embeds the JavaScript engine of an npm package.
       - run: npm ci --ignore-scripts
       - run: cargo build --release --locked --package lockstep-core --features embedded-engine,compiled-engine --bin lockstep --target "$TARGET"

@@ -26,3 +26,4 @@ mod rng;
 mod scenario;
 mod tuning;
 mod variants;
+mod vectors;

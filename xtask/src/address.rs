@@ -140,7 +140,8 @@ pub(crate) fn invitation(Address { repository, page }: &Address, links: &[String
     let release = format!("{repository}/releases/latest");
     let _ = write!(
         part,
-        "\nThe command line is there [ready-made]({release}), or comes by one of\n\n\
+        "\nYou need no Rust: the [latest release]({release}) has the command line, and the page as \
+         `lockstep-page.tgz` for any static server. With Rust, the command line also comes by\n\n\
          ```sh\n\
          cargo binstall --git {repository} lockstep-core    # downloads the latest release\n\
          cargo install --locked --git {repository} lockstep-core --features cli    # compiles\n\

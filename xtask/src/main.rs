@@ -57,10 +57,12 @@ cargo xtask serve --release [--port N]      build the published page and serve i
 cargo xtask build                           leave the published page in dist/, for any static host
     (--messages, with either: a published page that panics says why on the browser's console)
     (--example-lab, with either: the page also has the lab of docs/adding-a-lab.md)
-cargo xtask tools                           install what plain `trunk serve` needs
-cargo xtask test                            run the quick steps, which need no browser
+cargo xtask tools                           install what plain `trunk` needs
+cargo xtask test --rust                     run the Rust tests
+cargo xtask test --lint                     check formatting, lints and types
+cargo xtask test                            run both, and rustdoc; none needs a browser
 cargo xtask test --rest                     run the other steps of continuous integration
-cargo xtask test --full                     run both
+cargo xtask test --full                     run all steps of continuous integration
 cargo xtask test --dev                      run the quick browser tests on the development page
 cargo xtask test --only STEP                run one step; can be repeated
 cargo xtask test --browser NAME             run tests/browser/NAME.test.mjs on the development page
@@ -181,13 +183,19 @@ fn plan(options: &mut Options) -> Result<Plan> {
     let seed = options.value("--seed")?.map(|seed| seed.parse()).transpose();
     let seed = seed.context("--seed takes a whole number")?;
     let all = options.flag("--all");
-    let scopes = [("--full", Scope::Full), ("--rest", Scope::Rest), ("--dev", Scope::Development)];
+    let scopes = [
+        ("--rust", Scope::Rust),
+        ("--lint", Scope::Lint),
+        ("--full", Scope::Full),
+        ("--rest", Scope::Rest),
+        ("--dev", Scope::Development),
+    ];
     let asked: Vec<_> = scopes.into_iter().filter(|(flag, _)| options.flag(flag)).collect();
     let scope = match asked[..] {
         [] | [(_, Scope::Full)] if all => Scope::All,
         [] => Scope::Quick,
         [(_, scope)] => scope,
-        _ => bail!("--full, --rest and --dev: only one of them at a time"),
+        _ => bail!("--rust, --lint, --full, --rest and --dev: only one of them at a time"),
     };
     let again = options.flag("--again");
     Ok(Plan { scope, only, browser_files, extent: Extent::of(all, seed)?, again })

@@ -49,9 +49,10 @@ fn the_page_and_the_library_are_built_without_the_command_line() {
 
 #[test]
 fn continuous_integration_runs_the_readmes_command_and_ignores_earlier_passes() {
-    assert!(read("README.md").contains("\ncargo xtask test  "));
+    assert!(read("README.md").contains("\ncargo xtask test --rust  "));
     let script = read(".ci/run");
-    let (before, after) = script.split_once("\ncargo xtask test\n").expect("the README's command");
+    let (before, after) =
+        script.split_once("\ncargo xtask test --rust\n").expect("the README's command");
     assert!(before.contains("LOCKSTEP_RECORDS=$(mktemp -d)"));
     assert!(after.ends_with("\ncargo xtask test --full\n"));
 }
@@ -145,6 +146,12 @@ fn only_a_released_command_line_needs_npm_to_build() {
     );
     let installed = tree("--edges=normal --package=lockstep-core --features=cli");
     assert!(installed.contains("lockstep_sandbox [go-meter,meter,native]"), "{installed}");
+}
+
+/// wasmtime compiles a C file, and GitHub's runners have no compiler for musl.
+#[test]
+fn a_release_for_musl_installs_its_c_compiler() {
+    assert_in_order("release.yml", &["musl-tools", "cargo build --release"]);
 }
 
 #[test]

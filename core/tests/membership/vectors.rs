@@ -1,14 +1,11 @@
 //! The cases that etcd's raft publishes for its packages `quorum` and `confchange`.
 //!
-//! They are not part of the repository. `LOCKSTEP_VECTORS` says where they are; without it they are
-//! looked for beside the repository, and where they are not, the tests say so and pass.
-//!
 //! A case is a command, a line of four hyphens, what is expected, and an empty line. What etcd
 //! calls node 1 is our node 0; its node 0 is nobody, and ours has no name.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use lockstep_core::raft::configuration::{Change, ChangeError, Configuration};
 use lockstep_core::raft::log::Index;
@@ -16,17 +13,7 @@ use lockstep_core::raft::quorum::{self, VoteResult};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-#[expect(clippy::print_stdout, reason = "who runs the tests should know what was not tested")]
-fn folder(name: &str) -> Option<PathBuf> {
-    let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/vectors");
-    let root = std::env::var_os("LOCKSTEP_VECTORS").map_or_else(beside, PathBuf::from);
-    let folder = root.join("raft").join(name);
-    if !folder.is_dir() {
-        println!("skipped: there are no vectors at {}", folder.display());
-        return None;
-    }
-    Some(folder)
-}
+use crate::vectors;
 
 /// Commands, each with its lines, and what is expected of it.
 struct Case {
@@ -139,8 +126,9 @@ fn answer_quorum(command: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs outside data: see core/tests/vectors.rs"]
 fn every_case_of_quorum() {
-    let Some(folder) = folder("quorum") else { return };
+    let folder = vectors::folder("raft/quorum");
     let files = ["majority_commit.txt", "majority_vote.txt", "joint_commit.txt", "joint_vote.txt"];
     let mut count = 0;
     for (file, cases) in all_cases(&folder, &files) {
@@ -202,8 +190,9 @@ fn show(configuration: &Configuration, known: &Known) -> String {
 }
 
 #[test]
+#[ignore = "needs outside data: see core/tests/vectors.rs"]
 fn every_case_of_confchange() {
-    let Some(folder) = folder("confchange") else { return };
+    let folder = vectors::folder("raft/confchange");
     let files = [
         "joint_autoleave.txt",
         "joint_idempotency.txt",

@@ -70,6 +70,10 @@ pub(super) fn test(extent: Extent) -> Result<Notes> {
     // No packages and no features are selected, so `cargo test -- NAME` reuses this build.
     let mut test = cargo(&["test", "--tests", "--no-fail-fast", "--config", REPORT_TIMES])?;
     extent.tell(&mut test);
+    // The only ignored tests are those of other projects' data: see core/tests/vectors.rs.
+    if std::env::var_os("LOCKSTEP_VECTORS").is_some() || root().join("../shared/vectors").is_dir() {
+        test.args(["--", "--include-ignored"]);
+    }
     let mut times = Vec::new();
     let tested = shell::run_watched(&mut test, |line| {
         times.extend(time_of_test(line));

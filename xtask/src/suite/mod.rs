@@ -24,7 +24,7 @@ use crate::shell::timed;
 use anyhow::{Result, bail};
 use passes::Passes;
 use report::{Cost, Outcome};
-use steps::{DEVELOPMENT, QUICK, RELEASE, REST, Step};
+use steps::{DEVELOPMENT, DOC, LINT, RELEASE, REST, RUST, Step};
 
 /// A request to run the suite.
 pub(crate) struct Plan {
@@ -41,6 +41,9 @@ pub(crate) struct Plan {
 /// A set of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
+    Rust,
+    Lint,
+    /// Both of those, and rustdoc.
     Quick,
     /// The steps of continuous integration, but for the quick ones.
     Rest,
@@ -53,11 +56,13 @@ pub(crate) enum Scope {
 impl Scope {
     fn steps(self) -> impl Iterator<Item = &'static Step> {
         let groups: &[&[Step]] = match self {
-            Self::Quick => &[QUICK],
+            Self::Rust => &[RUST],
+            Self::Lint => &[LINT],
+            Self::Quick => &[LINT, DOC, RUST],
             Self::Rest => &[REST],
-            Self::Full => &[QUICK, REST],
+            Self::Full => &[LINT, RUST, REST],
             Self::Development => &[DEVELOPMENT],
-            Self::All => &[QUICK, REST, DEVELOPMENT, RELEASE],
+            Self::All => &[LINT, DOC, RUST, REST, DEVELOPMENT, RELEASE],
         };
         groups.iter().copied().flatten()
     }
@@ -73,8 +78,14 @@ pub(crate) fn list_steps() -> String {
         let names: Vec<_> = steps.iter().map(|step| step.name).collect();
         format!("{group}: {}", names.join(", "))
     };
-    let groups =
-        [("quick steps", QUICK), ("--rest", REST), ("--dev", DEVELOPMENT), ("only --all", RELEASE)];
+    let groups = [
+        ("--rust", RUST),
+        ("--lint", LINT),
+        ("without a flag, also", DOC),
+        ("--rest", REST),
+        ("--dev", DEVELOPMENT),
+        ("only --all", RELEASE),
+    ];
     groups.map(line).join("\n")
 }
 
@@ -198,16 +209,18 @@ mod tests {
         let [quick, rest, full] =
             [Scope::Quick, Scope::Rest, Scope::Full].map(|scope| chosen(scope, &[], &[]));
         assert_eq!(quick, ["format", "lint", "clippy", "clippy-wasm", "doc", "test"]);
-        assert_eq!([quick, rest].concat(), full);
+        let [lint, rust] = [Scope::Lint, Scope::Rust].map(|scope| chosen(scope, &[], &[]));
+        assert_eq!(rust, ["test"]);
+        assert_eq!([lint, rust, rest].concat(), full);
     }
 
     /// Each of these would compile the core once more.
     #[test]
-    fn the_full_suite_leaves_out_only_the_development_page_and_the_release_build() {
+    fn the_full_suite_leaves_out_only_rustdoc_the_development_page_and_the_release_build() {
         let full = chosen(Scope::Full, &[], &[]);
         let mut left_out = chosen(Scope::All, &[], &[]);
         left_out.retain(|name| !full.contains(name));
-        assert_eq!(left_out, ["dev-page", "dev-browser", "cli", "cli-speed", "compiled"]);
+        assert_eq!(left_out, ["doc", "dev-page", "dev-browser", "cli", "cli-speed", "compiled"]);
     }
 
     #[test]

@@ -69,8 +69,8 @@ fn plain(result: Result<()>) -> Result<Notes> {
     result.map(|()| Notes::new())
 }
 
-/// The steps of `cargo xtask test`. They need no browser and no root.
-pub(super) const QUICK: &[Step] = &[
+/// The steps that check the code without running it.
+pub(super) const LINT: &[Step] = &[
     Step {
         name: "format",
         does: "looks whether `cargo fmt` would change anything",
@@ -107,24 +107,28 @@ pub(super) const QUICK: &[Step] = &[
         work: |_| plain(code::clippy_wasm()),
         ..STEP
     },
-    Step {
-        name: "doc",
-        does: "makes the documentation, in which every link must lead somewhere",
-        slow_s: 105,
-        ignores: NOT_COMPILED,
-        install: tools::engine,
-        work: |_| plain(code::doc()),
-        ..STEP
-    },
-    Step {
-        name: "test",
-        does: "compiles the core and its test programs, then runs them",
-        slow_s: 1_150,
-        install: || tools::python().and_then(|()| tools::engine()),
-        work: |plan| code::test(plan.extent),
-        ..STEP
-    },
 ];
+
+/// The step of rustdoc, which `.ci/run` leaves to GitHub.
+pub(super) const DOC: &[Step] = &[Step {
+    name: "doc",
+    does: "makes the documentation, in which every link must lead somewhere",
+    slow_s: 105,
+    ignores: NOT_COMPILED,
+    install: tools::engine,
+    work: |_| plain(code::doc()),
+    ..STEP
+}];
+
+/// The step of the README's test command. It needs no browser and no root.
+pub(super) const RUST: &[Step] = &[Step {
+    name: "test",
+    does: "compiles the core and its test programs, then runs them",
+    slow_s: 1_150,
+    install: || tools::python().and_then(|()| tools::engine()),
+    work: |plan| code::test(plan.extent),
+    ..STEP
+}];
 
 /// The other steps of continuous integration.
 pub(super) const REST: &[Step] = &[

@@ -74,12 +74,13 @@ pub(crate) fn for_trunk() -> Result<()> {
     programs::BINDGEN.provide()
 }
 
-/// Installs what plain `trunk serve` needs, and prints the line that puts it on the search path.
+/// Installs what plain `trunk` needs, and prints the line that puts it on the search path.
 pub(crate) fn for_plain_trunk() -> Result<()> {
     for_development()?;
     for_trunk()?;
+    programs::SPLIT.provide()?;
     let [trunk, programs] = [trunk::folder(&cargo_home()?), programs::folder(&cargo_home()?)];
-    println!("\nPlain `trunk serve` works after this command:\n");
+    println!("\nPlain `trunk serve` and `trunk build --release` work after this command:\n");
     println!("export PATH=\"{}:{}:$PATH\"", trunk.display(), programs.display());
     Ok(())
 }
