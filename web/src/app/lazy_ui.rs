@@ -7,7 +7,6 @@
 
 use std::fmt::Debug;
 
-use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;

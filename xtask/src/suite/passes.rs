@@ -92,7 +92,7 @@ fn list_files(clone: &Path, ignored: &[&str]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::suite::steps::QUICK;
+    use crate::suite::steps::LINT;
     use std::time::Duration;
 
     fn empty_folder(name: &str) -> PathBuf {
@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn a_pass_counts_only_with_its_inputs_and_its_product() {
         let passes = Passes(empty_folder("passes"));
-        let step = Step { product: || Some(empty_folder("passes").join("product")), ..QUICK[0] };
+        let step = Step { product: || Some(empty_folder("passes").join("product")), ..LINT[0] };
         let product = (step.product)().unwrap();
         let (wall, notes) = (Duration::from_secs(7), vec!["page loads: 3".to_owned()]);
         let cost = Cost { wall, cpu: Some(wall * 2), notes };

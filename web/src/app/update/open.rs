@@ -2,7 +2,6 @@
 
 use std::mem::replace;
 
-use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
 use lockstep_core::sim::rules::Rules;

@@ -11,7 +11,6 @@ use crate::app::model::Model;
 use crate::app::parts::Part;
 use crate::app::screen;
 use crate::app::update::open::{decoded, of_short, open, show, tell};
-use crate::screens::exercise;
 use crate::screens::screen::Screen;
 use crate::screens::story::{Telling, begins_at_a_step, is_story};
 use crate::shared::run::{Origin, stories};

@@ -9,7 +9,7 @@ use lockstep_core::tuning::{
 };
 
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, Text, capitalised, plural, say, sentences, text};
+use crate::shared::words::{Language, Text, capitalised, plural, say, sentences, text, tr};
 use crate::tools::tuning::{Opened, Status};
 
 pub(super) const BACK: Text = text!("Back to the results");
