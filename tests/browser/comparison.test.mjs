@@ -66,7 +66,7 @@ test("changed faults give a new table, which a reload brings back", () =>
     await workerLoaded();
     await time.fill("1.8");
     await workerLoaded();
-    await page.getByRole("combobox", { name: "Machines" }).selectOption("3");
+    await page.getByRole("combobox", { name: "Machines" }).selectOption({ label: "3" });
     const stops = picture(page).getByText("needs 2 of the 3");
     await stops.first().waitFor();
     const changed = await verdicts(page);

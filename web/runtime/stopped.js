@@ -24,10 +24,11 @@
 
   /**
    * Creates an element.
-   * @template {keyof HTMLElementTagNameMap} Tag
+   * @template {"a" | "button" | "dialog" | "div" | "h2" | "input" | "label" | "p"} Tag
    * @param {Tag} tag
    * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
    * @param {(Node | string)[]} children
+   * @returns {HTMLElementTagNameMap[Tag]}
    */
   const element = (tag, properties, ...children) => {
     const created = Object.assign(document.createElement(tag), properties);
@@ -65,7 +66,7 @@
 
   /** Returns the link to what the page showed. The address lacks the moves, which web/src/tools/saved/trail.rs keeps in the state. */
   const link = () => {
-    const run = isEmbedded ? null : /^\S+ (\S+) (story|laboratory|sheet|dialog)$/.exec(history.state);
+    const run = /^\S+ (\S+) (story|laboratory|sheet|dialog)$/.exec(history.state);
     return run ? new URL(`#${run[1]}`, location.href).href : location.href;
   };
 
@@ -96,7 +97,7 @@
       // The title takes the focus, so that somebody who types on presses no button.
       element("h2", { id: "stopped-title", tabIndex: -1, autofocus: true }, translated("Lockstep has stopped because of an error in its program.")),
       element("div", { id: "stopped-text" }, ...sentences.map((sentence) => element("p", {}, sentence))),
-      element("label", {}, translated("A link to this moment"), field),
+      isEmbedded ? "" : element("label", {}, translated("A link to this moment"), field),
       buttons,
     );
     dialog.setAttribute("role", "alertdialog");

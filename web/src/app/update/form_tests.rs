@@ -222,7 +222,7 @@ impl Walk {
 fn no_sequence_of_offered_actions_stops_the_page() {
     lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
     let (mut failures, mut kinds) = (Vec::new(), Vec::new());
-    for seed in seeds(2, 30) {
+    for seed in seeds(1, 20) {
         for (number, beginning) in (seed * 100..).zip(beginnings(&mut Random::new(seed))) {
             let mut walk = Walk::new(number);
             let result = catch_unwind(AssertUnwindSafe(|| {

@@ -258,7 +258,7 @@ fn take_step(
 #[test]
 fn every_written_word_stays_until_its_draft_is_deleted() {
     let mut checked = 0;
-    for seed in seeds(6, 200) {
+    for seed in seeds(4, 100) {
         let mut random = Random::new(seed);
         let mut browsers: [(Browser, Vec<String>); 2] = Default::default();
         for step in 0..80 {
