@@ -1,16 +1,47 @@
 // What `cargo xtask test --only lint` holds JavaScript to: ESLint's recommended rules. The globals
-// say where each file runs, so that a name which does not exist there is found.
+// say where each file runs, so that a name which does not exist there is found. The page's scripts and style
+// sheets are also held to `browserslist` in package.json.
+import css from "@eslint/css";
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
 import globals from "globals";
+import browsers from "./xtask/lint-browsers.mjs";
 
 // The API of a user's node, as core/sandbox/src/prelude.js defines it.
 const NODE_API = `me nodes peers on send setTimer clearTimer setTimeout clearTimeout setInterval
   clearInterval sleep save load deliver now random show assert console`;
 const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name, "readonly"]));
 
+// Names that a supported browser lacks, each with the reason why that does no harm.
+const ALLOWED_IN_SCRIPTS = [
+  ".checkVisibility()", // Called only where it exists.
+  // These only share their name with a newer method. They are CodeMirror's, the film encoder's and a WebAssembly memory's.
+  ...[".range()", ".dispatch()", ".destroy()", ".drop()", ".grow()"],
+];
+const ALLOWED_IN_STYLES = [
+  ...["cursor", "resize"], // Only iOS lacks them, where there is no mouse.
+  ...["user-select", "mask-image", "print-color-adjust"], // esbuild adds the prefixed form.
+  "field-sizing", // Without it, the field scrolls instead of growing.
+  "@starting-style", // Without it, an element appears without a transition.
+  "align-content: safe", // Without it, the content is not centred.
+  "break-after: avoid", // Without it, a printed heading may end a page.
+  "scrollbar-width", // Without it, the bar has its default width.
+  "text-wrap", // Without it, lines break as usual.
+];
+
 export default defineConfig([
-  js.configs.recommended,
+  { files: ["**/*.{js,mjs,cjs}"], extends: [js.configs.recommended] },
+  {
+    files: ["web/**/*.js"],
+    plugins: { browsers },
+    rules: { "browsers/scripts": ["error", ...ALLOWED_IN_SCRIPTS] },
+  },
+  {
+    files: ["web/**/*.css"],
+    plugins: { browsers, css },
+    language: "css/css",
+    rules: { "browsers/styles": ["error", ...ALLOWED_IN_STYLES] },
+  },
   {
     files: ["web/runtime/{start,language,stopped}.js"],
     languageOptions: { sourceType: "script", globals: globals.browser },
