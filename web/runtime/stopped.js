@@ -28,6 +28,7 @@
    * @param {Tag} tag
    * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
    * @param {(Node | string)[]} children
+   * @returns {HTMLElementTagNameMap[Tag]}
    */
   const element = (tag, properties, ...children) => {
     const created = Object.assign(document.createElement(tag), properties);
