@@ -55,7 +55,6 @@ pub(crate) struct Contents {
 pub(super) struct Measured<'a> {
     pub(super) run: &'a Run,
     pub(super) page: &'a Page<Action>,
-    pub(super) branch: usize,
     /// The branch's name, if two branches are compared.
     pub(super) name: Option<&'a str>,
     pub(super) record: &'a Record,
@@ -94,7 +93,6 @@ pub(crate) fn charts(
         Some(Measured {
             run,
             page,
-            branch,
             name: other.map(|_| names[branch]),
             record: survey.record(),
             exact: survey.exact(),
