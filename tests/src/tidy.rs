@@ -230,6 +230,8 @@ pub fn words(text: &str, forbidden: &[&str]) -> Vec<Finding> {
 #[must_use]
 pub fn left_behind(text: &str) -> Vec<Finding> {
     numbered(text)
+        // The suite includes such a test wherever its data is present.
+        .filter(|(_, content)| !content.contains("ignore = \"needs outside data"))
         .flat_map(|(line, content)| {
             let found = LEFT_BEHIND.iter().filter(move |word| content.contains(*word));
             found.map(move |word| Finding::new(line, format!("`{word}` left behind")))

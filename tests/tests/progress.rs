@@ -216,10 +216,11 @@ fn no_check_holds_while_one_client_waits_and_the_other_is_served() {
                 1_000 + 1_500 * index
             )
         });
-        let (requests, client) = (requests.collect::<String>(), format!("{letter}2"));
+        let (requests, client) = (Vec::from_iter(requests), format!("{letter}2"));
+        let (early, late) = (requests[..7].concat(), requests[7..].concat());
         let run = |faults: &str| {
             played(&format!(
-                "{{ lockstep: 1, {lab}, until: '37s', choices: [{requests} {faults}] }}"
+                "{{ lockstep: 1, {lab}, until: '37s', choices: [{early}{faults}{late}] }}"
             ))
         };
         let healthy = run("");

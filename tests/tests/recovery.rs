@@ -13,7 +13,8 @@ const ORDER: &str = "client: 'c1', run: 'lock book x; ask price book; write belo
 
 fn shop(config: &str, choices: &str, until: &str) -> Session {
     played(&format!(
-        "{{ lockstep: 1, lab: 'system', until: '{until}', config: {{ {config} }}, choices: [{choices}] }}"
+        "{{ lockstep: 1, lab: 'system', until: '{until}',
+            config: {{ {config} }}, choices: [{choices}] }}"
     ))
 }
 
@@ -27,7 +28,8 @@ fn the_deadline_applies_again_when_a_fault_has_ended() {
         ("set: 'copies', to: 1", "set: 'copies', to: 2"),
     ] {
         let choices = format!(
-            "{{ at: '1s', {fault} }}, {{ at: '1.2s', {end} }}, {{ at: '3s', crash: 'n1' }}, {{ at: '4s', {ORDER} }}"
+            "{{ at: '1s', {fault} }}, {{ at: '1.2s', {end} }},
+             {{ at: '3s', crash: 'n2' }}, {{ at: '4s', {ORDER} }}"
         );
         assert_eq!(verdict(&shop("", &choices, "9s"), "shipped_in_time"), "holds", "{fault}");
         let stuck = shop("bugs: ['home_never_moves']", &choices, "14s");
@@ -38,7 +40,7 @@ fn the_deadline_applies_again_when_a_fault_has_ended() {
 #[test]
 fn a_shop_that_stays_stuck_after_its_faults_fails_under_any_settings() {
     let choices = format!(
-        "{{ at: '1s', crash: 'n1' }}, {{ at: '2s', restart: 'n1' }}, {{ at: '3s', {ORDER} }}"
+        "{{ at: '1s', crash: 'n2' }}, {{ at: '2s', restart: 'n2' }}, {{ at: '3s', {ORDER} }}"
     );
     let unusual = "features: { copies: 3 }";
     let verdicts = |session| ["shipped_in_time", "shop_recovers"].map(|it| verdict(&session, it));
@@ -59,10 +61,10 @@ fn most_random_runs_end_with_an_order_that_ships() {
 #[test]
 fn random_runs_extend_transactions_lose_any_disk_and_lose_every_message() {
     let trials =
-        |lab| (0..2_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
+        |lab| (0..1_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
     for (lab, choice) in [
         (Lab::Locks, r#""extend": "read""#),
-        (Lab::System, r#""extend": "ask send""#),
+        (Lab::System, r#""extend": "ask price"#),
         (Lab::Brokers, r#""destroy_disk": "keeper""#),
     ] {
         assert!(
@@ -70,10 +72,15 @@ fn random_runs_extend_transactions_lose_any_disk_and_lose_every_message() {
             "{choice}"
         );
     }
-    let is_dead = |choice: &Choice| matches!(choice, Choice::Link { settings, .. } | Choice::Network(settings) if settings.loss == Probability::ALWAYS);
+    let is_dead = |choice: &Choice| match choice {
+        Choice::Link { settings, .. } | Choice::Network(settings) => {
+            settings.loss == Probability::ALWAYS
+        }
+        _ => false,
+    };
     let lasts = |trial: Trial| {
         trial.choices.last().is_some_and(|(at, choice)| {
-            is_dead(choice) && trial.end.time_us > at.time_us + 30_000_000
+            is_dead(choice) && trial.end.time_us > at.time_us + 10_000_000
         })
     };
     assert!(trials(Lab::Cache).any(lasts));

@@ -29,8 +29,8 @@ fn measure<T>(session: &Session, name: &str, read: impl Fn(&Series) -> T) -> T {
 /// Lists the nodes whose requests or orders are overdue.
 fn waiting(session: &Session) -> Vec<String> {
     let nodes = session.overdue().into_iter().filter_map(|(_, overdue)| match overdue.work {
-        Work::Request(node) | Work::Order(node) => Some(node),
-        Work::Outage | Work::Other => None,
+        Work::Request(node) | Work::Order(node) | Work::Turn(node) => Some(node),
+        Work::Backlog | Work::Outage | Work::Other => None,
     });
     nodes.map(|node| session.names().name(node).to_string()).collect()
 }
@@ -49,6 +49,23 @@ fn renewals_do_not_hide_an_access_that_waits() {
     let session = played(&file("vault-never-answers"));
     assert_eq!(verdict(&session, "clients_agree"), "nodes_failed");
     assert_eq!(waiting(&session), ["c2"]);
+}
+
+#[test]
+fn neither_timeouts_nor_absent_consumers_nor_a_place_in_a_queue_hide_a_long_wait() {
+    for (name, check) in [
+        ("long-timeout-and-no-post", "shipped_in_time"),
+        ("long-timeout-and-no-coordinator", "doubt_resolved"),
+        ("impatient-clients", "liveness"),
+        ("no-consumer-is-up", "delivered_again"),
+        ("redelivered-for-ever", "delivered_again"),
+        ("deadlock-without-a-collector", "clients_agree"),
+        ("aborted-for-ever", "clients_agree"),
+    ] {
+        let session = played(&file(name));
+        assert!(!["holds", "fails"].contains(&verdict(&session, check)), "{name}");
+        assert_ne!(session.overdue(), [], "{name}");
+    }
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn without_the_bug_the_same_run_is_clean_and_the_check_had_something_to_judge() 
 fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
     // The labs' pages follow this heading.
     let (_, table) = REFERENCE.split_once("\n## Checks\n").expect("it has that section");
-    let stories: Vec<_> = told().map(|(bug, scenario)| (bug.name(), expected(&scenario))).collect();
+    let stories: Vec<_> = told().collect();
     // A coverage check says that something has happened, and cannot fail.
     let can_fail = |check: &Check| check.kind() != Kind::Sometimes;
     // The checks of users' code have wrong programs instead: see `challenges`.
@@ -109,8 +109,15 @@ fn the_manual_names_for_each_check_a_bug_whose_story_fails_it() {
         let start = format!("| `{}` |", check.name());
         let row = table.lines().find(|row| row.starts_with(&start));
         let row = row.unwrap_or_else(|| panic!("its page in docs/labs needs `{start} … | bug |`"));
-        let is_shown = |(bug, failing): &(&str, Vec<Check>)| {
-            row.ends_with(&format!("| `{bug}` |")) && failing.contains(&check)
+        let is_shown = |(bug, story): &(AnyBug, Scenario)| {
+            // This deadline is longer than a story may be, so the run goes on past its end.
+            let fails_later = || {
+                let longer = Scenario { until_us: 40 * SECOND_US, ..story.clone() };
+                check == Check::Shop(ShopCheck::ShopRecovers)
+                    && failing(&played(&longer)).contains(&check)
+            };
+            row.ends_with(&format!("| `{}` |", bug.name()))
+                && (expected(story).contains(&check) || fails_later())
         };
         assert!(stories.iter().any(is_shown), "{row}");
     }

@@ -60,6 +60,7 @@
       unsaved && translated("The browser had no room for your latest work. Back it up before you load the page again."),
       neverStored.includes("files") && translated("Hand-ins, logs, Go programs and translations are not stored: you will have to open them again."),
       neverStored.includes("explanation") && translated("The explanation for your code’s hand-in is not stored."),
+      neverStored.includes("question") && translated("A question is not stored until it has its answers."),
       (isEmbedded || neverStored.includes("moves")) && translated("Your latest moves in this run are not stored."),
       !navigator.onLine && translated("You are offline, so the page may not load again."),
     ].filter((sentence) => typeof sentence === "string");
@@ -146,7 +147,7 @@
   addEventListener("unhandledrejection", ({ reason }) => stopOn(reason));
   for (const name of INPUTS) addEventListener(name, withhold, { capture: true });
   addEventListener("beforeunload", (event) => {
-    if (unsaved && !hasStopped) event.preventDefault();
+    if ((unsaved || neverStored.includes("question")) && !hasStopped) event.preventDefault();
     withhold(event);
   });
   if (advance(RELOADING, "announced")) lockstepTexts.ready.then(announceReload);

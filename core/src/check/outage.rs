@@ -6,11 +6,13 @@ use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::random::Probability;
-use crate::sim::time::LONGEST_RUN_US;
+use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
 use crate::sim::world::World;
 
 /// Unfinished work is overdue after this many times the protocol's longest timeout.
 pub const OVERDUE_TIMEOUTS: u64 = 10;
+/// Work is overdue after this time at the latest, however long the timeouts are.
+pub(crate) const MAX_WAIT_US: u64 = 15 * SECOND_US;
 
 /// Work that a progress check requires, and that has waited for too long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,10 +32,21 @@ pub enum Work {
     Request(NodeId),
     /// This shop's order is not shipped.
     Order(NodeId),
+    /// This client gets answers, but not its turn. Others may be ahead of it by right.
+    Turn(NodeId),
+    /// A stored message is not done. Its consumers may be busy or away.
+    Backlog,
     /// The protocol is out of service, or has done nothing under a fault that is not judged.
     Outage,
     /// Other work that the check promises.
     Other,
+}
+
+impl Work {
+    /// Tells whether the wait shows that the protocol is stuck, and so concerns all its checks.
+    pub(crate) const fn is_stuck(self) -> bool {
+        !matches!(self, Self::Turn(_) | Self::Backlog)
+    }
 }
 
 impl Overdue {

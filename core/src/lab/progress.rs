@@ -7,7 +7,7 @@
 //! names the fault that explains it. This rule never makes a check fail.
 
 use super::{Lab, Node};
-use crate::check::outage::{any_fault, blocking_fault};
+use crate::check::outage::{MAX_WAIT_US, any_fault, blocking_fault};
 use crate::check::{Assumption, Check, Kind, Overdue, Verdict, Void, Work};
 use crate::raft::client::Outcome;
 use crate::sim::process::NodeId;
@@ -73,7 +73,7 @@ pub(super) fn unserved_client(
         if record.last()?.completed_us.is_some_and(|ended_us| ended_us < changed_us) {
             return None;
         }
-        let mut waited_us = 0;
+        let (mut waited_us, mut given_up) = (0, 0);
         for operated in (0..record.len()).rev().filter_map(|index| record.get(index)) {
             let ended_us = match operated.outcome {
                 Outcome::Ok(_) => return None,
@@ -83,7 +83,10 @@ pub(super) fn unserved_client(
                 Outcome::Unknown => operated.completed_us?,
             };
             waited_us += ended_us - operated.invoked_us;
-            if waited_us > bound_us {
+            // An impatient client waits little for each request, and may still never be served.
+            let tried_us = record.last()?.invoked_us - operated.invoked_us;
+            given_up += u32::from(matches!(operated.outcome, Outcome::Unknown));
+            if waited_us > bound_us || given_up > 2 && tried_us > MAX_WAIT_US {
                 return Some(Overdue {
                     since_us: operated.invoked_us,
                     cause: None,

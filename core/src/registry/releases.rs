@@ -5,7 +5,7 @@
 //! here, because their lists only grow. A change to an existing check needs a line in the `changed`
 //! list of the latest release, and a new setting, choice or field of files one in its `added` list.
 
-use self::Change::{Relaxed, Stricter, VoidMoreOften, Widened};
+use self::Change::{Relaxed, Stricter, VoidBy, VoidMoreOften, Widened};
 use self::Gap::{Bug, Detour, NoBug, ShopSettings, StoppedServer};
 use super::Lab;
 use super::numbered::AnyBug;
@@ -32,6 +32,8 @@ pub(crate) enum Change {
     Widened(Gap),
     /// It is void in more runs, for an assumption that the release already had.
     VoidMoreOften,
+    /// It is void in more runs, for this assumption only.
+    VoidBy(Assumption),
     /// It holds where it failed, or is not reached where it had another verdict.
     Relaxed,
 }
@@ -314,10 +316,10 @@ pub(crate) static RELEASES: [Release; 6] = [
         ],
         changed: &[
             // False alarms were removed: after the loss of the keeper's disk, and under heavy loss.
-            (Check::Broker(BrokerCheck::OneRing), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::DeadGivenUp), VoidMoreOften, None),
-            // It applies again when a change to the network, a clock, a disk or a setting is undone.
+            (Check::Broker(BrokerCheck::OneRing), VoidBy(Assumption::DisksDestroyed), None),
+            (Check::Cache(CacheCheck::Answered), VoidBy(Assumption::NetworkLossy), None),
+            (Check::Cache(CacheCheck::DeadGivenUp), VoidBy(Assumption::NetworkLossy), None),
+            // It applies again once the network, a clock, a disk or a setting is as before.
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
         ],
         changed_declared: &[],

@@ -234,7 +234,9 @@ fn explains(change: Change, expected: Option<Expected>, verdict: &Verdict) -> bo
         Verdict::Fails(_) => false,
         Verdict::Holds if expected == Some(Expected::Fails) => change == Change::Relaxed,
         Verdict::Holds => matches!(change, Change::Stricter | Change::Widened(_)),
-        Verdict::AssumptionVoid(_) => change == Change::VoidMoreOften,
+        Verdict::AssumptionVoid(void) => {
+            [Change::VoidMoreOften, Change::VoidBy(void.assumption)].contains(&change)
+        }
         Verdict::NotReached => change == Change::Relaxed,
     }
 }

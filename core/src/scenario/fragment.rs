@@ -1,7 +1,7 @@
 //! The reader of addresses that begin with a word, such as `#story=split-vote&step=3`.
 //!
-//! It undoes what mail, chat and Markdown do to a link, as `repair` does for codes. There a checksum
-//! tells which reading is right, and here the list of names does.
+//! It undoes what mail, chat and Markdown do to a link, as `repair` does for codes. There a
+//! checksum tells which reading is right, and here the list of names does.
 
 use std::fmt;
 
@@ -55,7 +55,7 @@ impl Fragment {
 
     /// Reads a story's link whose name comes after other parameters, as in `#step=2&story=NAME`.
     fn after_parameters(text: &str) -> Option<Self> {
-        let text = text.rsplit('#').next()?;
+        let text = text.rsplit('#').next()?.replace("&amp;", "&");
         let at = ["&story=", "&tour=", "&demo"].into_iter().find_map(|key| text.find(key))?;
         Self::at_start(&format!("{}&{}", &text[at + 1..], &text[..at]))
     }
@@ -109,8 +109,8 @@ impl fmt::Display for Fragment {
     }
 }
 
-/// Looks up the name at the start of `text`. A break in it may be its end, or may have been put into
-/// it, so the longest reading that `find` knows counts.
+/// Looks up the name at the start of `text`. A break in it may be its end, or may have been put
+/// into it, so the longest reading that `find` knows counts.
 fn name_in<T>(text: &str, find: impl Fn(&str) -> Option<T>) -> Result<T, String> {
     let text = text.split(['&', '?']).next().unwrap_or_default().to_ascii_lowercase();
     let text: String = text.chars().take(MAX_NAME_CHARS).collect();

@@ -420,6 +420,11 @@ impl Scenario {
                 return Err(Problem::new(path, Wrong::NoSuchNode(name)));
             }
             check_possible(&self.config, &path, choice)?;
+            if let Choice::Operate { operation, .. } = choice
+                && operation.repeats_wrongly(self.config.rules)
+            {
+                return Err(Problem::new(&path, Wrong::OutOfBounds(Must::NotRepeat)));
+            }
         }
         Ok(())
     }
@@ -546,10 +551,6 @@ impl Problem {
 /// Whether a choice can be made in a run of this configuration.
 fn check_possible(config: &LabConfig, path: &str, choice: &Choice) -> Result<(), Problem> {
     check_choice(choice).map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
-    if matches!(choice, Choice::Operate { operation, .. } if operation.repeats_wrongly(config.rules))
-    {
-        return Err(Problem::new(path, Wrong::OutOfBounds(Must::NotRepeat)));
-    }
     // Only users' code sends messages to itself.
     if choice.message().is_some_and(|id| id.from == id.to) && !config.lab().has_program() {
         return Err(Problem::new(path, Wrong::OutOfBounds(Must::NameTwoNodes)));

@@ -1,5 +1,6 @@
 //! The rules by which a setting is recommended, withheld or named as a trade-off.
 
+use lockstep_words::{Translator, say};
 use serde::{Deserialize, Serialize};
 
 use super::experiment::Measurement;
@@ -62,7 +63,27 @@ pub enum Aspect {
     Outage,
 }
 
-/// Lists the aspects in which a setting beats `other` beyond noise, and those in which it did worse.
+impl Aspect {
+    /// Names some aspects.
+    #[must_use]
+    pub fn list(language: impl Translator, aspects: &[Self]) -> String {
+        let names = aspects.iter().map(|aspect| match aspect {
+            Self::Failures => say!(language, "failed runs"),
+            Self::NeedlessElections => say!(language, "needless elections"),
+            Self::Elections => say!(language, "elections"),
+            Self::TimedOut => say!(language, "timed-out requests"),
+            Self::Leaderless => say!(language, "time without a leader"),
+            Self::Outage => say!(language, "outage"),
+        });
+        if aspects.is_empty() {
+            say!(language, "nothing measured")
+        } else {
+            Vec::from_iter(names).join(", ")
+        }
+    }
+}
+
+/// Lists the aspects in which a setting beats `other` beyond noise, and those where it did worse.
 pub(super) fn gains_and_costs(trials: &[Trial], other: &[Trial]) -> (Vec<Aspect>, Vec<Aspect>) {
     let aspects: [(Aspect, &[Cost]); 6] = [
         (Aspect::Failures, &[FAILED, MAJORITY_FAILED, STUCK]),

@@ -17,6 +17,15 @@ fn files(folder: &str, extension: &str) -> Vec<PathBuf> {
     paths.filter(|path| path.extension().is_some_and(|it| it == extension)).collect()
 }
 
+/// Creates a folder to work in, from which the core's files and the JavaScript engine are found.
+fn scratch() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["core", "node_modules"] {
+        std::os::unix::fs::symlink(root().join(name), folder.path().join(name)).unwrap();
+    }
+    folder
+}
+
 /// Lists the manual's blocks of code.
 fn blocks() -> Vec<String> {
     let pages = [".", "docs", "docs/labs"].map(|folder| files(folder, "md")).concat();
@@ -32,7 +41,7 @@ fn every_scenario_runs_as_expected_and_without_a_warning() {
     let is_scenario = Regex::new(r#"^\s*(//.*\s*)*\{(?s:.*)\blockstep"?: 1"#).unwrap();
     let scenarios = Vec::from_iter(examples.chain(blocks()).filter(|it| is_scenario.is_match(it)));
     assert!(scenarios.len() > 12, "{}", scenarios.len());
-    let folder = tempfile::tempdir().unwrap();
+    let folder = scratch();
     let wrong = scenarios.iter().filter_map(|scenario| {
         fs::write(folder.path().join("run.json"), scenario).unwrap();
         let output = shell("lockstep run run.json --text", folder.path());
@@ -49,8 +58,7 @@ fn every_sample_shows_what_its_command_prints() {
     let samples = Vec::from_iter(blocks().into_iter().filter(|it| it.contains("$ lockstep")));
     assert!(samples.len() > 4, "{}", samples.len());
     for sample in samples {
-        let folder = tempfile::tempdir().unwrap();
-        std::os::unix::fs::symlink(root().join("core"), folder.path().join("core")).unwrap();
+        let folder = scratch();
         for step in format!("\n{sample}").split("\n$ ").skip(1) {
             let (command, shown) = step.split_once('\n').unwrap_or((step, ""));
             if let Some(file) = command.strip_prefix("cat ") {

@@ -35,7 +35,7 @@ fn a_seed_replaces_that_of_the_scenario() {
     for command in ["log", "metrics"] {
         let run = |seed: u64, flag: &str| {
             printed(&format!(
-                "echo '{{ lockstep: 1, lab: \"raft\", seed: {seed} }}' | lockstep {command} - {flag}"
+                "echo '{{lockstep: 1, lab: \"raft\", seed: {seed}}}' | lockstep {command} - {flag}"
             ))
         };
         assert_eq!(run(1, "--seed 2"), run(2, ""));

@@ -84,7 +84,11 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     // Compare first, so that two copies of a long history are never in memory at once.
     let expectations = Expectations::of(&scenario, origin).with_file(file);
-    let mismatches = expectations.judge(&scenario, &session);
+    let mismatches = match end.moment == scenario.end() {
+        true => expectations.judge(&scenario, &session),
+        // `--until` asks for the verdicts at another moment.
+        false => expectations.compare(&scenario.expect, &session),
+    };
     let mut result = RunResult::of(&session);
     result.set("replay", replay(&scenario, &session, end.moment).into());
     if let Some(awaited) = end.json() {
@@ -124,7 +128,9 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
 fn overdue_json((check, overdue): (Check, Overdue), session: &Session) -> Value {
     let (work, node) = match overdue.work {
         Work::Request(client) => ("request", Some(client)),
-        Work::Order(shop) => ("order", Some(shop)),
+        Work::Order(client) => ("order", Some(client)),
+        Work::Turn(client) => ("turn", Some(client)),
+        Work::Backlog => ("backlog", None),
         Work::Outage => ("outage", None),
         Work::Other => ("other", None),
     };

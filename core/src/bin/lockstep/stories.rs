@@ -16,7 +16,7 @@ const QUESTIONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/story_que
 /// The arguments of `lockstep stories`.
 #[derive(Args)]
 pub(crate) struct Arguments {
-    /// A story's name, to print that story. Other words list the stories that have them all.
+    /// The story to print, or words that each listed story must have.
     #[arg(value_name = "NAME|WORD")]
     words: Vec<String>,
 }

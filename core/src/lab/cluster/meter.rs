@@ -107,8 +107,8 @@ impl Meter for ClusterMeter {
     }
 }
 
-/// Tells whether each cluster has a leader that could commit: it and a majority that follows it run,
-/// have disks that do not hang, and reach each other.
+/// Tells whether each cluster has a leader that could commit: it and a majority that follows it
+/// run, have disks that do not hang, and reach each other.
 pub(crate) fn has_leader(Run { world, monitor, .. }: &Run) -> bool {
     let working = world.nodes().iter().filter(|it| it.runs() && it.disk.speed() != DiskSpeed::Hung);
     let servers = working.filter_map(|node| node.process.server());

@@ -7,7 +7,7 @@ use super::config::own;
 use super::timing::Timing;
 use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report, Value, View, store};
 use crate::check::findings::Findings;
-use crate::check::outage::{Outage, all_nodes, hung};
+use crate::check::outage::{MAX_WAIT_US, Outage, all_nodes, hung};
 use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
@@ -70,8 +70,9 @@ impl<P: Protocol> Monitor<P> {
     /// Returns the outage if it is overdue, and no client has been answered since the last fault.
     fn overdue_outage(&self, world: &World<Node>) -> Option<Overdue> {
         let (now_us, changed_us) = (world.now_us(), self.timing.changed_us);
-        let overdue = self.outage?.overdue(self.patience_us, now_us)?;
-        let since_us = changed_us.min(now_us - self.patience_us);
+        let bound_us = self.patience_us.min(MAX_WAIT_US);
+        let overdue = self.outage?.overdue(bound_us, now_us)?;
+        let since_us = changed_us.min(now_us - bound_us);
         last_answer_us(world, since_us).is_none().then_some(overdue)
     }
 
@@ -156,7 +157,7 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         let since_us = self.checker.waiting_since_us(index, &observed);
         let cause = self.checker.obstacle(&observed);
         let without_quorum = cause == Some(Assumption::TooManyFaults);
-        let (bound_us, changed_us) = (self.patience_us, self.timing.changed_us);
+        let (bound_us, changed_us) = (self.patience_us.min(MAX_WAIT_US), self.timing.changed_us);
         let overdue = since_us
             .and_then(|since_us| Overdue::after(since_us, bound_us, world.now_us()))
             .or_else(|| unserved_client(world, bound_us, changed_us, without_quorum))

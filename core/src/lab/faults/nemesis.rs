@@ -39,7 +39,7 @@ const MAX_IN_VAIN: u32 = 100;
 const MAX_FAULT_FREE_STEPS: u64 = 100_000;
 /// The duration of heavy loss, and the most steps that it may take.
 const HEAVY_LOSS_US: u64 = 60_000 * MILLISECOND_US;
-const MAX_HEAVY_LOSS_STEPS: u64 = 10_000;
+const MAX_HEAVY_LOSS_STEPS: u64 = 4_000;
 
 pub(crate) type Run = AnyRun<Participant<Machine>, LabMonitor>;
 

@@ -91,7 +91,7 @@ impl FaultProfile {
         }
         profile.aim.loses_one |= demand.bug.is_none() && rng.apart(Apart::LoseOne).once_in(4);
         profile.aim.loses_heavily =
-            demand.bug.is_none() && profile.loses && rng.apart(Apart::HeavyLoss).once_in(24);
+            demand.bug.is_none() && profile.loses && rng.apart(Apart::HeavyLoss).once_in(40);
         let mut disks = rng.apart(Apart::SlowDisks);
         if demand.bug.is_none() && disks.once_in(10) {
             let sync_max_us = disks.scale(20, 2_000) * MILLISECOND_US;

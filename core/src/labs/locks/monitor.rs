@@ -2,6 +2,7 @@
 
 use super::leases::LeaseRecorder;
 use super::view::{LocksView, locks_view};
+use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
@@ -131,7 +132,9 @@ impl OwnMonitor for LockMonitor {
         }
         let timeouts_us =
             askers(world).into_iter().map(|it| it.client.settings().request_timeout_us);
-        Overdue::longest(self.waits.all(), OVERDUE_TIMEOUTS * timeouts_us.max()?, world.now_us())
+        let bound_us = MAX_WAIT_US.min(OVERDUE_TIMEOUTS * timeouts_us.max()?);
+        Overdue::longest(self.waits.for_answers(), bound_us, world.now_us())
+            .or_else(|| Overdue::longest(self.waits.for_locks(), MAX_WAIT_US, world.now_us()))
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -368,7 +368,10 @@ impl OwnParty for Layers {
     }
 
     fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
-        let is_order = matches!(&ask, Ask::Lock(Order::Run(script) | Order::Extend(script)) if script.is_order());
+        let is_order = match &ask {
+            Ask::Lock(Order::Run(script) | Order::Extend(script)) => script.is_order(),
+            _ => false,
+        };
         let is_taken = (!is_order || self.till().is_some()) && self.ask(ask, context);
         self.do_business(context);
         is_taken

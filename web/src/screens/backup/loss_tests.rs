@@ -430,3 +430,17 @@ fn a_reload_is_known_to_lose_hand_ins() {
     browser.send(Action::Marking(marking::Action::AddFile("a.txt".to_owned(), Some(Vec::new()))));
     assert_eq!(never_stored(&browser.tab.model), ["files"]);
 }
+
+#[test]
+fn a_reload_is_known_to_lose_a_question_without_answers() {
+    use story_editor::Action::{AskOwn, New, Type};
+    let mut browser = Browser::default();
+    for action in [New, AskOwn, Type(Field::Question, "Who leads?".to_owned())] {
+        browser.send(Action::Author(action));
+    }
+    assert_eq!(never_stored(&browser.tab.model), ["question"]);
+    for (nth, answer) in ["n1", "n2"].into_iter().enumerate() {
+        browser.send(Action::Author(Type(Field::Answer(nth), answer.to_owned())));
+    }
+    assert_eq!(never_stored(&browser.tab.model), [""; 0]);
+}

@@ -9,7 +9,7 @@ use lockstep_core::tuning::{
 };
 
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, Text, capitalised, plural, say, sentences, text, tr};
+use crate::shared::words::{Language, Text, capitalised, plural, say, sentences, text};
 use crate::tools::tuning::{Opened, Status};
 
 pub(super) const BACK: Text = text!("Back to the results");
@@ -210,25 +210,9 @@ fn stall_advice(language: Language, report: &Report, stall: Stall) -> String {
 fn trade_off(language: Language, report: &Report, index: usize) -> String {
     let point = &report.points[index];
     let setting = setting(language, point.setting());
-    let [gains, costs] = [&report.gains, &report.costs].map(|it| aspects(language, it));
+    let [gains, costs] = [&report.gains, &report.costs].map(|it| Aspect::list(language, it));
     let named = say!(language, "A trade-off: {setting}. Better: {gains}. Worse: {costs}.");
     sentences([named, with_it(language, point)])
-}
-
-fn aspects(language: Language, aspects: &[Aspect]) -> String {
-    let names = aspects.iter().map(|aspect| match aspect {
-        Aspect::Failures => tr!(language, "failed runs"),
-        Aspect::NeedlessElections => tr!(language, "needless elections"),
-        Aspect::Elections => tr!(language, "elections"),
-        Aspect::TimedOut => tr!(language, "timed-out requests"),
-        Aspect::Leaderless => tr!(language, "time without a leader"),
-        Aspect::Outage => tr!(language, "outage"),
-    });
-    if aspects.is_empty() {
-        tr!(language, "nothing measured").to_owned()
-    } else {
-        Vec::from_iter(names).join(", ")
-    }
 }
 
 /// Describes the results of a setting that the previous sentence has named.

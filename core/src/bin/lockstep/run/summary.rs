@@ -72,6 +72,8 @@ fn stuck_work(overdue: &Value) -> String {
     let what = match work.as_str() {
         "request" => format!("a request of {node} has had no answer"),
         "order" => format!("an order of {node} has not shipped"),
+        "turn" => format!("{node} has waited for its turn"),
+        "backlog" => "a stored message has been unfinished".to_owned(),
         "outage" => "no progress has been seen".to_owned(),
         _ => "its work has been waiting".to_owned(),
     };

@@ -180,22 +180,6 @@ fn stall_advice(report: &Report, stall: Stall) -> String {
     )
 }
 
-fn aspects(aspects: &[Aspect]) -> String {
-    let names = aspects.iter().map(|aspect| match aspect {
-        Aspect::Failures => "failed runs",
-        Aspect::NeedlessElections => "needless elections",
-        Aspect::Elections => "elections",
-        Aspect::TimedOut => "timed-out requests",
-        Aspect::Leaderless => "time without a leader",
-        Aspect::Outage => "outage",
-    });
-    if aspects.is_empty() {
-        "nothing measured".to_owned()
-    } else {
-        Vec::from_iter(names).join(", ")
-    }
-}
-
 fn verdict(report: &Report) -> String {
     let headline = match report.stage {
         Stage::Done(Verdict::Recommended(index)) => proposal("Recommended", report, index),
@@ -208,7 +192,8 @@ fn verdict(report: &Report) -> String {
     };
     let mut lines = vec![headline, format!("  yours:   {}", summary(&report.points[0]))];
     lines.extend(report.trade_off.map(|index| {
-        let [gains, costs] = [&report.gains, &report.costs].map(|it| aspects(it));
+        let [gains, costs] =
+            [&report.gains, &report.costs].map(|it| Aspect::list(lockstep_words::English, it));
         proposal(&format!("Trade-off (better: {gains}; worse: {costs})"), report, index)
     }));
     lines.extend(report.deposing_stall().map(|stall| stall_advice(report, stall)));

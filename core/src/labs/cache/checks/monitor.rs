@@ -589,7 +589,7 @@ impl CacheMonitor {
         self.waits_too_long(CacheCheck::Answered, late, is_final, now);
     }
 
-    /// Reports a late request. Loss excuses it, unless the wait `is_final`: nothing more can happen.
+    /// Reports a late request. Loss excuses it, unless it `is_final`: nothing more can happen.
     fn waits_too_long(&mut self, check: CacheCheck, late: usize, is_final: bool, now: Now) {
         let node = NodeId(u8::try_from(late).expect("at most 64 nodes"));
         let evidence = self.waits[late].map(|since_us| Evidence::Waits { node, since_us });

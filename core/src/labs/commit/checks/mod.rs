@@ -233,6 +233,12 @@ impl Checker<Node> for Checks {
         self.check_progress(judge);
     }
 
+    fn cause_of_wait(&self, check: usize, world: &Observed<'_, Node>) -> Option<Assumption> {
+        let is_blocked =
+            check != usize::from(Check::Resolved) && !world.node(self.setup.coordinator).up;
+        is_blocked.then_some(Assumption::CoordinatorDown)
+    }
+
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {
         if check != usize::from(Check::Resolved) {
             return self.unanswered.values().map(|(_, since_us)| *since_us).min();

@@ -1,4 +1,4 @@
-//! The time for which each client has been asking without an answer.
+//! The time for which each client has been without an answer, or without the lock that it wants.
 
 use crate::check::Work;
 use crate::labs::locks::protocol::client::record::{Operated, Outcome};
@@ -16,6 +16,10 @@ struct Wait {
     silent_us: Option<u64>,
     /// The start of the pending call or access. Answers to renewals do not end this wait.
     asked_us: Option<u64>,
+    /// The number of the transaction and the furthest step that it has reached in any attempt.
+    furthest: (u64, u8),
+    /// The time at which it first had to queue or to back off at that step.
+    held_up_us: Option<u64>,
 }
 
 impl Waits {
@@ -32,7 +36,15 @@ impl Waits {
             self.0.resize(node.index() + 1, Wait::default());
         }
         let wait = &mut self.0[node.index()];
-        match client.map(Client::doing) {
+        let reached = client.and_then(Client::current).map(|it| (it.number(), it.place()));
+        if reached.is_none_or(|reached| reached > wait.furthest) {
+            (wait.furthest, wait.held_up_us) = (reached.unwrap_or_default(), None);
+        }
+        let doing = client.map(Client::doing);
+        if matches!(doing, Some(Doing::Waiting | Doing::BackingOff)) {
+            wait.held_up_us.get_or_insert(now_us);
+        }
+        match doing {
             Some(Doing::Asking | Doing::LettingGo | Doing::Reading | Doing::Writing) => {
                 wait.silent_us.get_or_insert(now_us);
                 let last = client.and_then(|client| client.record().last());
@@ -42,12 +54,19 @@ impl Waits {
             }
             // The client will try the same transaction again.
             Some(Doing::BackingOff) => wait.asked_us = None,
+            Some(Doing::Waiting | Doing::Working) => (wait.silent_us, wait.asked_us) = (None, None),
             _ => *wait = Wait::default(),
         }
     }
 
-    /// Lists the waits, each with its start.
-    pub(crate) fn all(&self) -> impl Iterator<Item = (Work, u64)> {
+    /// Lists the waits for a lock, each with its start.
+    pub(crate) fn for_locks(&self) -> impl Iterator<Item = (Work, u64)> {
+        let waits = (0..).map(NodeId).zip(&self.0);
+        waits.filter_map(|(node, wait)| Some((Work::Turn(node), wait.held_up_us?)))
+    }
+
+    /// Lists the waits for an answer, each with its start.
+    pub(crate) fn for_answers(&self) -> impl Iterator<Item = (Work, u64)> {
         (0..).map(NodeId).zip(&self.0).filter_map(|(node, wait)| {
             Some((Work::Request(node), wait.silent_us.into_iter().chain(wait.asked_us).min()?))
         })

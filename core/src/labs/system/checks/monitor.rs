@@ -7,7 +7,7 @@ use super::orders::Counter;
 use super::prices::Prices;
 use super::recovery::Recovery;
 use crate::check::findings::Findings;
-use crate::check::outage::Outage;
+use crate::check::outage::{MAX_WAIT_US, Outage};
 use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Work};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
@@ -232,7 +232,7 @@ impl ShopMonitor {
         tills: impl Iterator<Item = (NodeId, &'a Till)>,
         now_us: u64,
     ) -> Option<Overdue> {
-        let bound_us = 2 * self.deadlines.within_us();
+        let bound_us = MAX_WAIT_US.min(2 * self.deadlines.within_us());
         let at_shops = tills.filter_map(|(shop, till)| {
             let open_us = till.open().filter(|it| it.sent_us.is_none()).map(|it| it.began_us);
             Some((Work::Order(shop), open_us.or(self.counters[self.place_of(shop)].queued_us)?))

@@ -2,6 +2,7 @@
 
 use super::BrokerMonitor;
 use super::reviewing::Nodes;
+use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Assumption, Now, Overdue, Work};
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::checks::fault_free::{Look, Putting, default_span_us, is_connected};
@@ -63,7 +64,7 @@ impl BrokerMonitor {
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<Overdue> {
-        let bound_us = 2 * (default_span_us(&self.features) + SECOND_US);
+        let bound_us = MAX_WAIT_US.min(2 * (default_span_us(&self.features) + SECOND_US));
         let work = if check == BrokerCheck::ClientsAnswered {
             let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
             let waits = running.filter_map(|(id, node)| {
@@ -74,7 +75,12 @@ impl BrokerMonitor {
             let oldest_us = self.oldest_work_us(check, world, of);
             oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()))
         };
-        work.or_else(|| self.outage.overdue(bound_us, world.now_us()))
+        work.or_else(|| self.outage.overdue(bound_us, world.now_us())).or_else(|| {
+            let (_, oldest) = self.undone().find(|(_, message)| message.is_promised)?;
+            let wait =
+                (check == BrokerCheck::DeliveredAgain).then_some((Work::Backlog, oldest.since_us));
+            Overdue::longest(wait.into_iter(), MAX_WAIT_US, world.now_us())
+        })
     }
 
     /// Returns the start of a progress check's oldest work: a message that is not delivered, or one
