@@ -1,11 +1,10 @@
 //! The whole system after its faults have ended, and the rare faults of random runs.
 
-use lockstep_core::check::Check;
-use lockstep_core::lab::faults::{Demand, Outcome, Trial, draw};
-use lockstep_core::lab::{Choice, Lab, Session};
+use lockstep_core::check::{Assumption, Check};
+use lockstep_core::lab::faults::{Demand, Outcome, draw};
+use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::sim::random::Probability;
 
 use crate::progress::{played, verdict};
 
@@ -59,7 +58,7 @@ fn most_random_runs_end_with_an_order_that_ships() {
 }
 
 #[test]
-fn random_runs_extend_transactions_lose_any_disk_and_lose_every_message() {
+fn random_runs_extend_transactions_lose_any_disk_and_outlast_a_deadline_with_loss() {
     let trials =
         |lab| (0..1_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
     for (lab, choice) in [
@@ -72,16 +71,10 @@ fn random_runs_extend_transactions_lose_any_disk_and_lose_every_message() {
             "{choice}"
         );
     }
-    let is_dead = |choice: &Choice| match choice {
-        Choice::Link { settings, .. } | Choice::Network(settings) => {
-            settings.loss == Probability::ALWAYS
-        }
-        _ => false,
+    let is_late_by_loss = |seed| {
+        let run = draw(seed, Demand { lab: Lab::Cache, ..Demand::default() }).run;
+        let verdict = run.monitor.verdict(Check::named("answered").unwrap());
+        verdict.assumption() == Some(Assumption::NetworkLossy) && verdict.failure().is_some()
     };
-    let lasts = |trial: Trial| {
-        trial.choices.last().is_some_and(|(at, choice)| {
-            is_dead(choice) && trial.end.time_us > at.time_us + 10_000_000
-        })
-    };
-    assert!(trials(Lab::Cache).any(lasts));
+    assert!((0..1_000).any(is_late_by_loss));
 }

@@ -30,7 +30,7 @@ fn measure<T>(session: &Session, name: &str, read: impl Fn(&Series) -> T) -> T {
 fn waiting(session: &Session) -> Vec<String> {
     let nodes = session.overdue().into_iter().filter_map(|(_, overdue)| match overdue.work {
         Work::Request(node) | Work::Order(node) | Work::Turn(node) => Some(node),
-        Work::Backlog | Work::Outage | Work::Other => None,
+        _ => None,
     });
     nodes.map(|node| session.names().name(node).to_string()).collect()
 }
@@ -58,7 +58,6 @@ fn neither_timeouts_nor_absent_consumers_nor_a_place_in_a_queue_hide_a_long_wait
         ("long-timeout-and-no-coordinator", "doubt_resolved"),
         ("impatient-clients", "liveness"),
         ("no-consumer-is-up", "delivered_again"),
-        ("redelivered-for-ever", "delivered_again"),
         ("deadlock-without-a-collector", "clients_agree"),
         ("aborted-for-ever", "clients_agree"),
     ] {
@@ -66,6 +65,7 @@ fn neither_timeouts_nor_absent_consumers_nor_a_place_in_a_queue_hide_a_long_wait
         assert!(!["holds", "fails"].contains(&verdict(&session, check)), "{name}");
         assert_ne!(session.overdue(), [], "{name}");
     }
+    assert_eq!(played(&file("redelivered-for-ever")).overdue()[0].1.work, Work::Repeated);
 }
 
 #[test]

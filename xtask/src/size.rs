@@ -401,7 +401,7 @@ mod tests {
             let weights = names.map(|name| Weight { gzip_bytes, ..weight(name, 1) });
             judge(&weights, &[writing_code(&weights, loader)]).is_ok()
         };
-        assert_eq!((verdict(175_000), verdict(175_001)), (true, false));
+        assert_eq!((verdict(188_000), verdict(188_001)), (true, false));
     }
 
     #[test]

@@ -34,8 +34,10 @@ pub enum Work {
     Order(NodeId),
     /// This client gets answers, but not its turn. Others may be ahead of it by right.
     Turn(NodeId),
-    /// A stored message is not done. Its consumers may be busy or away.
+    /// A stored message is not delivered. Its consumers may be busy or away.
     Backlog,
+    /// A message is delivered again and again, and never done. That breaks no promise.
+    Repeated,
     /// The protocol is out of service, or has done nothing under a fault that is not judged.
     Outage,
     /// Other work that the check promises.
@@ -45,7 +47,7 @@ pub enum Work {
 impl Work {
     /// Tells whether the wait shows that the protocol is stuck, and so concerns all its checks.
     pub(crate) const fn is_stuck(self) -> bool {
-        !matches!(self, Self::Turn(_) | Self::Backlog)
+        !matches!(self, Self::Turn(_) | Self::Backlog | Self::Repeated)
     }
 }
 

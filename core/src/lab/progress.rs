@@ -73,28 +73,27 @@ pub(super) fn unserved_client(
         if record.last()?.completed_us.is_some_and(|ended_us| ended_us < changed_us) {
             return None;
         }
-        let (mut waited_us, mut given_up) = (0, 0);
+        let (mut waited_us, mut given_up, mut overdue) = (0, 0, None);
         for operated in (0..record.len()).rev().filter_map(|index| record.get(index)) {
             let ended_us = match operated.outcome {
-                Outcome::Ok(_) => return None,
+                Outcome::Ok(_) => break,
                 Outcome::Pending => world.now_us(),
                 Outcome::Unknown if without_quorum && waited_us == 0 => world.now_us(),
                 // A request that a crash of the client has ended has no time of completion.
-                Outcome::Unknown => operated.completed_us?,
+                Outcome::Unknown => match operated.completed_us {
+                    Some(ended_us) => ended_us,
+                    None => break,
+                },
             };
             waited_us += ended_us - operated.invoked_us;
             // An impatient client waits little for each request, and may still never be served.
             let tried_us = record.last()?.invoked_us - operated.invoked_us;
             given_up += u32::from(matches!(operated.outcome, Outcome::Unknown));
             if waited_us > bound_us || given_up > 2 && tried_us > MAX_WAIT_US {
-                return Some(Overdue {
-                    since_us: operated.invoked_us,
-                    cause: None,
-                    work: Work::Request(id),
-                });
+                overdue = Some(operated.invoked_us);
             }
         }
-        None
+        Some(Overdue { since_us: overdue?, cause: None, work: Work::Request(id) })
     })
 }
 

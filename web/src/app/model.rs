@@ -221,6 +221,8 @@ pub enum Notice {
     Branched,
     /// The number of moves that no longer apply after a move or the configuration was changed.
     LeftOut(usize),
+    /// The user's own story is not part of the run with other settings.
+    StoryStays,
     /// A check has failed in a bug hunt, so the user can name the bug.
     Broken,
     /// The run was made with an older engine, and goes by its rules.
@@ -293,6 +295,7 @@ impl Notice {
             | Self::CannotDo(_)
             | Self::Branched
             | Self::LeftOut(_)
+            | Self::StoryStays
             | Self::Broken
             | Self::Ignored(_)
             | Self::OlderRules

@@ -89,6 +89,9 @@ impl Language {
                 tr!(self, "A new branch starts here. The old one is kept: press B to switch.")
                     .to_owned()
             }
+            Notice::StoryStays => {
+                say!(self, "Other settings make another run. Your story stays under My drafts.")
+            }
             Notice::LeftOut(count) => say!(
                 self,
                 "Moves that no longer apply are left out: {count}. Undo brings them back.",

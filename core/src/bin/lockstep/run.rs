@@ -131,6 +131,7 @@ fn overdue_json((check, overdue): (Check, Overdue), session: &Session) -> Value 
         Work::Order(client) => ("order", Some(client)),
         Work::Turn(client) => ("turn", Some(client)),
         Work::Backlog => ("backlog", None),
+        Work::Repeated => ("repeated", None),
         Work::Outage => ("outage", None),
         Work::Other => ("other", None),
     };

@@ -42,8 +42,8 @@ pub(crate) fn never_stored(model: &Model) -> Vec<&'static str> {
         || writing.is_some_and(|writing| writing.go.has_files())
         || model.languages.offers.iter().any(|offer| offer.is_draft);
     let own = model.per_run.author.asking.as_ref().and_then(|asking| asking.own.as_ref());
-let losses = [
-("question", own.is_some_and(|own| !own.words.is_empty() && own.question().is_none())),
+    let losses = [
+        ("question", own.is_some_and(|own| !own.words.is_empty() && own.question().is_none())),
         ("files", has_files),
         ("explanation", writing.is_some_and(|writing| writing.has_explanation())),
         ("moves", model.trail.is_outgrown),

@@ -60,16 +60,25 @@ pub(crate) fn begin(model: &mut Model, set_up: &[Timed]) -> Vec<Effect> {
 pub(crate) fn begin_in(model: &mut Model, lab: Lab) -> Vec<Effect> {
     let empty = Scenario { config: LabConfig::usual(lab), ..Scenario::default() };
     let until_us = empty.until_us.min(first_run(lab).0.until_us);
-    begin_with(model, &Scenario { until_us, ..empty })
+    open(model, draft_of(&Scenario { until_us, ..empty }), Moment::START)
 }
 
-/// Opens the editor on a new run, whose choices are the set-up.
+/// Starts a draft whose set-up is a scenario's choices.
+fn draft_of(scenario: &Scenario) -> Draft {
+    let session = scenario.open();
+    Draft::new(&session, scenario.until_us, session.choices())
+}
+
+/// Gives the editor a new run, whose choices are the set-up. The author's texts stay.
 pub(crate) fn begin_with(model: &mut Model, scenario: &Scenario) -> Vec<Effect> {
     if let Err(refusal) = gate::check_run(scenario) {
         return say(model, refusal);
     }
-    let session = scenario.open();
-    open(model, Draft::new(&session, scenario.until_us, session.choices()), Moment::START)
+    let mut draft = draft_of(scenario);
+    if let Some(editor) = shown(model) {
+        draft.keep_texts_of(&editor.draft);
+    }
+    open(model, draft, Moment::START)
 }
 
 /// Opens a draft as a new entry of the browser's history, so that Back leads to the run before.

@@ -82,10 +82,13 @@ fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
     }
     let mut effects = story::visit_laboratory(model);
     let (mut versions, present) = (take_versions(model), model.scenario());
+    let was_draft = model.per_run.drafting.kind.is_some();
     let (version, left_out) = versions.change(&model.run, present, wanted);
     effects.extend(reopen(model, versions, version));
     if left_out > 0 {
         effects.extend(say(model, Notice::LeftOut(left_out)));
+    } else if was_draft && model.run.captions.is_empty() {
+        effects.extend(say(model, Notice::StoryStays));
     }
     effects
 }

@@ -11,6 +11,7 @@ use super::collect;
 use super::restore::{Outcome, restore};
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::{Effect, Slot};
+use crate::app::features;
 use crate::app::features::backup::{never_stored, unsaved};
 use crate::app::features::script::make_move;
 use crate::app::lazy_ui::{LAZY_UI, LazyUi};
@@ -443,4 +444,25 @@ fn a_reload_is_known_to_lose_a_question_without_answers() {
         browser.send(Action::Author(Type(Field::Answer(nth), answer.to_owned())));
     }
     assert_eq!(never_stored(&browser.tab.model), [""; 0]);
+    browser.send(Action::Author(Type(Field::Answer(1), String::new())));
+    assert!(browser.tab.model.run.captions[0].ask.is_some(), "the last complete one stays");
+}
+
+#[test]
+fn other_settings_keep_an_exercises_task_and_say_where_a_story_is() {
+    use crate::tools::settings::{Action::Apply, Pane};
+    let with_other_seed = |begin: fn(&mut Browser)| {
+        let mut browser = Browser::default();
+        begin(&mut browser);
+        assert!(browser.write("Mine"));
+        let model = &mut browser.tab.model;
+        features::settings::show(model, Pane::Values);
+        model.new_run.seed += 1;
+        features::settings::update(model, Apply);
+        assert_eq!(model.run.session.seed(), model.new_run.seed);
+        browser.tab.model
+    };
+    let exercise = with_other_seed(Browser::begin_exercise).scenario().exercise;
+    assert_eq!(exercise.unwrap().task.english, "Mine");
+    assert_eq!(with_other_seed(Browser::begin_story).notice, Some(Notice::StoryStays));
 }

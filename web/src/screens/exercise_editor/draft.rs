@@ -44,6 +44,12 @@ struct Edited {
 }
 
 impl Draft {
+    /// Takes over the title and the task of the draft that this one replaces.
+    pub(crate) fn keep_texts_of(&mut self, before: &Self) {
+        self.solved.title.clone_from(&before.solved.title);
+        self.exercise.task.clone_from(&before.exercise.task);
+    }
+
     /// Starts a draft from the current branch of a run. The solution consists of the choices made
     /// by hand, and those that are not in `set_up`.
     #[must_use]

@@ -187,6 +187,8 @@ fn a_question_of_ones_own_is_asked_as_soon_as_there_is_a_choice() {
     let own = model.per_run.author.asking.as_ref().and_then(|asking| asking.own.clone());
     assert_eq!(own.map(|own| own.right), Some(1));
     types(&mut model, Field::Answer(0), "");
+    assert!(!said(&model).is_empty(), "the last complete question stays");
+    types(&mut model, Field::Question, "");
     assert!(said(&model).is_empty(), "there is nothing left to say");
 }
 

@@ -390,7 +390,8 @@ fn ask_own(author: &mut Author, run: &mut Run, typing: Option<Typing>) {
     let (at, question) = (asking.at, own.question());
     let branch = notes::branch(run, at);
     let has_none = notes::at(run, at).is_none_or(|nth| run.captions[nth].ask.is_none());
-    if question.is_none() && has_none {
+    // While an answer is being rewritten, the last complete question stays. Empty words remove it.
+    if question.is_none() && (has_none || !own.words.is_empty()) {
         author.typing = typing;
         return;
     }

@@ -74,6 +74,7 @@ fn stuck_work(overdue: &Value) -> String {
         "order" => format!("an order of {node} has not shipped"),
         "turn" => format!("{node} has waited for its turn"),
         "backlog" => "a stored message has been unfinished".to_owned(),
+        "repeated" => "a message has been delivered again and again".to_owned(),
         "outage" => "no progress has been seen".to_owned(),
         _ => "its work has been waiting".to_owned(),
     };

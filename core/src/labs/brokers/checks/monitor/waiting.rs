@@ -76,11 +76,20 @@ impl BrokerMonitor {
             oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()))
         };
         work.or_else(|| self.outage.overdue(bound_us, world.now_us())).or_else(|| {
-            let (_, oldest) = self.undone().find(|(_, message)| message.is_promised)?;
-            let wait =
-                (check == BrokerCheck::DeliveredAgain).then_some((Work::Backlog, oldest.since_us));
-            Overdue::longest(wait.into_iter(), MAX_WAIT_US, world.now_us())
+            (check == BrokerCheck::DeliveredAgain).then(|| self.unfinished(world.now_us()))?
         })
+    }
+
+    /// Finds a message that has long been without a delivery, or else long unfinished.
+    fn unfinished(&self, now_us: u64) -> Option<Overdue> {
+        let oldest =
+            || self.undone().map(|(_, it)| it).filter(|it| it.is_promised).take(MAX_WATCHED);
+        let undelivered = oldest()
+            .map(|it| (Work::Backlog, it.lent.map_or(it.since_us, |lent| lent.delivered_us)));
+        let repeated =
+            oldest().filter(|it| it.deliveries > 1).map(|it| (Work::Repeated, it.since_us));
+        Overdue::longest(undelivered, MAX_WAIT_US, now_us)
+            .or_else(|| Overdue::longest(repeated, MAX_WAIT_US, now_us))
     }
 
     /// Returns the start of a progress check's oldest work: a message that is not delivered, or one
