@@ -134,8 +134,11 @@ impl ShopMonitor {
 /// Returns the reason why a layer need not serve a late order, if there is one.
 fn excuse(queue: &BrokerMonitor, cache: &CacheMonitor) -> Option<Assumption> {
     let mut drafts = queue.undone().map(|(_, message)| &message.content.draft);
-    let has_other_work =
-        drafts.any(|it| it.work_us.is_some() && OrderId::of_message(&it.body).is_none());
+    // The user's own message may keep a worker busy, or crash it again and again.
+    let has_other_work = drafts.any(|it| {
+        let may_block = it.work_us.is_some() || it.kills || it.fails > 0;
+        may_block && OrderId::of_message(&it.body).is_none()
+    });
     let verdicts = [cache.verdict(CacheCheck::NoUnexpected), queue.verdict(BrokerCheck::OneRing)];
     verdicts
         .iter()
