@@ -1,4 +1,6 @@
 //! Go programs on the page: the ways to the screen that asks for a file, and its requests.
+//!
+//! Go's chunk has only the host of Go programs. Their meter is in the web worker.
 
 use lockstep_core::scenario::Scenario;
 use web_sys::File;

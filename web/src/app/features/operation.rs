@@ -2,6 +2,9 @@
 //!
 //! After a tap that starts an operation, a paused laboratory plays it at a story's pace. The user
 //! can act meanwhile. Each move plans the playback again, until all their operations have ended.
+//!
+//! The page never completes an operation itself. The lab says whether one is under way, and a copy
+//! of the session runs ahead to find its end.
 
 use lockstep_core::lab::{Choice, LabView, Session};
 use lockstep_core::sim::process::NodeId;

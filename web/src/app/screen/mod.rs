@@ -1,4 +1,7 @@
 //! The changes of [`Screen`], and the actions that each screen allows.
+//!
+//! A screen that covers the run is chosen by its address. A screen that shows the run follows from
+//! the work that is open in it, which only `show_run` decides.
 
 pub mod lazy;
 #[cfg(test)]

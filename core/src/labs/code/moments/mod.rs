@@ -3,6 +3,8 @@
 //! A replay gives the `trace` of the code's events. The `selection` walks back along the causes of
 //! the finding, and keeps up to five of them. A moment states what the run shows, in the program's
 //! own names. It never says how to fix the code.
+//!
+//! Because the moments come from a replay, a test's runs record nothing for them.
 
 mod details;
 mod selection;
