@@ -206,8 +206,8 @@ pub(crate) fn mark() -> String {
         "EXERCISE
         A built-in exercise's name, or the file or link that was handed out.
 LIST    A list's link, or a file that holds it. The table has a column for each of its tasks.
-HAND-IN A link; a file with links (text, CSV, HTML or a ZIP archive); a .js file; a folder of such
-        files; or - for standard input.
+HAND-IN A link; a file with links (text, CSV, HTML, .xlsx, .ods, .docx, .odt or a ZIP archive); a
+        .js file; a folder of such files; or - for standard input.
 COLUMN  A heading, a letter or none. It replaces the column that mark would take.
 {}
 
