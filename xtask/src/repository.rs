@@ -109,7 +109,10 @@ fn the_crates_below_the_core_have_its_level_of_optimisation_in_every_profile() {
                 .split([' ', ','])
                 .next()
         };
-        for name in ["kernel", "raft", "protocols", "histories", "logs"] {
+        // The development page optimises only what a step of the simulation runs.
+        let others =
+            ["histories", "logs"].into_iter().filter(|_| !table.contains("page-dev.package]"));
+        for name in ["kernel", "raft", "protocols"].into_iter().chain(others) {
             assert_eq!(level(name), level("core"), "{name} in [{table}");
         }
     }

@@ -18,12 +18,14 @@
 //! The rest loads in the background or on demand: the lazy UI chunk, the history checkers, the web
 //! worker, and the sources that the page shows.
 
+use crate::shell::command;
 use crate::tools::library;
-use anyhow::{Context, Result, bail};
-use brotli::enc::BrotliEncoderParams;
+use anyhow::{Context, Result, bail, ensure};
 use std::collections::BTreeMap;
 use std::fs;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
 
 /// The budget for a first visit, with gzip.
 const BUDGET_BYTES: usize = 334_000;
@@ -327,11 +329,20 @@ fn gzip_size(bytes: &[u8]) -> usize {
 }
 
 /// Compresses bytes with Brotli, at a quality from 0 to [`BEST`].
+///
+/// Node does this. An encoder in this program would have to be compiled before every first page.
 pub(crate) fn compressed(bytes: &[u8], quality: i32) -> Result<Vec<u8>> {
-    let parameters = BrotliEncoderParams { quality, lgwin: 22, ..Default::default() };
-    let mut output = Vec::new();
-    brotli::BrotliCompress(&mut &bytes[..], &mut output, &parameters).context("brotli")?;
-    Ok(output)
+    let script = format!(
+        "const params = {{ [zlib.constants.BROTLI_PARAM_QUALITY]: {quality} }};
+         process.stdout.write(zlib.brotliCompressSync(fs.readFileSync(0), {{ params }}));"
+    );
+    let mut node = command("node")?;
+    node.args(["--eval", &script]).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut child = node.spawn().context("cannot start node")?;
+    child.stdin.take().expect("it is piped").write_all(bytes)?;
+    let output = child.wait_with_output()?;
+    ensure!(output.status.success(), "Node could not compress with Brotli");
+    Ok(output.stdout)
 }
 
 fn files(folder: &Path) -> Result<Vec<PathBuf>> {
