@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
+import { variants } from "./sample.mjs";
 import { settled } from "./waiting.mjs";
 
 const laptop = { width: 1280, height: 720, folded: true };
@@ -35,7 +36,7 @@ async function play(page, words) {
   return clicks;
 }
 
-for (const [name, options] of Object.entries({ laptop, phone })) {
+for (const [name, options] of variants([["phone", phone]], [["laptop", laptop]])) {
   test(`a duel takes 11 taps, a wrong one is undone, and its link replays it: ${name} @quick`, () =>
     withPage(options, async (page) => {
       await open(page);

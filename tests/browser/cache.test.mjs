@@ -6,6 +6,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, seek, settled, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 import { eachStep, openStory } from "./legibility.mjs";
+import { variants } from "./sample.mjs";
 
 // Two caches that share x; then one of them writes it. Every message takes 10 ms.
 const upgrade = {
@@ -308,7 +309,7 @@ test("between a phone and a laptop nothing sticks out", () =>
     }
   }));
 
-for (const [width, height, hasTouch] of [[1440, 900, false], [390, 844, true]]) {
+for (const [width, height, hasTouch] of variants([[390, 844, true]], [[1440, 900, false]])) {
   test(`the table opens large, says all, and Escape closes it (${width} px)`, () =>
     withPage({ width, height, hasTouch }, async (page) => {
       await load(page);
@@ -343,7 +344,7 @@ test("a finger finds everything on the stage", () =>
     assert.deepEqual(small, []);
   }));
 
-for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]]) {
+for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1440, 900]])) {
   test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
     withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
       await load(page, { ...upgrade, config: { ...upgrade.config, caches: 4, lines: 4 } });

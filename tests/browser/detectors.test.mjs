@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 const crash = {
   lockstep: 1,
@@ -74,7 +75,7 @@ test("a node shows how silent the others are, and the table who thinks what", ()
     await shoot(page, "detectors-opinions");
   }));
 
-for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]]) {
+for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1440, 900]])) {
   test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
     withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
       await load(page);

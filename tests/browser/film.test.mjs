@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { decode, decodeFrames } from "modern-gif";
 import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
-import { variants } from "./sample.mjs";
+import { ONLY_ALL, variants } from "./sample.mjs";
 
 // Asks for a film where a link is shared.
 async function ask(page, told) {
@@ -50,7 +50,7 @@ for (const [theme, language, button] of variants([["dark", "id", "Buat GIF"]], [
     }));
 }
 
-test("where the browser encodes videos, a film can be one", () =>
+test("where the browser encodes videos, a film can be one", ONLY_ALL, () =>
   withPage({ width: 390, height: 844 }, async (page) => {
     await ask(page);
     await shoot(page, "film-phone");

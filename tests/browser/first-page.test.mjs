@@ -4,10 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
+import { variants } from "./sample.mjs";
 
 const LABS = new Set(STORIES.map((story) => story.lab));
 
-for (const [width, height, language] of [[1280, 720, "en"], [1280, 720, "id"], [390, 844, "id"], [360, 640, "en"]]) {
+for (const [width, height, language] of variants([[1280, 720, "id"], [360, 640, "en"]], [[1280, 720, "en"], [390, 844, "id"]])) {
   test(`the question and every way in are in sight at ${width} × ${height}: ${language}`, () =>
     withPage({ width, height, language, fresh: true }, async (page) => {
       await open(page, { told: true });

@@ -111,7 +111,7 @@ test("on a phone, Look inside opens the details, and the logo leads home", () =>
     await page.locator(".home .doors").waitFor();
   }));
 
-for (const window of [laptop, phone]) {
+for (const window of variants([phone], [laptop])) {
   test(`every menu opens inside the window, and Escape closes only the menu: ${window.width}`, () =>
     withPage(window, async (page) => {
       await open(page);

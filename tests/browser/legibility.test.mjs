@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, choose, open, seek, withPage } from "./harness.mjs";
 import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
+import { variants } from "./sample.mjs";
 
 // The fullest picture of each lab.
 const SAMPLE = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-leaves", "detector-three-eights", "generals-together"];
@@ -54,7 +55,7 @@ test("at 1440 × 900 the laboratory's picture uses its card", () =>
     }
   }));
 
-for (const [width, height] of [[390, 844], [844, 390]]) {
+for (const [width, height] of variants([[390, 844]], [[844, 390]])) {
   test(`at ${width} × ${height} nobody stands beyond the picture's edge`, () =>
     inStories({ width, height }, async (page) => {
       for (const name of [...SAMPLE, "minority-leader"]) {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
+import { assertAccessible, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { IS_ALL, sampleOf } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -132,7 +132,7 @@ function told(expected) {
 for (const folder of STORY_FOLDERS) {
   test(`the viewer tells stories as the whole page does: ${folder.pathname.split("/").at(-3)}`, async () => {
     const window = { ...visitor };
-    const expected = await withOwnPage(window, async (page) => {
+    const expected = await withPage(window, async (page) => {
       await open(page, { told: true });
       const texts = new Map();
       for (const link of await linksIn(folder)) {

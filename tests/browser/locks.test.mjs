@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, chooseLab, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
 const opposite = {
@@ -134,7 +135,7 @@ test("a client shows its script, the vault its shelves, and a server its table",
     assert.match(await panel.innerText(), /p95/);
   }));
 
-for (const [theme, width, height] of [["light", 1440, 900], ["dark", 390, 844]]) {
+for (const [theme, width, height] of variants([["light", 1440, 900]], [["dark", 390, 844]])) {
   test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
     withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
       await load(page, opposite);

@@ -10,6 +10,7 @@ import { GOSSIP, runOf } from "./code-links.mjs";
 import { until } from "./drivers.mjs";
 import { open, site, started, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints, build, builds, withHost } from "./host.mjs";
+import { variants } from "./sample.mjs";
 
 const WITH_WORKER = { serviceWorkers: "allow" };
 
@@ -34,7 +35,7 @@ async function readFile(page) {
   await waitFor(page, () => globalThis.lockstep.state().origin === "file");
 }
 
-for (const [where, url] of Object.entries({ "a host's root": site.url, "a folder": site.subPathUrl })) {
+for (const [where, url] of variants([["a folder", site.subPathUrl]], [["a host's root", site.url]])) {
   test(`once opened from ${where}, the page works without a network`, () =>
     withOwnPage(WITH_WORKER, async (page) => {
       await open(page, { url });

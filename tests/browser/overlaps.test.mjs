@@ -1,4 +1,4 @@
-// No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is checked, in some of the
+// No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is dealt out to some of the
 // languages and fonts. With LOCKSTEP_ALL it checks all stories in all of them, and with LOCKSTEP_STORIES those whose names match that
 // regular expression. LOCKSTEP_LANGUAGE selects one language.
 // LOCKSTEP_SHOTS receives a screenshot of each step that has a finding.
@@ -38,12 +38,14 @@ const inStories = (options, use) =>
 for (const { name, size, sample } of [PHONE, DESK]) {
   const languages = process.env.LOCKSTEP_LANGUAGE ? [process.env.LOCKSTEP_LANGUAGE] : ["en", "id", "zh"];
   const all = languages.flatMap((language) => [[language, "dejavu"], [language, "noto"]]);
-  for (const [language, font] of pattern === SAMPLE && languages.length > 1 ? sample : all) {
+  const isSample = pattern === SAMPLE && languages.length > 1;
+  for (const [turn, [language, font]] of (isSample ? sample : all).entries()) {
+    const stories = chosen.filter((_, index) => !isSample || index % sample.length === turn);
     test(`all text can be read at the steps of stories (${name}, ${language}, ${font})`, () =>
       inStories({ ...size, language, font }, async (page) => {
-        assert.ok(chosen.length > 0, "no story has such a name");
+        assert.ok(stories.length > 0, "no story has such a name");
         const findings = [];
-        for (const story of chosen) {
+        for (const story of stories) {
           await tell(page, story);
           await eachStep(page, async (step) => {
             const found = await findUnreadable(page);

@@ -22,6 +22,7 @@ import {
   withOwnPage,
   withPage,
 } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -351,11 +352,10 @@ test("on a phone nothing scrolls sideways, targets are large, and the panel is a
     assert.equal(await page.locator(".panel-body").isVisible(), false);
   }));
 
-for (const [name, options] of [
-  ["light", { width: 1440, height: 900 }],
-  ["dark", { width: 1440, height: 900, theme: "dark" }],
-  ["on a phone", phone],
-]) {
+for (const [name, options] of variants(
+  [["dark", { width: 1440, height: 900, theme: "dark" }], ["on a phone", phone]],
+  [["light", { width: 1440, height: 900 }]],
+)) {
   test(`in the middle of a run the page is accessible, ${name}`, () =>
     withPage(options, async (page) => {
       await open(page);

@@ -18,11 +18,12 @@ async function scanned(page, path) {
       canvas.fillStyle = "#000";
       canvas.scale(8, 8);
       canvas.fill(new globalThis.Path2D(path));
-      return [...canvas.getImageData(0, 0, side, side).data.filter((_, place) => place % 4 === 0)];
+      // Playwright takes many seconds to pass on so long an array.
+      return canvas.getImageData(0, 0, side, side).data.join();
     },
     [path, SIDE],
   );
-  return jsQR(Uint8ClampedArray.from(pixels.flatMap((grey) => [grey, grey, grey, 255])), SIDE, SIDE)?.data;
+  return jsQR(Uint8ClampedArray.from(JSON.parse(`[${pixels}]`)), SIDE, SIDE)?.data;
 }
 
 // Prints, and gives what `read` finds in the page at the moment at which the browser lays it out for paper.

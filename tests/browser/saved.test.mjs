@@ -6,6 +6,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { assertAccessible, choose, open, seek, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const named = (page, name) => dialog(page).getByRole("button", { name, exact: true });
@@ -185,11 +186,10 @@ test("a link that is too long for some programs is not handed out in silence", (
     await assertAccessible(page);
   }));
 
-for (const [name, options] of [
-  ["light", { width: 1440, height: 900 }],
-  ["dark", { width: 1440, height: 900, theme: "dark" }],
-  ["on a phone", { width: 390, height: 844, hasTouch: true, isMobile: true }],
-]) {
+for (const [name, options] of variants(
+  [["dark", { width: 1440, height: 900, theme: "dark" }], ["on a phone", { width: 390, height: 844, hasTouch: true, isMobile: true }]],
+  [["light", { width: 1440, height: 900 }]],
+)) {
   test(`the dialogs are accessible, ${name}`, () =>
     withPage(options, async (page) => {
       await open(page);

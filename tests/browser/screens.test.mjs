@@ -108,7 +108,7 @@ for (const window of variants(sideways.slice(1), sideways.slice(0, 1))) {
     }));
 }
 
-for (const [form, window] of Object.entries({ phone, laptop })) {
+for (const [form, window] of variants([["phone", phone]], [["laptop", laptop]])) {
   for (const percent of variants([200], [150])) {
     test(`the reader's text size counts in every view (${form}, ${percent} %)`, () =>
       withOwnPage({ ...window, language: "id", fresh: true }, async (page) => {

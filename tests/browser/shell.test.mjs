@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { assertAccessible, chooseLab, open, seek, shoot, site, started, state, titled, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints, build, withHost } from "./host.mjs";
+import { variants } from "./sample.mjs";
 
 const isProgram = (url) => url.pathname.endsWith(".wasm");
 
@@ -131,7 +132,7 @@ test("where the host does not let it, such a frame says why", async () => {
   );
 });
 
-for (const lab of ["Raft", "Locks", "Cache"]) {
+for (const lab of variants(["Raft"], ["Locks", "Cache"])) {
   test(`printed, there is all of stage, timeline and checks, in black on white: ${lab}`, () =>
     withOwnPage({ theme: "dark" }, async (page) => {
       await open(page);

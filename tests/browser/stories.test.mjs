@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, choose, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { variants } from "./sample.mjs";
+import { sampleOf, variants } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -98,7 +98,7 @@ for (const [form, window, usual, other] of [["projector", projector, "en", "id"]
       // A phone shows all of a high picture, rather than a part of it in larger letters.
       const least = form === "phone" ? 11 : 14;
       const small = [];
-      for (const file of told) {
+      for (const file of sampleOf(told, 3)) {
         await openStory(page, file);
         const places = new Set();
         const steps = await page.locator(".dot").count();

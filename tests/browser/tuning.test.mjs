@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, chooseLab, open, shoot, show, showSettings, state, waitFor, withPage } from "./harness.mjs";
+import { ONLY_ALL } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] };
 const phone = { width: 390, height: 844, hasTouch: true, isMobile: true, theme: "dark" };
@@ -62,7 +63,7 @@ async function searchFile(page, scenario) {
   await search(page);
 }
 
-test("only stories about timeouts offer the search, which finds PreVote for Cloudflare", () =>
+test("only stories about timeouts offer the search, which finds PreVote for Cloudflare", ONLY_ALL, () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#story=incident-cloudflare-2020&step=4", told: true });
     await button(page, "Find better settings").click();

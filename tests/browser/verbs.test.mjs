@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, chooseLab, open, site, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 const choose = (page, name) => page.locator(".node-menu").getByRole("button", { name }).click();
 
-for (const window of [{ width: 1280, height: 720 }, { width: 390, height: 844, hasTouch: true }]) {
+for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ width: 1280, height: 720 }])) {
   test(`a new run says what to do, and a verb's step is told with its rule: ${window.width}`, () =>
     withPage(window, async (page) => {
       await open(page);

@@ -9,7 +9,7 @@ use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
-use crate::sample::is_long_sample;
+use crate::sample::{self, is_long_sample};
 
 /// Returns a run with the random faults of `seed`, played to its end.
 #[must_use]
@@ -34,12 +34,6 @@ pub fn detected(seed: u64, demand: Demand, drawn: &Drawn) -> Option<String> {
     Some(format!("seed {seed}, {demand:?}: {}\n#{link}", violation.check.name()))
 }
 
-/// Returns `runs` under `cargo xtask test --all`, and a quarter of them otherwise. The suite's step
-/// `random` looks for false alarms in many more runs.
-fn sample(runs: u64) -> u64 {
-    if is_long_sample() { runs } else { runs / 4 }
-}
-
 /// The numbers and thresholds with which a lab's fault injection is tested.
 #[derive(Clone, Copy, Debug)]
 pub struct Suite {
@@ -57,9 +51,11 @@ pub struct Suite {
     pub bug_seeds: u64,
     /// The number of seeds within which every counted branch is taken.
     pub branch_seeds: u64,
+    /// The branches that take so many runs that only `--all` waits for them.
+    pub rarest_branches: &'static [&'static str],
     /// The bug whose run is shrunk, and the check that it must fail. The default is the first bug.
     pub shrunk: Option<(&'static str, Option<&'static str>)>,
-    /// The number of runs with several bugs at once.
+    /// The number of runs with several bugs at once, under `--all`.
     pub combined_runs: u64,
 }
 
@@ -76,6 +72,7 @@ impl Suite {
             void_percent: None,
             bug_seeds: MAX_SEEDS,
             branch_seeds: 1_000,
+            rarest_branches: &[],
             shrunk: None,
             combined_runs: 150,
         }
@@ -101,14 +98,14 @@ impl Suite {
 
     /// Asserts that no check fails without a bug, and that enough runs are eventful.
     pub fn assert_sound(&self) {
-        let ((is_eventful, percent), runs) = (self.eventful, sample(self.sound_runs));
+        let ((is_eventful, percent), runs) = (self.eventful, sample::runs(self.sound_runs));
         let eventful = self.count_sound(runs, false, is_eventful);
         assert!(eventful > runs * percent / 100, "{:?}: {eventful} of {runs} eventful", self.lab);
     }
 
     /// Asserts that no check fails when assumptions are broken either.
     pub fn assert_sound_when_wild(&self) {
-        let (checks, runs) = (self.lab.part().checks(), sample(self.wild_runs));
+        let (checks, runs) = (self.lab.part().checks(), sample::runs(self.wild_runs));
         let void = self.count_sound(runs, true, |drawn| {
             checks.iter().any(|check| drawn.run.monitor.verdict(*check).assumption().is_some())
         });
@@ -135,14 +132,15 @@ impl Suite {
     #[expect(clippy::print_stdout, reason = "the counts are for people to read")]
     pub fn assert_branches_taken(&self) {
         let mut coverage = Coverage::of(self.lab);
+        let is_due = |branch: &&str| is_long_sample() || !self.rarest_branches.contains(branch);
         let mut seeds = 0;
-        while seeds < self.branch_seeds && coverage.missing().next().is_some() {
+        while seeds < self.branch_seeds && coverage.missing().any(|it| is_due(&it)) {
             coverage.count(&draw(seeds, self.demand(false)).trial);
             seeds += 1;
         }
         coverage.iter().for_each(|(branch, count)| println!("{count:>9}  {branch}"));
         assert_eq!(
-            coverage.missing().collect::<Vec<_>>(),
+            coverage.missing().filter(is_due).collect::<Vec<_>>(),
             [""; 0],
             "{:?}, {seeds} seeds",
             self.lab
@@ -151,8 +149,9 @@ impl Suite {
 
     /// Asserts that runs, with and without a bug, repeat from their seeds, choices and links.
     pub fn assert_repeatable(&self) {
-        for seed in 0..40 {
-            let bug = self.bugs().next().filter(|_| seed >= 20);
+        let runs = sample::runs(40);
+        for seed in 0..runs {
+            let bug = self.bugs().next().filter(|_| seed >= runs / 2);
             comes_again(seed, Demand { bug, ..self.demand(seed % 3 == 0) });
         }
     }
@@ -175,7 +174,11 @@ impl Suite {
             }
             trial.violation().is_some()
         };
-        assert!((0..self.combined_runs).filter(is_detected).count() > 0, "{:?}", self.lab);
+        assert!(
+            (0..sample::runs(self.combined_runs)).filter(is_detected).count() > 0,
+            "{:?}",
+            self.lab
+        );
     }
 }
 

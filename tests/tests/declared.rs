@@ -14,6 +14,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_tests::sample;
 use serde_json::json;
 
 /// The keys that a trace event shares its JSON object with.
@@ -104,7 +105,14 @@ fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files
     for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
         let lab = manifest.lab;
         let (mut seen, mut answered) = (BTreeSet::new(), BTreeSet::new());
+        let names = manifest.messages.iter().map(|it| it.name);
+        let names: BTreeSet<_> = names.chain(manifest.states.iter().map(|it| it.name)).collect();
+        let words = manifest.queries.iter().map(|topic| topic.word);
+        let words: BTreeSet<_> = words.chain(manifest.gauges.iter().map(|it| it.1)).collect();
         for seed in 0..200 {
+            if seed >= sample::runs(200) && names.is_subset(&seen) && words.is_subset(&answered) {
+                break;
+            }
             let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
             let scenario = Scenario::of_trial(&trial);
             answered.extend(answered_words(manifest, &played(&scenario)));
@@ -128,13 +136,8 @@ fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files
                 }
             }
         }
-        let names = manifest.messages.iter().map(|it| it.name);
-        let names = names.chain(manifest.states.iter().map(|it| it.name));
-        assert_eq!(names.filter(|name| !seen.contains(name)).collect::<Vec<_>>(), [""; 0]);
-
-        let words = manifest.queries.iter().map(|topic| topic.word);
-        let words = words.chain(manifest.gauges.iter().map(|(_, field)| *field));
-        assert_eq!(words.filter(|word| !answered.contains(word)).collect::<Vec<_>>(), [""; 0]);
+        assert_eq!(&names - &seen, BTreeSet::new());
+        assert_eq!(&words - &answered, BTreeSet::new());
     }
 }
 

@@ -15,7 +15,7 @@ use crate::exercise_solving::{self as rules, Attempts};
 
 /// Returns the number of students who play each exercise.
 pub(crate) fn class_size() -> usize {
-    if is_long_sample() { 200 } else { 40 }
+    if is_long_sample() { 200 } else { 20 }
 }
 
 /// Makes moves one after another. `seek` gets each move's index, and may name a time to go to.

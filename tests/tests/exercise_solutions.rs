@@ -37,9 +37,10 @@ fn check(name: &str, rule: fn(&Student<'_>) -> Attempts, max_copied_percent: usi
         );
         let verdict = student.verdict(&right);
         assert!(verdict.is_reached(), "{who}: {right:?} gives {verdict:?}");
-        assert!(!student.verdict(&Attempt::default()).is_reached(), "{who}: doing nothing passes");
-        assert!(!student.verdict(&wrong).is_reached(), "{who}: the wrong attempt passes");
         if index < class_size() {
+            let idle = Attempt::default();
+            assert!(!student.verdict(&idle).is_reached(), "{who}: doing nothing passes");
+            assert!(!student.verdict(&wrong).is_reached(), "{who}: the wrong attempt passes");
             check_as_played(name, &student, &right);
         }
         if is_long_sample() {

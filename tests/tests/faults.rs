@@ -68,6 +68,7 @@ suites! {
         eventful: (|drawn| drawn.run.monitor.committed() > 0, 80),
         wild_runs: 400,
         branch_seeds: 3_000,
+        rarest_branches: &["caught_up", "fell_behind", "snapshot_installed:kept"],
         combined_runs: 300,
         ..Suite::of(Lab::Raft)
     }];
@@ -87,7 +88,12 @@ suites! {
         shrunk: Some(("loss_not_reported", None)),
         ..Suite::of(Lab::Cache)
     }];
-    generals: [Suite { sound_runs: 3_000, branch_seeds: 3_000, ..Suite::of(Lab::Generals) }];
+    generals: [Suite {
+        sound_runs: 3_000,
+        branch_seeds: 3_000,
+        combined_runs: 600,
+        ..Suite::of(Lab::Generals)
+    }];
     queue: [Suite {
         sound_runs: 600,
         eventful: (|drawn| worked(drawn) > 10, 50),

@@ -10,6 +10,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::Process;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_tests::sample;
 
 /// The delay of every message in the runs of [`run`].
 const DELAY_US: u64 = 10_000;
@@ -254,7 +255,7 @@ fn a_replica_that_crashes_while_it_enters_a_view_goes_on_in_it() {
 #[test]
 fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
     let mut shortened = 0;
-    for seed in 0..150 {
+    for seed in 0..sample::runs(150) {
         let trial = draw(seed, Demand { lab: Lab::Pbft, ..Demand::default() }).trial;
         let mut run = trial.config.begin(seed, false);
         let mut wholes = vec![Journal::default(); trial.config.servers.into()];
@@ -273,7 +274,7 @@ fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
             }
         }
     }
-    assert!(shortened > 100, "only {shortened} journals were shortened");
+    assert!(shortened > sample::runs(100), "only {shortened} journals were shortened");
 }
 
 #[test]

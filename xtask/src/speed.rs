@@ -102,7 +102,7 @@ fn complaint(over: &[(&str, f64)]) -> String {
     let (first, _) = over[0];
     format!(
         "over budget, where {MARGIN_PERCENT} % are allowed: {}\n\
-         where the instructions go: callgrind_annotate target/speed/{first}\n\
+         where the instructions go: cg_annotate target/speed/{first}\n\
          where the time goes: perf record target/release/lockstep {} 1000000\n\
          if it is worth that: `cargo xtask bench --budgets` prints new budgets",
         all.join(", "),
@@ -133,8 +133,8 @@ fn count(build: Build, work: &str, times: u64) -> Result<u64> {
     fs::create_dir_all(target.join("speed")).context("the folder of the profiles")?;
     let mut valgrind = command("valgrind")?;
     valgrind
-        .args(["--tool=callgrind", "--quiet"])
-        .arg(format!("--callgrind-out-file={}", profile.display()))
+        .args(["--tool=cachegrind", "--cache-sim=no", "--quiet"])
+        .arg(format!("--cachegrind-out-file={}", profile.display()))
         .arg(build.program()?)
         .args(arguments(work))
         .arg(times.to_string());
@@ -146,7 +146,7 @@ fn count(build: Build, work: &str, times: u64) -> Result<u64> {
     total(&written).with_context(|| format!("there is no total in {}", profile.display()))
 }
 
-/// Reads the total number of instructions from a callgrind profile.
+/// Reads the total number of instructions from a Cachegrind profile.
 fn total(profile: &str) -> Option<u64> {
     profile.lines().find_map(|line| line.strip_prefix("summary: ")?.trim().parse().ok())
 }
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_total_is_found_among_what_callgrind_writes() {
+    fn the_total_is_found_among_what_cachegrind_writes() {
         assert_eq!(
             total("version: 1\nevents: Ir\nsummary: 51117794\n\nfn=(1) main\n"),
             Some(51_117_794)

@@ -56,7 +56,7 @@ pub(super) fn clippy() -> Result<()> {
 
 /// Lints the page as the development build has it, with `cfg(development)`.
 pub(super) fn clippy_wasm() -> Result<()> {
-    let crates = "-p lockstep-core -p lockstep-web --no-deps";
+    let crates = "-p lockstep-web --no-deps";
     run_cargo(&format!("clippy {crates} --target wasm32-unknown-unknown -- -D warnings"))
 }
 

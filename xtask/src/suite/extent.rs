@@ -10,8 +10,8 @@ pub(crate) enum Extent {
     /// The sample of continuous integration. All seeds are fixed, so the same code always gets the
     /// same verdict.
     Sample,
-    /// Long samples, such as forty times as many random runs. These and the property tests start
-    /// from `seed`.
+    /// Long samples, such as a hundred times as many random runs. These and the property tests
+    /// start from `seed`.
     Whole { seed: u64 },
 }
 

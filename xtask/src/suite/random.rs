@@ -11,7 +11,7 @@ use anyhow::Result;
 /// The Rust tests detect each planted bug from fixed seeds. `--all` does so here from fresh ones.
 pub(super) fn check(extent: Extent) -> Result<()> {
     let runs: &[&str] = match extent {
-        Extent::Sample => &["--seeds 7500", "--wild --seeds 4000", "--liars 2 --seeds 750"],
+        Extent::Sample => &["--seeds 3000", "--wild --seeds 1600", "--liars 2 --seeds 300"],
         Extent::Whole { .. } => &[
             "--seeds 300000",
             "--wild --seeds 160000",
