@@ -111,6 +111,27 @@ fn a_leader_counts_only_while_it_could_commit() {
 }
 
 #[test]
+fn a_leader_that_commits_nothing_does_not_count() {
+    let session = played(&file("followers-sync-for-30s"));
+    let leaderless_us = measure(&session, "leaderless_time", |it| it.now(0));
+    assert!((17_000_000..18_500_000).contains(&leaderless_us), "{leaderless_us}");
+}
+
+#[test]
+fn a_short_pause_does_not_end_a_wait() {
+    assert_eq!(waiting(&played(&file("pause-during-a-long-wait"))), ["c2"]);
+}
+
+#[test]
+fn work_still_waits_while_its_servers_are_down() {
+    let queue = played(&file("all-brokers-down"));
+    assert!(measure(&queue, "queue_messages", |it| it.now(2)) >= 15);
+    assert!(
+        measure(&played(&file("locks-without-a-majority")), "lock_waiters", |it| it.now(0)) > 0
+    );
+}
+
+#[test]
 fn local_messages_and_failed_waits_are_counted_apart() {
     let rush = played(&file("messages-that-never-leave"));
     let of_n2 = |name| measure(&rush, name, |it| it.now(1));

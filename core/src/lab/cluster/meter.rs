@@ -1,5 +1,6 @@
 //! Metrics of Raft clusters, whatever their state machine, and of the key-value store's clients.
 
+use super::stalls::Stalls;
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, Note, What};
 use crate::raft::log::Index;
@@ -40,6 +41,7 @@ struct Server {
 #[derive(Debug, Default)]
 pub struct ClusterMeter {
     servers: Vec<Server>,
+    stalls: Stalls,
     /// The highest commit index so far. A restarted server's own index starts again at zero.
     commit_index: Index,
     /// The end of the last closed bucket, in microseconds.
@@ -63,6 +65,7 @@ impl Meter for ClusterMeter {
     }
 
     fn see(&mut self, event: &Event, record: &mut Record) {
+        self.stalls.see(event);
         let now_us = event.time_us;
         match &event.what {
             What::Noted(Note::BecameCandidate { .. }) => {
@@ -98,7 +101,8 @@ impl Meter for ClusterMeter {
         let servers = run.world.nodes().iter().filter_map(|node| node.process.server());
         let term = servers.map(|server| server.current_term()).max();
         record.set(&TERM, 0, term.unwrap_or(0));
-        let since_us = if has_leader(run) { 0 } else { now_us.saturating_sub(self.sampled_us) };
+        let is_led = has_leader(run, &self.stalls, now_us);
+        let since_us = if is_led { 0 } else { now_us.saturating_sub(self.sampled_us) };
         record.set(&LEADERLESS, 0, self.leaderless_us + since_us);
         // Only whole buckets accumulate, so the total does not depend on where a survey paused.
         if now_us.is_multiple_of(record.width_us()) {
@@ -108,8 +112,9 @@ impl Meter for ClusterMeter {
 }
 
 /// Tells whether each cluster has a leader that could commit: it and a majority that follows it
-/// run, have disks that do not hang, and reach each other.
-pub(crate) fn has_leader(Run { world, monitor, .. }: &Run) -> bool {
+/// run, have disks that do not hang, and reach each other. A leader that has waited for a commit
+/// for longer than an election timeout does not count, whatever the cause.
+pub(crate) fn has_leader(Run { world, monitor, .. }: &Run, stalls: &Stalls, now_us: u64) -> bool {
     let working = world.nodes().iter().filter(|it| it.runs() && it.disk.speed() != DiskSpeed::Hung);
     let servers = working.filter_map(|node| node.process.server());
     let reaches = |from, to| match world.link(from, to) {
@@ -123,6 +128,7 @@ pub(crate) fn has_leader(Run { world, monitor, .. }: &Run) -> bool {
         let is_linked = |id: &NodeId| reaches(leader.id(), *id) && reaches(*id, leader.id());
         let followers: NodeSet = followers.map(|server| server.id()).filter(is_linked).collect();
         leader.configuration().reached(followers.with(leader.id()))
+            && stalls.waited_us(leader.id(), now_us) <= leader.settings().election_max_us
     });
     leaders.count() >= monitor.commits().len()
 }

@@ -9,5 +9,6 @@ pub mod meter;
 pub mod rules;
 pub mod server;
 pub mod situation;
+pub(crate) mod stalls;
 
 pub use rules::Rule;

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use super::Run;
 use crate::lab::cluster::meter::has_leader;
+use crate::lab::cluster::stalls::Stalls;
 use crate::lab::{Event, What};
 use crate::sim::time::SECOND_US;
 
@@ -14,6 +15,7 @@ use crate::sim::time::SECOND_US;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exact {
     has_raft: bool,
+    stalls: Stalls,
     leaderless_us: Vec<Range<u64>>,
     /// The number of messages that each server has sent in the current second.
     sent: Vec<u64>,
@@ -23,7 +25,8 @@ pub struct Exact {
 impl Exact {
     pub(super) fn new(servers: usize, has_raft: bool) -> Self {
         let leaderless_us = has_raft.then_some(0..u64::MAX).into_iter().collect();
-        Self { has_raft, leaderless_us, sent: vec![0; servers], fewest_sent: Vec::new() }
+        let stalls = Stalls::default();
+        Self { has_raft, stalls, leaderless_us, sent: vec![0; servers], fewest_sent: Vec::new() }
     }
 
     /// Lists the intervals, in microseconds, in which no Raft leader could commit.
@@ -47,8 +50,9 @@ impl Exact {
         }
     }
 
-    /// Counts a message that a server has sent to another node.
+    /// Counts a message that a server has sent to another node, and follows the leaders' commits.
     pub(super) fn see(&mut self, event: &Event) {
+        self.stalls.see(event);
         if let (What::Sent { id, .. }, Some(sent)) =
             (&event.what, self.sent.get_mut(event.node.index()))
             && id.from != id.to
@@ -59,7 +63,7 @@ impl Exact {
 
     /// Notes whether the run has a leader after a step at `now_us`.
     pub(super) fn look(&mut self, now_us: u64, run: &Run) {
-        let is_leaderless = self.has_raft && !has_leader(run);
+        let is_leaderless = self.has_raft && !has_leader(run, &self.stalls, now_us);
         match self.leaderless_us.last_mut().filter(|last| last.end == u64::MAX) {
             Some(open) if !is_leaderless => open.end = now_us,
             None if is_leaderless => self.leaderless_us.push(now_us..u64::MAX),

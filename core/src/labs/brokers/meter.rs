@@ -7,9 +7,9 @@ use crate::labs::brokers::protocol::producer::Put;
 
 static MESSAGES: Metric = Metric::level(
     "queue_messages",
-    "Messages of the queue: ready for a consumer, or out with one.",
+    "Messages of the queue: ready for a consumer, out with one, or held up.",
 )
-.by("state", &["ready", "out"]);
+.by("state", &["ready", "out", "held_up"]);
 static OLDEST: Metric = Metric::age(
     "queue_oldest_message_age",
     "Time for which the oldest message that is not done has waited.",
@@ -40,8 +40,10 @@ impl Meter for BrokerMeter {
     fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
         let nodes = || run.world.nodes().iter().filter_map(|node| node.process.own::<Node>());
         let queues = || nodes().filter_map(Node::broker).map(|broker| broker.queue());
-        record.set(&MESSAGES, 0, queues().map(|queue| queue.ready_count() as u64).sum());
-        record.set(&MESSAGES, 1, queues().map(|queue| queue.in_flight_count() as u64).sum());
+        let ready = queues().map(|queue| queue.ready_count() as u64).sum();
+        let out = queues().map(|queue| queue.in_flight_count() as u64).sum();
+        record.set(&MESSAGES, 0, ready);
+        record.set(&MESSAGES, 1, out);
         for (nth, producer) in nodes().filter_map(Node::producer).enumerate() {
             let has_ended = |put: &Put| put.stored_us.is_some() || put.is_forgotten;
             let puts = self.put.of(nth, producer.puts(), has_ended);
@@ -49,6 +51,8 @@ impl Meter for BrokerMeter {
             times.for_each(|took_us| record.took(&PUT, took_us));
         }
         let Some(monitor) = run.monitor.own_as::<BrokerMonitor>() else { return };
+        // The others wait behind their group, for a retry, or for a broker that is down.
+        record.set(&MESSAGES, 2, monitor.waiting().saturating_sub(ready + out));
         let Totals { deliveries, redeliveries, duplicates, dead, .. } = monitor.totals();
         let oldest = monitor.undone().next();
         let oldest_us = oldest.map_or(0, |(_, message)| now_us - message.since_us);

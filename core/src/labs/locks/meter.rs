@@ -5,6 +5,7 @@ use crate::lab::machine::Own;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, Note, What};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::labs::locks::protocol::command::{Ask, Cause};
 use crate::labs::locks::protocol::note::Note as LockNote;
 
@@ -49,7 +50,7 @@ impl Meter for LockMeter {
         }
     }
 
-    fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
+    fn look(&mut self, now_us: u64, run: &Run, record: &mut Record) {
         let clients = run.world.nodes().iter().filter_map(|node| node.process.lock_party());
         let clients = clients.filter_map(|party| party.client()).enumerate();
         for (nth, client) in clients {
@@ -65,9 +66,20 @@ impl Meter for LockMeter {
         }
         let tables = super::view::tables(&run.world);
         let queues = tables.iter().flat_map(|(_, table)| table.locks());
-        let waiters = queues.map(|(_, lock)| u64::from(lock.queue_length())).sum();
-        record.set(&WAITERS, 0, waiters);
+        let queued: u64 = queues.map(|(_, lock)| u64::from(lock.queue_length())).sum();
+        // Without a majority, the tables do not know of every client that waits.
+        let up = run.world.nodes().iter().filter(|node| node.up);
+        let clients = up.filter_map(|node| node.process.lock_party()?.client());
+        let unserved = clients.filter(|client| has_waited_long(client, now_us)).count();
+        record.set(&WAITERS, 0, queued.max(unserved as u64));
     }
+}
+
+/// Tells whether a client has been asking or queueing for longer than its request timeout.
+fn has_waited_long(client: &Client, now_us: u64) -> bool {
+    let is_old = |it: &Operated| it.invoked_us + client.settings().request_timeout_us < now_us;
+    matches!(client.doing(), Doing::Asking | Doing::Waiting)
+        && client.record().last().is_some_and(is_old)
 }
 
 /// Returns the duration of an operation that asked for a lock, whatever its outcome.

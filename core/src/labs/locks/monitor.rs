@@ -133,8 +133,10 @@ impl OwnMonitor for LockMonitor {
         let timeouts_us =
             askers(world).into_iter().map(|it| it.client.settings().request_timeout_us);
         let bound_us = MAX_WAIT_US.min(OVERDUE_TIMEOUTS * timeouts_us.max()?);
-        Overdue::longest(self.waits.for_answers(), bound_us, world.now_us())
-            .or_else(|| Overdue::longest(self.waits.for_locks(), MAX_WAIT_US, world.now_us()))
+        // A paused client is not judged, but its wait goes on.
+        let runs = |client| world.node(client).runs();
+        Overdue::longest(self.waits.for_answers(runs), bound_us, world.now_us())
+            .or_else(|| Overdue::longest(self.waits.for_locks(runs), MAX_WAIT_US, world.now_us()))
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {
@@ -161,7 +163,7 @@ fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<M
         locks.observe_vault((id, vault), world.into());
     } else if let Some(client) = party.and_then(|party| party.client()) {
         let renews = || !node.runs() || world.timer(id, Timer::Renewal).is_some();
-        locks.waits.observe(id, node.runs().then_some(client), world.now_us());
+        locks.waits.observe(id, node.up.then_some(client), world.now_us());
         locks.observe_client((id, client), renews, world.into());
     }
 }

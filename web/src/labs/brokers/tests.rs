@@ -56,6 +56,17 @@ fn the_headline_follows_a_message_until_it_is_done() {
 }
 
 #[test]
+fn the_headline_names_a_producer_whose_put_gets_no_answer() {
+    let mut model = page();
+    let file = r#"{ "lockstep": 1, "lab": "queue", "until": "5s", "choices": [
+        { "at": "1s", "crash": "n1" }, { "at": "1s", "crash": "n2" }, { "at": "1s", "crash": "n3" },
+        { "at": "1s", "client": "p1", "put": "letter" } ] }"#;
+    open_file(&mut model, file);
+    seek(&mut model, 5_000_000);
+    assert_eq!(told(&model), "p1 keeps retrying a put");
+}
+
+#[test]
 fn a_send_is_under_way_until_its_message_is_acknowledged_or_can_get_no_further() {
     let is_under_way = |model: Model| BROKERS.is_under_way(&model.run.scene.view, P1);
     let seen = [90_000, 101_000, 170_000, 185_000, 400_000, 900_000].map(at).map(is_under_way);

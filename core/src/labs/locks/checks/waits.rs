@@ -59,15 +59,22 @@ impl Waits {
         }
     }
 
-    /// Lists the waits for a lock, each with its start.
-    pub(crate) fn for_locks(&self) -> impl Iterator<Item = (Work, u64)> {
-        let waits = (0..).map(NodeId).zip(&self.0);
+    /// Lists the running clients' waits for a lock, each with its start.
+    pub(crate) fn for_locks(
+        &self,
+        runs: impl Fn(NodeId) -> bool,
+    ) -> impl Iterator<Item = (Work, u64)> {
+        let waits = (0..).map(NodeId).zip(&self.0).filter(move |(node, _)| runs(*node));
         waits.filter_map(|(node, wait)| Some((Work::Turn(node), wait.held_up_us?)))
     }
 
-    /// Lists the waits for an answer, each with its start.
-    pub(crate) fn for_answers(&self) -> impl Iterator<Item = (Work, u64)> {
-        (0..).map(NodeId).zip(&self.0).filter_map(|(node, wait)| {
+    /// Lists the running clients' waits for an answer, each with its start.
+    pub(crate) fn for_answers(
+        &self,
+        runs: impl Fn(NodeId) -> bool,
+    ) -> impl Iterator<Item = (Work, u64)> {
+        let waits = (0..).map(NodeId).zip(&self.0).filter(move |(node, _)| runs(*node));
+        waits.filter_map(|(node, wait)| {
             Some((Work::Request(node), wait.silent_us.into_iter().chain(wait.asked_us).min()?))
         })
     }

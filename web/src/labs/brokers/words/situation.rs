@@ -40,7 +40,13 @@ impl Language {
             QueueSituation::Working { out, waiting } => {
                 say!(self, "{out} delivered, {waiting} waiting")
             }
-            QueueSituation::Quiet => tr!(self, "No messages waiting").to_owned(),
+            QueueSituation::Quiet => {
+                let retries = |it: &&ProducerView| it.up && matches!(it.putting, Some((_, 3..)));
+                match view.producers.iter().find(retries).map(|it| it.name) {
+                    Some(producer) => say!(self, "{producer} keeps retrying a put"),
+                    None => tr!(self, "No messages waiting").to_owned(),
+                }
+            }
         }
     }
 
