@@ -225,7 +225,12 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
             if let Some(effects) = of_short(model, &link) {
                 return effects;
             }
-            let mut effects = decoded(model, &link, Origin::File);
+            let scenario = Scenario::decode(&link);
+            // Only the laboratory shows metrics.
+            if scenario.as_ref().is_ok_and(|run| run.metrics) {
+                model.story = None;
+            }
+            let mut effects = show(model, scenario, Origin::File);
             effects.extend(then.into_iter().flat_map(|play| playing::play(model, play)));
             effects
         }

@@ -11,7 +11,7 @@ use crate::tools::metrics::view::Measured;
 /// The number of figures that the metrics open with.
 const FIGURES: usize = 4;
 
-/// The fewest events of its metric in the last second for which a target gets a verdict.
+/// The fewest events of its load in the last second for which a target gets a verdict.
 const MIN_LOAD: u64 = 5;
 
 /// The definition of a figure.
@@ -25,6 +25,10 @@ pub(crate) struct Figure {
     pub(super) target: Option<Target>,
     /// A sentence that is shown while the target is missed.
     pub(super) remark: Option<Text>,
+    /// The metric whose events are the load, under which the target gets a verdict.
+    load: &'static str,
+    /// The metric of the finished work, without which the target is not met.
+    output: Option<&'static str>,
 }
 
 /// A way to summarize a metric.
@@ -112,7 +116,15 @@ impl Figure {
     pub(crate) const LEADERLESS: Self = Self::new(Measure::Leaderless, "leaderless_time");
 
     pub(crate) const fn new(measure: Measure, metric: &'static str) -> Self {
-        Self { metric, measure, title: None, target: None, remark: None }
+        Self {
+            metric,
+            measure,
+            title: None,
+            target: None,
+            remark: None,
+            load: metric,
+            output: None,
+        }
     }
 
     /// Returns the figure that suits a metric's type.
@@ -140,6 +152,14 @@ impl Figure {
         Self { remark: Some(remark), ..self }
     }
 
+    pub(crate) const fn with_load(self, load: &'static str) -> Self {
+        Self { load, ..self }
+    }
+
+    pub(crate) const fn with_output(self, output: &'static str) -> Self {
+        Self { output: Some(output), ..self }
+    }
+
     pub(super) const fn unit(&self, metric: &Metric) -> Unit {
         match (self.measure, metric.kind) {
             (Measure::Leaderless, _) => Unit::Seconds,
@@ -155,17 +175,16 @@ impl Figure {
         let time_us = measured.time_us;
         let series = measured.series(self.metric);
         // Earlier work says nothing about a system that is idle or stuck now.
-        let is_idle = || {
-            let load = series.and_then(|series| rate(measured.record, series, time_us));
-            self.measure != Measure::Leaderless && load < Some(MIN_LOAD)
-        };
+        let recent = |metric| rate(measured.record, measured.series(metric)?, time_us);
+        let is_idle = || self.measure != Measure::Leaderless && recent(self.load) < Some(MIN_LOAD);
+        let is_stuck = || self.output.is_some_and(|output| recent(output) == Some(0));
         let value = series.and_then(|series| self.value(measured, series, time_us));
         // The first election can miss its target before it is over, but cannot meet it.
         let is_open = self.measure == Measure::Leaderless
             && measured.exact.leaderless_us().first().is_none_or(|first| first.end > time_us);
         let judge = |target: Target| match value.map(|value| target.judge(value)) {
             _ if is_idle() => Verdict::Unknown,
-            Some(Verdict::Met) if is_open => Verdict::Unknown,
+            Some(Verdict::Met) if is_open || is_stuck() => Verdict::Unknown,
             verdict => verdict.unwrap_or(Verdict::Unknown),
         };
         Reading { value, verdict: self.target.map(judge) }

@@ -23,12 +23,13 @@ const SYSTEM: &[Figure] = &[
     Figure::LEADERLESS
         .titled(text!("Longest election (time without a leader)"))
         .with_target(Target::Below(SECOND_US)),
-    LOCK_WAIT.with_target(Target::Between(10_000, 50_000)),
+    LOCK_WAIT.with_target(Target::Between(10_000, 50_000)).with_output("shop_parcels"),
     Figure::new(Rate, "shop_parcels")
         .titled(text!("Orders shipped"))
         .with_target(Target::Messages(1_000))
+        .with_load("lock_wait")
         .with_remark(text!("An order is one message.")),
-    HIT_RATE.with_target(Target::Between(850, 950)),
+    HIT_RATE.with_target(Target::Between(850, 950)).with_output("shop_parcels"),
 ];
 const RAFT: &[Figure] = &[
     Figure::LEADERLESS,

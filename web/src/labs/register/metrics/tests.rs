@@ -100,6 +100,21 @@ fn a_system_that_stands_still_meets_no_target() {
 }
 
 #[test]
+fn a_shop_that_sells_and_ships_nothing_meets_no_target_for_its_work() {
+    let shown = Rendered::of(&system(r#"{ "at": "2s", "crash": "post" }"#, 4_000_000));
+    assert_eq!(shown.texts(".key-verdict b"), ["Met", "Not judged", "Below", "Not judged"]);
+}
+
+#[test]
+fn a_file_that_asks_for_metrics_leaves_the_story_view() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Visit(None, "story=leader-crash".to_owned()))]);
+    open_file(&mut model, r#"{ "lockstep": 1, "lab": "raft", "metrics": true }"#);
+    measure(&mut model, 100_000);
+    assert_eq!(Rendered::of(&model).texts(".key-figure .plot").len(), 4);
+}
+
+#[test]
 fn an_election_that_never_ends_misses_its_target_and_all_charts_mark_the_faults() {
     let crashes = r#"{ "at": "1s", "crash": "n3" }, { "at": "2s", "crash": "n1" },
         { "at": "2s", "crash": "n2" }"#;
