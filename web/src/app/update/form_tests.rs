@@ -334,11 +334,12 @@ fn a_run_of_another_lab_cannot_be_compared() {
 }
 
 #[test]
-fn a_draft_whose_only_move_has_no_permission_can_be_stored() {
+fn a_choice_that_no_exercise_can_allow_becomes_a_part_of_the_set_up() {
     let mut model = page();
     act(&mut model, [Action::ExerciseEditor(exercise_editor::Action::MakeOwn)]);
     let node = NodeId(model.run.session.names().servers);
     make_move(&mut model, vec![Choice::Operate { node, operation: Ask::Connect(NodeId(0)) }]);
     let draft = model.scenario();
-    assert_eq!((draft.by_hand.len(), draft.check()), (1, Ok(())));
+    assert_eq!((draft.by_hand.len(), draft.check()), (0, Ok(())));
+    assert!(draft.choices.iter().any(|(_, choice)| choice.nodes().contains(&node)));
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use lockstep_core::exercise::taps;
 use lockstep_core::lab::{Choice, Session, Timed};
-use lockstep_core::scenario::exercise::MAX_EXERCISE_US;
+use lockstep_core::scenario::exercise::{MAX_EXERCISE_US, MoveKind};
 use lockstep_core::sim::time::{Moment, SECOND_US};
 
 use super::Draft;
@@ -44,7 +44,8 @@ impl Draft {
     pub(super) fn can_be_move(&self, index: usize) -> bool {
         let choice = &self.solved.choices[index].1;
         let is_tap = self.switch().is_some_and(|switch| switch < index);
-        self.kind(choice).is_some() || is_tap && taps::is_always_allowed(choice)
+        let can_be_allowed = |kind| MoveKind::all(&self.solved.config).contains(&kind);
+        self.kind(choice).is_some_and(can_be_allowed) || is_tap && taps::is_always_allowed(choice)
     }
 
     /// Returns the index of the earliest choice from which on students could make every one.
