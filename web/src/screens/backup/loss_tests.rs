@@ -433,19 +433,18 @@ fn a_reload_is_known_to_lose_hand_ins() {
 }
 
 #[test]
-fn a_reload_is_known_to_lose_a_question_without_answers() {
+fn a_reload_is_known_to_lose_a_question_with_equal_answers() {
     use story_editor::Action::{AskOwn, New, Type};
     let mut browser = Browser::default();
     for action in [New, AskOwn, Type(Field::Question, "Who leads?".to_owned())] {
         browser.send(Action::Author(action));
     }
-    assert_eq!(never_stored(&browser.tab.model), ["question"]);
-    for (nth, answer) in ["n1", "n2"].into_iter().enumerate() {
-        browser.send(Action::Author(Type(Field::Answer(nth), answer.to_owned())));
-    }
     assert_eq!(never_stored(&browser.tab.model), [""; 0]);
-    browser.send(Action::Author(Type(Field::Answer(1), String::new())));
-    assert!(browser.tab.model.run.captions[0].ask.is_some(), "the last complete one stays");
+    for nth in 0..2 {
+        browser.send(Action::Author(Type(Field::Answer(nth), "n1".to_owned())));
+    }
+    assert_eq!(never_stored(&browser.tab.model), ["question"]);
+    assert!(browser.tab.model.run.captions[0].ask.is_some(), "the last valid one stays");
 }
 
 #[test]

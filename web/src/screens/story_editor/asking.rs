@@ -58,22 +58,35 @@ impl Default for Own {
 
 impl Own {
     /// Reads an existing question, if an author wrote its answers.
-    fn of(question: &Question) -> Option<Self> {
+    pub(super) fn of(question: &Question) -> Option<Self> {
         let Answer::Written { all, right } = &question.answer else { return None };
         let words = question.written().cloned().unwrap_or_default();
-        Some(Self { words, answers: all.clone(), right: *right })
+        let typed = |(index, answer): (usize, &Wording)| {
+            if *answer == unwritten(index) { Wording::default() } else { answer.clone() }
+        };
+        Some(Self { words, answers: all.iter().enumerate().map(typed).collect(), right: *right })
     }
 
-    /// Returns the question once it is complete enough to ask. Empty answers are left out.
+    /// Returns the question, unless it has no words or two equal answers. An empty answer is left
+    /// out, or gets a placeholder if the question needs it, so that a draft keeps what is typed.
     pub(crate) fn question(&self) -> Option<Question> {
-        let written = |answer: &&Wording| !answer.is_empty();
-        let right = self.answers[..self.right].iter().filter(written).count();
-        let all = self.answers.iter().filter(written).cloned().collect();
-        let answer = Answer::Written { all, right };
+        let is_needed = |index: &usize| *index == self.right || !self.answers[*index].is_empty();
+        let (mut kept, spare): (Vec<_>, Vec<_>) = (0..self.answers.len()).partition(is_needed);
+        kept.extend(spare.into_iter().take(ANSWERS.0.saturating_sub(kept.len())));
+        let answers = self.answers.iter().enumerate().filter(|(index, _)| kept.contains(index));
+        let all = answers.enumerate().map(|(place, (_, answer))| {
+            if answer.is_empty() { unwritten(place) } else { answer.clone() }
+        });
+        let right = kept.iter().filter(|index| **index < self.right).count();
+        let answer = Answer::Written { all: all.collect(), right };
         let question = Question { words: Words::Written(self.words.clone()), answer };
-        let is_whole = !self.answers[self.right].is_empty() && question.check("").is_ok();
-        is_whole.then_some(question)
+        question.check("").is_ok().then_some(question)
     }
+}
+
+/// Returns the placeholder for the answer with this index.
+fn unwritten(index: usize) -> Wording {
+    Wording::one(format!("({}) …", index + 1))
 }
 
 /// Returns the question at the cursor.

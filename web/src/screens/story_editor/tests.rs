@@ -164,7 +164,7 @@ fn a_language_without_a_slot_replaces_the_text_in_both() {
 }
 
 #[test]
-fn a_question_of_ones_own_is_asked_as_soon_as_there_is_a_choice() {
+fn a_question_of_ones_own_is_kept_from_its_first_word() {
     let mut model = silent(1_000_000);
     does(&mut model, Action::Write(true));
     does(&mut model, Action::Ask(true));
@@ -174,7 +174,12 @@ fn a_question_of_ones_own_is_asked_as_soon_as_there_is_a_choice() {
     };
     types(&mut model, Field::Question, "Why?");
     types(&mut model, Field::Answer(0), "By chance");
-    assert!(said(&model).is_empty(), "one answer is none");
+    let own = |model: &Model| model.per_run.author.asking.as_ref().and_then(|it| it.own.clone());
+    let typed = own(&model);
+    for action in [Action::Ask(false), Action::Ask(true), Action::Own(false), Action::Own(true)] {
+        does(&mut model, action);
+    }
+    assert_eq!((own(&model), model.scenario().check()), (typed, Ok(())));
     types(&mut model, Field::Answer(1), "By law");
     does(&mut model, Action::Right(1));
     let answer =
@@ -184,10 +189,9 @@ fn a_question_of_ones_own_is_asked_as_soon_as_there_is_a_choice() {
     // The question is still there when the panel opens again.
     does(&mut model, Action::Ask(false));
     does(&mut model, Action::Ask(true));
-    let own = model.per_run.author.asking.as_ref().and_then(|asking| asking.own.clone());
-    assert_eq!(own.map(|own| own.right), Some(1));
+    assert_eq!(own(&model).map(|own| own.right), Some(1));
     types(&mut model, Field::Answer(0), "");
-    assert!(!said(&model).is_empty(), "the last complete question stays");
+    assert!(!said(&model).is_empty(), "the question stays");
     types(&mut model, Field::Question, "");
     assert!(said(&model).is_empty(), "there is nothing left to say");
 }

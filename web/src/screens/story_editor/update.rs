@@ -107,7 +107,8 @@ pub(crate) fn update(
         Action::Look => look(author, run),
         Action::Own(on) => {
             if let Some(asking) = &mut author.asking {
-                asking.own = on.then(Own::default);
+                let asked = at(run, asking.at).and_then(|nth| run.captions[nth].ask.as_ref());
+                asking.own = on.then(|| asked.and_then(Own::of).unwrap_or_default());
             }
             ask_own(author, run, None);
         }
@@ -383,14 +384,14 @@ fn own(author: &mut Author, change: impl FnOnce(&mut Own)) {
     }
 }
 
-/// Stores the author's own question, once it has answers to choose from.
+/// Stores the author's own question.
 fn ask_own(author: &mut Author, run: &mut Run, typing: Option<Typing>) {
     let Some(asking) = &author.asking else { return };
     let Some(own) = &asking.own else { return };
     let (at, question) = (asking.at, own.question());
     let branch = notes::branch(run, at);
     let has_none = notes::at(run, at).is_none_or(|nth| run.captions[nth].ask.is_none());
-    // While an answer is being rewritten, the last complete question stays. Empty words remove it.
+    // While two answers are equal, the last valid question stays. Empty words remove it.
     if question.is_none() && (has_none || !own.words.is_empty()) {
         author.typing = typing;
         return;

@@ -71,6 +71,8 @@ pub enum Reason {
     NothingToUndo,
     /// No move was undone since the last one.
     NothingToRedo,
+    /// Undo would remove a branch that has notes of its own.
+    UndoLosesNotes,
     /// There is no note in this direction.
     NoNote,
     NobodyLeads,

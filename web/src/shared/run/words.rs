@@ -46,6 +46,11 @@ impl Language {
             Reason::NothingToRedo => {
                 tr!(self, "There is no move to redo.")
             }
+            Reason::UndoLosesNotes => tr!(
+                self,
+                "Undo would delete the notes on this branch. Delete them first, or go to another \
+                 branch."
+            ),
             Reason::ClientsBusy => {
                 tr!(self, "No client is free. Play on until one has its answer.")
             }

@@ -1,6 +1,7 @@
 //! Undo, redo and the marks of moves, through the whole page.
 
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::Caption;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
@@ -48,6 +49,19 @@ fn the_choices_of_one_gesture_are_undone_and_redone_together() {
     assert_eq!((model.run.scene.digest, model.run.scene.view.cuts.len()), (before, 0));
     send(&mut model, Action::Redo);
     assert_eq!((model.run.scene.digest, model.run.scene.branches.len()), (after, 1));
+}
+
+#[test]
+fn undo_deletes_no_note() {
+    let mut model = laboratory();
+    seek(&mut model, 900_000);
+    crash(&mut model, 100_000, 0);
+    seek(&mut model, 500_000);
+    let note = Caption::new(model.run.scene.moment, "Down.".to_owned(), "Mati.".to_owned());
+    model.run.captions = [Caption { branch: model.run.scene.branch, ..note }].into();
+    send(&mut model, Action::Undo);
+    assert_eq!(model.notice, Some(Notice::CannotDo(Reason::UndoLosesNotes)));
+    assert_eq!((model.run.captions.len(), times_us(&model)), (1, vec![100_000]));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::tools::moves::{Action, Change, Dragged, Moves, Request, Undone};
 /// Applies an action.
 ///
 /// # Errors
-/// If there is nothing to undo or redo.
+/// If there is nothing to undo or redo, or if undoing would delete notes.
 pub(crate) fn update(
     moves: &mut Moves,
     run: &mut Run,
@@ -101,7 +101,11 @@ fn undo(moves: &mut Moves, run: &mut Run) -> Result<Option<Request>, Reason> {
     let (branch, change) = (run.session.current_branch(), moves.last_change(run));
     let removes_branch = change.is_some() || run.session.undo_removes_branch();
     if removes_branch {
-        run.captions = rehomed(&run.captions, &run.session, branch).into();
+        let kept = rehomed(&run.captions, &run.session, branch);
+        if kept.len() < run.captions.len() {
+            return Err(Reason::UndoLosesNotes);
+        }
+        run.captions = kept.into();
     }
     let undone = match change {
         Some(change) => {
