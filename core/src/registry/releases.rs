@@ -319,6 +319,11 @@ pub(crate) static RELEASES: [Release; 6] = [
             (Check::Broker(BrokerCheck::OneRing), VoidBy(Assumption::DisksDestroyed), None),
             (Check::Cache(CacheCheck::Answered), VoidBy(Assumption::NetworkLossy), None),
             (Check::Cache(CacheCheck::DeadGivenUp), VoidBy(Assumption::NetworkLossy), None),
+            // The assumptions also cover the voters that a pending change adds.
+            (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::NetworkLossy), None),
+            (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::NetworkSlow), None),
+            (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::DisksSlow), None),
+            (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::TimeoutsTight), None),
             // It applies again once the network, a clock, a disk or a setting is as before.
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
         ],

@@ -242,7 +242,11 @@ impl Liveness {
             self.fault_free = None;
         } else {
             let leader = leader_of(world, present);
-            let (term, place) = (leader.map(Server::current_term), fault_free.missing);
+            // An election also needs the links to the voters that a pending change adds (§6).
+            let needed = members.union(coming(world, members, committed));
+            let joining = settings(world).filter(|_| needed != members);
+            let place = fault_free.missing.or_else(|| obstacle(world, (needed, absent), joining?));
+            let term = leader.map(Server::current_term);
             let stray = |member: &NodeId| leader.is_none_or(|of| !follows(world, *member, of));
             let nodes: Vec<NodeId> = members.iter().filter(stray).collect();
             let nodes = if nodes.is_empty() { members.iter().collect() } else { nodes };
