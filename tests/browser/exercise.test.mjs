@@ -109,6 +109,7 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await page.getByText("Goal reached with 1 move.").waitFor();
     await button(page, "Copy my link").click();
     const link = await page.locator("#hand-in-link").inputValue();
+    await page.getByText("Do not paste the link into a PDF report").waitFor();
     await assertAccessible(page);
     await shoot(page, "exercise-phone");
     assert.equal(await page.locator(".exercise").evaluate((main) => main.scrollWidth - main.clientWidth), 0);
