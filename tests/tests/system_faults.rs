@@ -82,3 +82,11 @@ fn no_planted_bugs_together_make_an_assertion_fail() {
 fn fixed_runs_stay_fixed() {
     assert!(stays_fixed(include_str!("../links/system-convicted.txt")) > 1);
 }
+
+#[test]
+fn a_random_extension_does_not_sell_one_item_up_to_the_stock_of_another() {
+    let demand = Demand { lab: Lab::System, ..Demand::default() };
+    for seed in [53_001_211, 53_009_423, 53_011_704] {
+        assert_eq!(draw(seed, demand).violation(), None, "seed {seed}");
+    }
+}

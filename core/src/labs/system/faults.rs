@@ -391,7 +391,10 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
             nemesis.act(run, Choice::Operate { node: shop, operation });
         }
         EXTEND => {
-            let (name, pieces) = (&own.locks.resources[item], own.items[item].pieces);
+            let name = &own.locks.resources[item];
+            // The sale may extend an order of another item, whose stock its limit must not exceed.
+            let stocks = own.items.iter().take(own.locks.resources.len()).map(|it| it.pieces);
+            let pieces = stocks.min().expect("a shop has items");
             // A message that is sent after its sale has failed would be the user's mistake.
             let parts = [
                 format!("lock {name} x"),

@@ -258,7 +258,8 @@ impl OwnMonitor for SystemMonitor {
             OwnMonitor::observe(&mut self.detectors, stepped, world);
         }
         self.shop.observe_deadlines(&self.queue, world.into());
-        self.shop.observe_recovery(&self.queue, &self.cache.checks, world.into());
+        let livelock = || self.promises.as_ref()?.livelock(&self.queue, world);
+        self.shop.observe_recovery(&self.queue, &self.cache.checks, livelock, world.into());
         // A request is no fault, so it postpones no deadline.
         if self.is_request.take().map_or(stepped.meddled, |is_request| !is_request) {
             self.survey(world);

@@ -11,6 +11,7 @@ use crate::check::outage::{all_nodes, any_fault, first_broken};
 use crate::lab::machine::Ask;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, LabConfig, Node};
+use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::protocol::rules::Setting;
 use crate::sim::disk::DiskSpeed;
@@ -147,6 +148,26 @@ impl Promises {
             + RECOVERY_LEASES * cache.features.lease_us
             + RECOVERY_ROUNDS * round_us;
         Promise { from_us: self.settles_us.max(arrived_us(world)), within_us, hindrance }
+    }
+
+    /// Returns the reason why the settings can keep a late order waiting for ever, if they can.
+    #[cold]
+    pub(super) fn livelock(
+        &self,
+        queue: &BrokerMonitor,
+        world: &World<Node>,
+    ) -> Option<Assumption> {
+        // If late acknowledgements do not count, work that outlasts its timeout is never done.
+        let repeats = !own(&self.config).queue.features.late_acks && queue.totals().duplicates > 0;
+        // A removed server unseats each leader (Raft §6), and each new leader renews all leases.
+        let servers = || world.nodes().iter().filter_map(|node| node.process.server());
+        let is_removed = |id| servers().any(|it| !it.configuration().members().contains(id));
+        let disrupts = !self.config.features.check_quorum
+            && servers().any(|it| it.may_campaign() && is_removed(it.id()));
+        first_broken(&[
+            (repeats, Assumption::TimeoutsTight),
+            (disrupts, Assumption::CheckQuorumOff),
+        ])
     }
 
     /// Adds up the timeouts that an order may have to wait for, one after another.

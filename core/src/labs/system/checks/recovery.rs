@@ -103,11 +103,12 @@ impl ShopMonitor {
         }
     }
 
-    /// Fails the check if an order's deadline has passed.
+    /// Fails the check if an order's deadline has passed, unless a `livelock` excuses it.
     pub(crate) fn observe_recovery(
         &mut self,
         queue: &BrokerMonitor,
         cache: &CacheMonitor,
+        livelock: impl FnOnce() -> Option<Assumption>,
         now: Now,
     ) {
         let Recovery { promise: Some(promise), followed, .. } = &mut self.recovery else { return };
@@ -124,7 +125,8 @@ impl ShopMonitor {
         }
         followed.clear();
         let is_dead = is_sent && ahead.is_none() && queue.totals().dead > 0;
-        promise.hindrance = excuse(queue, cache).or(is_dead.then_some(Assumption::DeadLetter));
+        promise.hindrance =
+            excuse(queue, cache).or(is_dead.then_some(Assumption::DeadLetter)).or_else(livelock);
         if promise.hindrance.is_none() {
             self.findings.fail(CHECK, vec![self.node_of(order)], (None, None), now);
         }
