@@ -141,7 +141,7 @@ fn has_fault_free_period(drawn: &Drawn) -> bool {
 
 #[test]
 fn runs_that_once_failed_a_check_stay_fixed() {
-    assert!(stays_fixed(include_str!("../links/raft-convicted.txt")) > 0);
+    assert!(stays_fixed(include_str!("../links/raft-false-alarms.txt")) > 0);
     assert!(stays_fixed(include_str!("../links/locks-convicted.txt")) > 1);
     assert!(stays_fixed(include_str!("../links/cache-convicted.txt")) > 5);
     assert!(stays_fixed(include_str!("../links/queue-convicted.txt")) > 1);

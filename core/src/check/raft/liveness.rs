@@ -29,7 +29,7 @@
 //! [`RaftCheck::MajoritySuffices`]. It does not apply during a membership change.
 //!
 //! The guarantee assumes accurate clocks, and a network, disks and timeouts that let elections
-//! succeed. For the slowest link between members and the slowest write:
+//! succeed. For the slowest link between members or joining voters, and the slowest write:
 //!
 //! - a round of voting, including its disk writes, takes at most two thirds of the shortest
 //!   timeout;
