@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 45] = [
+pub const PAGE_ORDER: [&str; 46] = [
     "browser",
     "app",
     "screens/backup",
@@ -87,6 +87,7 @@ pub const PAGE_ORDER: [&str; 45] = [
     "player/timeline",
     "player/playback",
     "shared/worker",
+    "shared/picture",
     "shared/ui",
     "shared/run",
     "shared/geometry",

@@ -21,6 +21,8 @@ pub(crate) mod page_menu;
 pub(crate) mod panel;
 pub(crate) mod paper;
 pub(crate) mod picker;
+#[cfg(test)]
+mod picture_tests;
 pub(crate) mod practice;
 #[cfg(test)]
 pub(crate) mod rendered;

@@ -55,9 +55,19 @@ pub(crate) fn offered_actions(
 }
 
 fn render(model: &Model, dispatch: Callback<Action>) -> String {
+    let context = context(model, dispatch);
+    markup(page(model, &context), context)
+}
+
+/// Returns the handle that a model's views get.
+pub(crate) fn context(model: &Model, dispatch: Callback<Action>) -> Context {
     let (language, run) = (model.preferences.language, dispatch.reform(Action::from));
-    let context = Context { language, dispatch, run, is_whole: true };
-    let props = Props { content: page(model, &context), context };
+    Context { language, dispatch, run, is_whole: true }
+}
+
+/// Renders any part of the page.
+pub(crate) fn markup(content: Html, context: Context) -> String {
+    let props = Props { context, content };
     let renderer = LocalServerRenderer::<Provided>::with_props(props).hydratable(false);
     let runtime = runtime::Builder::new_current_thread().build().expect("a runtime starts");
     LocalSet::new().block_on(&runtime, renderer.render())

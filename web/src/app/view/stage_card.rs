@@ -14,7 +14,9 @@ use crate::player::interventions::{self, Tool};
 use crate::player::stage;
 use crate::player::stage::view::Additions;
 use crate::screens::story::marks::marks;
+use crate::shared::geometry::Area;
 use crate::shared::geometry::room::LEAST_SCALE;
+use crate::shared::picture::{Item, list, raw};
 use crate::shared::run::Selection;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::table::Own;
@@ -91,7 +93,7 @@ fn room(model: &Model, page: &Context) -> Html {
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
-    let over = [marked(model, page), menu];
+    let over = [marked(model, page), raw(menu)];
     let fit = if is_whole { text!("Larger") } else { text!("Whole picture") };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
@@ -135,7 +137,7 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
 
 /// Draws any run's whole picture, with `marks` above it.
 pub(crate) fn picture_with(shown: &Shown<'_>, page: &Context, marks: Html) -> Html {
-    drawn(None, shown, page, [marks, Html::default()], false)
+    drawn(None, shown, page, [raw(marks), Item::default()], false)
 }
 
 /// Draws a picture with the marks on its nodes and a message's open menu. `model` is `None` unless
@@ -144,7 +146,7 @@ fn drawn(
     model: Option<&Model>,
     shown: &Shown<'_>,
     page: &Context,
-    [marks, menu]: [Html; 2],
+    over: [Item; 2],
     scrolls: bool,
 ) -> Html {
     // A diagram has no inboxes, so only a story keeps it in the manual mode.
@@ -154,20 +156,41 @@ fn drawn(
     {
         return diagram;
     }
+    let (text, picture) = composed(model, shown, page, over);
+    let width = scrolls.then(|| tenths(picture.1.width * LEAST_SCALE / EM_PX + 0.05) + "em");
+    let page = page.of(Action::Interventions);
+    let stage = stage::view::drawing(shown.run, shown.interventions, &page, picture, width);
+    html! { <>{ text }{ stage }</> }
+}
+
+/// Returns the open run's picture, and its bounds.
+#[cfg(test)]
+pub(crate) fn picture_of(model: &Model, page: &Context) -> (Item, Area) {
+    composed(Some(model), &model.shown(), page, [marked(model, page), Item::default()]).1
+}
+
+/// Puts the parts of a picture together. Returns the picture as text, and as an item with bounds.
+fn composed(
+    model: Option<&Model>,
+    shown: &Shown<'_>,
+    page: &Context,
+    [marks, mut menu]: [Item; 2],
+) -> (Html, (Item, Area)) {
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let mut details = viewer().map(|viewer| viewer.details(shown, page)).unwrap_or_default();
-    let (mut menu, mut width, mut by_hand) = (menu, shown.run.scene.layout.width, None);
-    if let Some(inboxes) = lazy_ui().and_then(|lazy_ui| lazy_ui.inboxes(model, shown, page)) {
-        (width, by_hand) = (inboxes.width, Some(inboxes.view_box));
-        details.faults = html! { <>{ inboxes.below }{ details.faults }</> };
-        menu = html! { <>{ inboxes.above }{ menu }</> };
+    let inboxes = lazy_ui().and_then(|lazy_ui| lazy_ui.inboxes(model, shown, page));
+    let (mut bounds, has_inboxes) = (shown.run.scene.layout.bounds(), inboxes.is_some());
+    if let Some(inboxes) = inboxes {
+        bounds = inboxes.bounds;
+        details.faults = list([raw(inboxes.below), details.faults]);
+        menu = list([raw(inboxes.above), menu]);
     }
     let (backdrop, cast) = if shown.run.scene.layout.is_map() {
-        (Html::default(), details.cast.clone())
+        (Item::default(), std::mem::take(&mut details.cast))
     } else {
         let footer = labs::page(shown.run.scene.lab).footer(shown, &of_lab);
-        (lab.backdrop(shown, &of_lab), html! { <>{ lab.cast(shown, &of_lab) }{ footer }</> })
+        (lab.backdrop(shown, &of_lab), list([lab.cast(shown, &of_lab), footer]))
     };
     let text = std::mem::take(&mut details.text);
     let own = Additions {
@@ -176,27 +199,26 @@ fn drawn(
         cast,
         marks,
         menu,
-        width: scrolls.then(|| tenths(width * LEAST_SCALE / EM_PX + 0.05) + "em"),
-        by_hand,
+        has_inboxes,
         says: &|message| lab.says(shown, message, lit),
         shape: &|message| lab.shape(message),
         is_dim: &|message| lab.is_dim(shown.run, message, lit),
     };
     let page = page.of(Action::Interventions);
-    html! { <>{ text }{ stage::view::drawing(shown.run, shown.interventions, &page, &own) }</> }
+    (text, (stage::view::picture(shown.run, shown.interventions, &page, own), bounds))
 }
 
 /// Draws the shares of futures, or the nodes that answer a question. An author sees the right one.
-fn marked(model: &Model, page: &Context) -> Html {
+fn marked(model: &Model, page: &Context) -> Item {
     if let Some(shares) = lazy_ui().and_then(|lazy_ui| lazy_ui.shares(model)) {
-        return shares;
+        return raw(shares);
     }
     match &model.story {
         Some(_) if model.per_run.author.writes() => {
-            lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).unwrap_or_default()
+            lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).map(raw).into()
         }
         Some(telling) => marks(telling, &model.run),
-        None => Html::default(),
+        None => Item::default(),
     }
 }
 

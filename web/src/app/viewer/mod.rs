@@ -184,7 +184,7 @@ impl Viewer for WholeViewer {
             lazy_ui.add_log_rows(&mut details, shown, page);
         }
         if shown.is_still {
-            details.arranger = resting::arranger(run, details.divide);
+            details.arrange = Some(resting::arrange);
             let own = crate::labs::page(run.scene.layout.lab).describe(shown);
             details.text = stage::text::list(run, page.language, &details.labels, own, is_asking);
         }

@@ -26,6 +26,7 @@ use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::player::stage::message::Shape;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -136,14 +137,16 @@ impl LabPage for BrokersPage {
         (language.queue_group(group), emblem)
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        view::backdrop(shown, own(&shown.run.scene.view))
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        raw(view::backdrop(shown, own(&shown.run.scene.view)))
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let lines = || view::cast(shown, page, own(&shown.run.scene.view));
-        let picture = ring::picture(shown, page).unwrap_or_else(lines);
-        html! { <><g>{ ring::switch(shown, page) }</g><g>{ picture }</g></> }
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw({
+            let lines = || view::cast(shown, page, own(&shown.run.scene.view));
+            let picture = ring::picture(shown, page).unwrap_or_else(lines);
+            html! { <><g>{ ring::switch(shown, page) }</g><g>{ picture }</g></> }
+        })
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -169,7 +172,8 @@ impl LabPage for BrokersPage {
     }
 
     fn shape(&self, message: &MessageView) -> Option<Shape> {
-        enveloped(message).map(|_| Shape(view::shapes::flying))
+        enveloped(message)
+            .map(|_| Shape(|kind, says, width| raw(view::shapes::flying(kind, says, width))))
     }
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {

@@ -30,6 +30,7 @@ use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::shortened;
 use crate::player::stage::links::line;
 use crate::shared::geometry::{Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, columns, words};
@@ -73,36 +74,41 @@ impl Drawing for CodeDrawing {
     }
 
     /// Draws a line from each client to the server that it has asked last.
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        let scene = &shown.run.scene;
-        let clients = scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.clients);
-        let target = |ClientPicture { node, target }: &ClientPicture| {
-            line("target", scene.layout.link(node.index(), target.index()), node.0.to_string())
-        };
-        html! { <g>{ for clients.map(target) }</g> }
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        raw({
+            let scene = &shown.run.scene;
+            let clients = scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.clients);
+            let target = |ClientPicture { node, target }: &ClientPicture| {
+                line("target", scene.layout.link(node.index(), target.index()), node.0.to_string())
+            };
+            html! { <g>{ for clients.map(target) }</g> }
+        })
     }
 
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let scene = &shown.run.scene;
-        let places = scene.layout.own.as_ref().and_then(|own| own.get::<Places>());
-        let Some((picture, places)) = scene.view.picture::<Picture>().zip(places) else {
-            return Html::default();
-        };
-        let node = |node: &NodeView| {
-            if node.node.0 < shown.run.session.names().servers {
-                nodes::server(shown, page, (picture, places), node)
-            } else {
-                nodes::client(shown, page, node)
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        let draw = || {
+            let scene = &shown.run.scene;
+            let places = scene.layout.own.as_ref().and_then(|own| own.get::<Places>());
+            let Some((picture, places)) = scene.view.picture::<Picture>().zip(places) else {
+                return Html::default();
+            };
+            let node = |node: &NodeView| {
+                if node.node.0 < shown.run.session.names().servers {
+                    nodes::server(shown, page, (picture, places), node)
+                } else {
+                    nodes::client(shown, page, node)
+                }
+            };
+            html! {
+                <>
+                    <g>{ for scene.view.declared_nodes().iter().map(node) }</g>
+                    if let Some(latest) = picture.latest() {
+                        { callout::callout(shown, places.callout, latest) }
+                    }
+                </>
             }
         };
-        html! {
-            <>
-                <g>{ for scene.view.declared_nodes().iter().map(node) }</g>
-                if let Some(latest) = picture.latest() {
-                    { callout::callout(shown, places.callout, latest) }
-                }
-            </>
-        }
+        raw(draw())
     }
 
     fn text(&self, _: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {

@@ -45,6 +45,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Form, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, say, tr, words};
@@ -93,17 +94,19 @@ impl Drawing for Accounts {
         Situation::new(language, view).map(|it| (it.headline(), it.remark())).unwrap_or_default()
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        let scene = &shown.run.scene;
-        let situation = Situation::new(shown.language, &scene.view);
-        html! {
-            <>
-                { situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default() }
-                if let Some(wiring) = by_hand::wiring(&scene.layout) {
-                    { by_hand::backdrop(shown, wiring) }
-                }
-            </>
-        }
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        raw({
+            let scene = &shown.run.scene;
+            let situation = Situation::new(shown.language, &scene.view);
+            html! {
+                <>
+                    { situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default() }
+                    if let Some(wiring) = by_hand::wiring(&scene.layout) {
+                        { by_hand::backdrop(shown, wiring) }
+                    }
+                </>
+            }
+        })
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -124,11 +127,14 @@ impl Drawing for Accounts {
         by_hand::label(shown, message, &self.text(shown, message)?)
     }
 
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let Some(situation) = Situation::new(shown.language, &shown.run.scene.view) else {
-            return Html::default();
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        let draw = || {
+            let Some(situation) = Situation::new(shown.language, &shown.run.scene.view) else {
+                return Html::default();
+            };
+            html! { <g class="accounts">{ for cards::all(shown, page, situation) }</g> }
         };
-        html! { <g class="accounts">{ for cards::all(shown, page, situation) }</g> }
+        raw(draw())
     }
 
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {

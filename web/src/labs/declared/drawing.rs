@@ -15,6 +15,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::is_routine;
@@ -55,14 +56,16 @@ pub trait Drawing: Debug + Sync {
     }
 
     /// Draws the parts that lie below links, nodes and messages.
-    fn backdrop(&self, _: &Shown<'_>, _: &Page<Action>) -> Html {
-        Html::default()
+    fn backdrop(&self, _: &Shown<'_>, _: &Page<Action>) -> Item {
+        Item::default()
     }
 
     /// Draws the nodes, each inside a `selectable`.
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let nodes = shown.run.scene.view.declared_nodes().iter();
-        html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw({
+            let nodes = shown.run.scene.view.declared_nodes().iter();
+            html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
+        })
     }
 
     /// Describes the picture for a screen reader. By default, each node has a line with its fields.

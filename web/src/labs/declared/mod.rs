@@ -36,6 +36,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run, Scene};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -106,11 +107,11 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
         self.1.arrange(run);
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
         self.1.backdrop(shown, page)
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
         self.1.nodes(shown, page)
     }
 

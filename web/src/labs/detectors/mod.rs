@@ -31,6 +31,7 @@ use crate::labs::detectors::subject::Subject;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::{Reason, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::Group;
@@ -120,12 +121,12 @@ impl LabPage for DetectorsPage {
         (language.detector_group(group), emblem)
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::backdrop(shown, page).unwrap_or_default()
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::backdrop(shown, page).unwrap_or_default())
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::cast(shown, page).unwrap_or_default()
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::cast(shown, page).unwrap_or_default())
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

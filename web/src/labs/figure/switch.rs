@@ -3,9 +3,8 @@
 use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::figure::rounded;
-use crate::player::stage::drawn::fitted_bold;
-use crate::shared::geometry::{Area, Point};
+use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, Item, Role, fitted, group, hit, list, rect, svg};
 use crate::shared::ui::Page;
 
 /// The radius of a switch's corners.
@@ -35,34 +34,28 @@ pub(crate) struct Side {
 }
 
 impl Switch {
-    /// Draws the switch. Saved pictures leave it out.
     pub(crate) fn draw(self, page: &Page<Action>, sides: &[Side]) -> Html {
-        let class = classes!("figure-switch", "screen-only", self.class);
-        html! {
-            <g {class} role={self.label.map(|_| "group")} aria-label={self.label}>
-                { rounded("switch-track", self.area, CORNER) }
-                <g>{ for sides.iter().map(|side| self.button(page, side)) }</g>
-            </g>
-        }
+        svg(self.item(page, sides))
     }
 
-    fn button(self, page: &Page<Action>, side: &Side) -> Html {
+    /// Draws the switch. Saved pictures leave it out.
+    pub(crate) fn item(self, page: &Page<Action>, sides: &[Side]) -> Item {
+        let track = rect("switch-track", self.area, CORNER).role(Role::Sign);
+        let buttons = list(sides.iter().map(|side| self.button(page, side)));
+        group(classes!("figure-switch", "screen-only", self.class), [track, buttons])
+            .with_some("role", self.label.map(|_| "group"))
+            .with_some("aria-label", self.label)
+    }
+
+    fn button(self, page: &Page<Action>, side: &Side) -> Item {
         let area = side.area;
-        let target = Area { left: area.left, width: area.width, ..self.target };
-        let at = Point::new(area.middle(), area.centre().y + 4.3);
-        html! {
-            <g
-                role="button"
-                tabindex="0"
-                aria-label={side.label.clone()}
-                aria-pressed={side.is_pressed.to_string()}
-                onclick={page.on::<MouseEvent>(side.action.clone())}
-                onkeydown={page.on_key(side.action.clone())}
-            >
-                { rounded("hit", target, 0.0) }
-                { rounded("switch-face", area, CORNER) }
-                { fitted_bold("", at, &side.text, area.width - 5.0) }
-            </g>
-        }
+        list([
+            hit(Area { left: area.left, width: area.width, ..self.target }),
+            rect("switch-face", area, CORNER),
+            fitted("", area.centre(), Font::PLAIN, &[&side.text], area.width - 4.0),
+        ])
+        .button(page, side.action.clone())
+        .with_some("aria-label", side.label.clone())
+        .pressed(side.is_pressed)
     }
 }

@@ -24,6 +24,7 @@ use crate::labs::generals::layout::Valley;
 use crate::labs::{Action, LabPage, Shown};
 use crate::player::interventions::{Command, Deed, fire, selected_node};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -102,12 +103,12 @@ impl LabPage for GeneralsPage {
         }
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        view::backdrop(shown)
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        raw(view::backdrop(shown))
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::cast(shown, page)
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::cast(shown, page))
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

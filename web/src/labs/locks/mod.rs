@@ -39,6 +39,7 @@ use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -122,12 +123,12 @@ impl LabPage for LocksPage {
         picture::seat(run);
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::backdrop(shown, page, own(&shown.run.scene.view))
+    fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::backdrop(shown, page, own(&shown.run.scene.view)))
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        lease::or_else(shown, page, || view::cast(shown, page, own(&shown.run.scene.view)))
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(lease::or_else(shown, page, || view::cast(shown, page, own(&shown.run.scene.view))))
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

@@ -43,6 +43,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
@@ -82,45 +83,50 @@ impl Drawing for PaxosDrawing {
         }
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        let (language, layout) = (shown.language, &*shown.run.scene.layout);
-        if let Some(rows) = Rows::of(layout) {
-            return by_hand::backdrop(shown, rows);
-        }
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
         let draw = || {
-            let parts = layout.own.as_ref()?;
-            Some(match shown.run.scene.view.picture()? {
-                Board::Decree(decree) => {
-                    decree::Scene { language, layout, grid: *parts.get()?, decree }.draw()
-                }
-                Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
-            })
+            let (language, layout) = (shown.language, &*shown.run.scene.layout);
+            if let Some(rows) = Rows::of(layout) {
+                return by_hand::backdrop(shown, rows);
+            }
+            let draw = || {
+                let parts = layout.own.as_ref()?;
+                Some(match shown.run.scene.view.picture()? {
+                    Board::Decree(decree) => {
+                        decree::Scene { language, layout, grid: *parts.get()?, decree }.draw()
+                    }
+                    Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
+                })
+            };
+            // The shared links would also join every client to every server, across the logs.
+            let servers = usize::from(shown.run.session.names().servers);
+            let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
+            let arcs =
+                pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
+            html! {
+                <g aria-hidden="true">
+                    { draw().unwrap_or_default() }
+                    <g class="paxos">{ for arcs }</g>
+                </g>
+            }
         };
-        // The shared links would also join every client to every server, across the logs.
-        let servers = usize::from(shown.run.session.names().servers);
-        let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
-        let arcs =
-            pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
-        html! {
-            <g aria-hidden="true">
-                { draw().unwrap_or_default() }
-                <g class="paxos">{ for arcs }</g>
-            </g>
-        }
+        raw(draw())
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
         text::lines(shown)
     }
 
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let scene = &shown.run.scene;
-        let servers = scene.view.declared_nodes().iter();
-        let servers = servers.map(|node| selectable(shown, page, node, server(shown, node)));
-        let clients = scene.view.clients.iter().filter(|_| Rows::of(&scene.layout).is_some());
-        let clients = clients
-            .map(|it| selectable_node(shown, page, it.node, it.up, by_hand::client(shown, it)));
-        html! { <>{ for servers.chain(clients) }</> }
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw({
+            let scene = &shown.run.scene;
+            let servers = scene.view.declared_nodes().iter();
+            let servers = servers.map(|node| selectable(shown, page, node, server(shown, node)));
+            let clients = scene.view.clients.iter().filter(|_| Rows::of(&scene.layout).is_some());
+            let clients = clients
+                .map(|it| selectable_node(shown, page, it.node, it.up, by_hand::client(shown, it)));
+            html! { <>{ for servers.chain(clients) }</> }
+        })
     }
 
     fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {

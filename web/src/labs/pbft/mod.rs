@@ -40,6 +40,7 @@ use crate::labs::pbft::situation::Situation;
 use crate::labs::{Action, Shown};
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr, words};
 use crate::tools::branches::figures::Figure;
@@ -61,33 +62,40 @@ impl Drawing for Seats {
         Situation::new(language, view).map(|it| (it.headline(), it.remark())).unwrap_or_default()
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
-        let parts = Situation::new(shown.language, view).zip(geometry::places(layout));
-        let Some((situation, places)) = parts else { return Html::default() };
-        html! {
-            <g class="pbft">
-                <g>{ for twin::arrows(situation, shown.run.session.names(), layout) }</g>
-                { summary(situation, places.summary) }
-            </g>
-        }
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        let draw = || {
+            let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
+            let parts = Situation::new(shown.language, view).zip(geometry::places(layout));
+            let Some((situation, places)) = parts else { return Html::default() };
+            html! {
+                <g class="pbft">
+                    <g>{ for twin::arrows(situation, shown.run.session.names(), layout) }</g>
+                    { summary(situation, places.summary) }
+                </g>
+            }
+        };
+        raw(draw())
     }
 
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let scene = &shown.run.scene;
-        let Some(situation) = Situation::new(shown.language, &scene.view) else {
-            return Html::default();
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        let draw = || {
+            let scene = &shown.run.scene;
+            let Some(situation) = Situation::new(shown.language, &scene.view) else {
+                return Html::default();
+            };
+            let area =
+                |node: NodeId| Area { left: 0.0, top: 0.0, ..scene.layout.card(node.index()) };
+            let replicas = situation.board.replicas.iter().zip(scene.view.declared_nodes());
+            let replicas = replicas.map(|(card, it)| {
+                (it.node, it.up, replica::card(situation, &shown.run.session, card, area(it.node)))
+            });
+            let clients = scene.view.clients.iter();
+            let clients =
+                clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
+            let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
+            html! { <g class="pbft">{ for clients.chain(replicas).map(node) }</g> }
         };
-        let area = |node: NodeId| Area { left: 0.0, top: 0.0, ..scene.layout.card(node.index()) };
-        let replicas = situation.board.replicas.iter().zip(scene.view.declared_nodes());
-        let replicas = replicas.map(|(card, it)| {
-            (it.node, it.up, replica::card(situation, &shown.run.session, card, area(it.node)))
-        });
-        let clients = scene.view.clients.iter();
-        let clients =
-            clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
-        let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
-        html! { <g class="pbft">{ for clients.chain(replicas).map(node) }</g> }
+        raw(draw())
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

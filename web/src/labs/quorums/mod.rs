@@ -36,6 +36,7 @@ use crate::player::stage::links::line;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
@@ -84,37 +85,43 @@ impl Drawing for Replicas {
         Some((anomaly::sentence(language, board)?, notes::quorums(board)))
     }
 
-    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Html {
-        let (language, layout) = (shown.language, &*shown.run.scene.layout);
-        let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
-        let Some((board, grid)) = parts else { return Html::default() };
-        // The shared links would also join every client to every server.
-        let pairs = (0..board.columns.len()).flat_map(|to| (0..to).map(move |from| (from, to)));
-        // In the manual mode, the waiting messages have the room of the arcs.
-        let pairs = pairs.filter(|_| Parts::of(layout).is_none());
-        let arcs =
-            pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
-        html! {
-            <g class="quorums" aria-hidden="true">
-                { board::Scene { language, layout, grid, board }.draw() }
-                <g>{ for arcs }</g>
-            </g>
-        }
+    fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        let draw = || {
+            let (language, layout) = (shown.language, &*shown.run.scene.layout);
+            let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
+            let Some((board, grid)) = parts else { return Html::default() };
+            // The shared links would also join every client to every server.
+            let pairs = (0..board.columns.len()).flat_map(|to| (0..to).map(move |from| (from, to)));
+            // In the manual mode, the waiting messages have the room of the arcs.
+            let pairs = pairs.filter(|_| Parts::of(layout).is_none());
+            let arcs =
+                pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
+            html! {
+                <g class="quorums" aria-hidden="true">
+                    { board::Scene { language, layout, grid, board }.draw() }
+                    <g>{ for arcs }</g>
+                </g>
+            }
+        };
+        raw(draw())
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
         text::lines(shown).unwrap_or_default()
     }
 
-    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        let view = &shown.run.scene.view;
-        let Some(board) = view.picture::<Board>() else { return Html::default() };
-        let servers = view.declared_nodes().iter().zip(&board.columns);
-        let servers =
-            servers.map(|(it, column)| (it.node, it.up, server(shown, board, it, column)));
-        let clients = view.clients.iter().map(|it| (it.node, it.up, client(shown, it)));
-        let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
-        html! { <g class="quorums">{ for servers.chain(clients).map(node) }</g> }
+    fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        let draw = || {
+            let view = &shown.run.scene.view;
+            let Some(board) = view.picture::<Board>() else { return Html::default() };
+            let servers = view.declared_nodes().iter().zip(&board.columns);
+            let servers =
+                servers.map(|(it, column)| (it.node, it.up, server(shown, board, it, column)));
+            let clients = view.clients.iter().map(|it| (it.node, it.up, client(shown, it)));
+            let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
+            html! { <g class="quorums">{ for servers.chain(clients).map(node) }</g> }
+        };
+        raw(draw())
     }
 
     /// Labels a message only if it is alone: the arcs lie close together, and the rows say what is

@@ -40,6 +40,7 @@ use crate::labs;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, raw};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -121,8 +122,8 @@ impl LabPage for SystemPage {
         pictures::show(run, step);
     }
 
-    fn footer(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::footer::footer(shown, page)
+    fn footer(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::footer::footer(shown, page))
     }
 
     fn show_layer(&self, run: &mut Run, layer: Lab) {
@@ -133,8 +134,8 @@ impl LabPage for SystemPage {
         tr!(language, "M\u{a0}modified · E\u{a0}exclusive · S\u{a0}shared · I\u{a0}invalid")
     }
 
-    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Html {
-        view::picture::picture(shown, page)
+    fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
+        raw(view::picture::picture(shown, page))
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

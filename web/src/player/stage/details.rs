@@ -11,6 +11,7 @@ use crate::player::stage::faults::Faults;
 use crate::player::stage::links::pairs;
 use crate::player::stage::view::Details;
 use crate::player::stage::{disks, labels, liars, log_table, lost, timing};
+use crate::shared::picture::{Item, list, raw};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 
@@ -43,14 +44,14 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
     Details {
         divide: partition.as_ref().and_then(Partition::line),
-        faults: html! { <>{ liars::links(run) }{ faults }{ times }</> },
-        liars: html! { <>{ liars::marks(run, page.language) }{ disks }{ lost }</> },
-        border,
-        partition: partition_label,
-        backdrop: log_table::view::table(run, page.language),
-        cast: Html::default(),
+        faults: list([raw(liars::links(run)), raw(faults), raw(times)]),
+        liars: list([raw(liars::marks(run, page.language)), raw(disks), raw(lost)]),
+        border: raw(border),
+        partition: raw(partition_label),
+        backdrop: log_table::view::table(run, page.language).map(raw),
+        cast: Item::default(),
         labels: labels::labels(run, page.language, is_asking),
-        arranger: Html::default(),
+        arrange: None,
         text: Html::default(),
     }
 }

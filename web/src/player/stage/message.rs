@@ -12,29 +12,27 @@ use crate::player::interventions::drag::in_drawing;
 use crate::player::stage::crowd;
 use crate::player::stage::crowd::Flock;
 use crate::shared::geometry::flight::{is_crowd, nearest};
-use crate::shared::geometry::{Lane, Layout, Point};
+use crate::shared::geometry::{Area, Lane, Layout, Point};
+pub(crate) use crate::shared::picture::translate;
+use crate::shared::picture::{
+    Font, Handlers, Item, Role, disc, group, hit, line, list, path, rect, text,
+};
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::message_shape;
 use crate::shared::ui::kinds::look;
-use crate::shared::words::columns;
-use crate::shared::words::number::{fraction, real, tenths};
+use crate::shared::words::number::{fraction, real};
 
 /// A lab's function that draws a message with its label and width, in place of the pill. The
-/// outline has the class `pill-body`, and the label the class `says`.
+/// outline has the class `pill-body` and the text `says`, and their group is a [`Role::Label`].
 #[derive(Clone, Copy, Debug)]
-pub struct Shape(pub(crate) fn(MessageKind, &str, f64) -> Html);
+pub struct Shape(pub(crate) fn(MessageKind, &str, f64) -> Item);
 
-impl PartialEq for Shape {
-    /// Treats all shapes as equal, because a message keeps its shape.
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
+/// The type of a message's label.
+const LABEL: Font = Font::PLAIN.start();
 
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct Props {
+/// A message as it is drawn.
+pub(crate) struct Mark {
     pub(crate) id: MessageId,
     pub(crate) name: MessageName,
     /// Its sender and its receiver.
@@ -60,72 +58,93 @@ pub(crate) struct Props {
     pub(crate) lift: f64,
     /// Whether it is dimmed because another transaction is highlighted.
     pub(crate) dim: bool,
-    pub(crate) page: Page<Action>,
+    /// The part of its lane that it will fly.
+    pub(crate) reach: Lane,
 }
 
-/// Draws a message: the shape of its kind and a short trail. A doomed message flies up to its
-/// cross. The parent positions it, so this component does not render again during the flight.
-#[component]
-pub(crate) fn MessageMark(props: &Props) -> Html {
-    let Props { id, kind, tail, selected, page, .. } = props;
-    // A click on a selected message opens its menu.
-    let menu = Action::Menu(*id);
-    let select = run::Action::Select(Some(Selection::Message(*id)));
-    let (by_click, by_key) = match *selected {
-        true => (page.on::<MouseEvent>(menu.clone()), page.on_key(menu.clone())),
-        false => (page.act::<MouseEvent>(select), page.act_on_key(select)),
-    };
-    let dispatch = page.dispatch.clone();
-    let oncontextmenu = Callback::from(move |event: MouseEvent| {
-        event.prevent_default();
-        dispatch.emit(menu.clone());
-    });
-    let text = match &props.says {
-        _ if *kind == MessageKind::Entries => format!("+{} {}", props.entries, props.what),
-        Some(says) if props.shape.is_none() => says.to_string(),
-        Some(says) => format!("{} {says}", props.what),
-        None => props.what.to_owned(),
-    };
-    let label = page.language.message_between(&text, props.ends);
-    let flags = classes!(
-        selected.then_some("selected"),
-        props.lit.then_some("lit"),
-        props.held.then_some("held"),
-        props.doomed.then_some("doomed"),
-        props.dim.then_some("dim"),
-    );
-    html! {
-        <g class={classes!("message", look(*kind).class, flags)}>
-            <line class="tail" x2={tenths(tail.x)} y2={tenths(tail.y)} />
-            <g
-                class="shape"
-                role="button"
-                tabindex="0"
-                aria-label={label}
-                aria-pressed={selected.to_string()}
-                data-message={props.name.to_string()}
-                onclick={by_click}
-                onkeydown={by_key}
-                {oncontextmenu}
-                onpointerover={page.act::<PointerEvent>(light(Some(*id)))}
-                onpointerout={page.act::<PointerEvent>(light(None))}
-            >
-                { body(props) }
-                <g transform={badge_offset(props)}>
-                    if props.held {
-                        <circle class="badge" cx="9" cy="-9" r="7" />
-                        <path class="bars" d="M7-12v6M11-12v6" />
-                    }
-                </g>
-            </g>
-        </g>
+impl Mark {
+    /// Draws the shape of the message's kind and a short trail, round the origin. The parent
+    /// positions it, so it is not drawn again during the flight.
+    pub(crate) fn draw(&self, page: &Page<Action>) -> Item {
+        let text = match &self.says {
+            Some(says) if self.shape.is_none() => says.to_string(),
+            Some(says) => format!("{} {says}", self.what),
+            None if self.kind == MessageKind::Entries => format!("+{} {}", self.entries, self.what),
+            None => self.what.to_owned(),
+        };
+        let button = group("shape", [self.body(), self.held.then(|| self.badge()).into()])
+            .button_with(self.handlers(page))
+            .named(page.language.message_between(&text, self.ends))
+            .pressed(self.selected)
+            .with("data-message", self.name.to_string());
+        let class = classes!(
+            "message",
+            look(self.kind).class,
+            self.selected.then_some("selected"),
+            self.lit.then_some("lit"),
+            self.held.then_some("held"),
+            self.doomed.then_some("doomed"),
+            self.dim.then_some("dim"),
+        );
+        let tail = line("tail", Lane::straight(Point::ORIGIN, self.tail));
+        group(class, [tail, button]).role(Role::Message(Box::new(self.reach)))
+    }
+
+    /// Returns the listeners. A click selects the message, and a second one opens its menu.
+    fn handlers(&self, page: &Page<Action>) -> Handlers {
+        let id = self.id;
+        let tap = match self.selected {
+            true => Handlers::sending(page, Action::Menu(id)),
+            false => Handlers::acting(page, run::Action::Select(Some(Selection::Message(id)))),
+        };
+        let menu = page.dispatch.reform(move |event: MouseEvent| {
+            event.prevent_default();
+            Action::Menu(id)
+        });
+        let [over, out] = [Some(id), None].map(|lit| Some(page.act(light(lit))));
+        Handlers { menu: Some(menu), over, out, ..tap }
+    }
+
+    /// Draws the message's shape, with its label if it has one.
+    fn body(&self) -> Item {
+        let Some(says) = &self.says else {
+            let target = disc("hit", Point::ORIGIN, 13.0).role(Role::Hollow);
+            return list([target, emblem(self.kind, if self.dim { 0 } else { self.entries })]);
+        };
+        let (width, at) = (label_width(says), Point::new(self.shift, self.lift));
+        if let Some(Shape(draw)) = self.shape {
+            return draw(self.kind, says, width).at(at);
+        }
+        let area = Area::around(Point::ORIGIN, (width, 20.0));
+        let words = text("says", Point::new(area.left + 23.0, 0.0), LABEL, says);
+        list([
+            hit(area).class("tall"),
+            list([rect("pill-body", area, 10.0), words]).role(Role::Label),
+            list([emblem(self.kind, 0).with("transform", "scale(.8)")])
+                .at(Point::new(area.left + 12.0, 0.0)),
+        ])
+        .at(at)
+    }
+
+    /// Draws the badge of a held message, on the corner of its label if it has one.
+    fn badge(&self) -> Item {
+        let corner = |says| Point::new(self.shift + half_width(says), self.lift - 9.0);
+        list([disc("badge", Point::ORIGIN, 7.0), path("bars", "M-2-3v6M2-3v6")])
+            .at(self.says.as_deref().map_or(Point::new(9.0, -9.0), corner))
     }
 }
 
-/// Returns the shift that puts a held message's badge on the corner of its label, if it has one.
-fn badge_offset(props: &Props) -> Option<String> {
-    let says = props.says.as_deref().filter(|_| props.held)?;
-    Some(translate(Point::new(props.shift + half_width(says) - 9.0, props.lift)))
+/// Draws the shape of a kind of message round the origin, with its number of log entries.
+pub(crate) fn emblem(kind: MessageKind, entries: u64) -> Item {
+    let part = |class: &'static str, shape| path(class, ["M0 0", shape].concat());
+    let has_entries = kind == MessageKind::Entries;
+    let area = Area::around(Point::ORIGIN, (if has_entries { 23.0 } else { 16.0 }, 16.0));
+    let count = || text("count", Point::ORIGIN, Font::BOLD, &format!("+{entries}"));
+    list([
+        part("body", look(kind).body).filling(area),
+        look(kind).sign.map(|sign| part("sign", sign)).into(),
+        (has_entries && entries > 0).then(count).into(),
+    ])
 }
 
 /// Returns the lane of a message. One that will be lost on its way flies as far as the line of
@@ -151,8 +170,7 @@ pub(crate) fn way(layout: &Layout, divide: Option<Lane>, message: &MessageView) 
 
 /// Returns the width of a message with this label.
 fn label_width(says: &str) -> f64 {
-    let wide = says.matches(['m', 'w', 'M', 'W']).count();
-    real(columns(says) as u64) * 7.5 + real(wide as u64) * 3.0 + 32.0
+    LABEL.width(says) + 31.0
 }
 
 /// Returns how far a message's label is moved to the right to stay within the drawing and, in a
@@ -218,35 +236,6 @@ pub(crate) fn lifts(chips: &[Chip]) -> Vec<f64> {
     lifts
 }
 
-/// Draws the message's shape, with its label if it has one.
-fn body(props: &Props) -> Html {
-    let shape = message_shape(props.kind, props.entries);
-    let Some(says) = &props.says else {
-        return html! { <><circle class="hit" r="13" />{ shape }</> };
-    };
-    let width = label_width(says);
-    if let Some(Shape(draw)) = props.shape {
-        let at = translate(Point::new(props.shift, props.lift));
-        return html! { <g transform={at}>{ draw(props.kind, says, width) }</g> };
-    }
-    let left = props.shift - width / 2.0;
-    html! {
-        <g transform={(props.lift != 0.0).then(|| translate(Point::new(0.0, props.lift)))}>
-            <rect class="hit tall" x={tenths(left)} y="-10" width={tenths(width)} height="20" />
-            <rect
-                class="pill-body"
-                x={tenths(left)}
-                y="-10"
-                width={tenths(width)}
-                height="20"
-                rx="10"
-            />
-            <g transform={format!("translate({} 0)scale(.8)", tenths(left + 13.0))}>{ shape }</g>
-            <text class="says" x={tenths(left + 23.0)} y="4.2">{ says.clone() }</text>
-        </g>
-    }
-}
-
 const fn light(message: Option<MessageId>) -> run::Action {
     run::Action::Light(message)
 }
@@ -277,18 +266,13 @@ pub(crate) fn crowded(
     run: &Run,
     act: &Callback<run::Action>,
     is_apart: &dyn Fn(&MessageView) -> bool,
-) -> Html {
+) -> Item {
     let (view, layout) = (Rc::clone(&run.scene.view), Rc::clone(&run.scene.layout));
     let flocks = crowd::flocks(&view, &layout, is_apart);
-    let flock = |(place, flock): (usize, Flock)| {
-        html! {
-            // Key by position, because kinds come and go and new elements are expensive.
-            <g key={place} class={classes!("message", look(flock.kind).class)}>
-                <path class="tail" d={flock.trails} />
-                <path class="body" d={flock.bodies} />
-                <path class="sign" d={flock.signs} />
-            </g>
-        }
+    // The groups have no keys, because kinds come and go and new elements are expensive.
+    let flock = |Flock { kind, trails, bodies, signs }| {
+        let parts = [path("tail", trails), path("body", bodies), path("sign", signs)];
+        group(classes!("message", look(kind).class), parts)
     };
     let act = act.clone();
     let over = Callback::from(move |event: PointerEvent| {
@@ -298,8 +282,8 @@ pub(crate) fn crowded(
             act.emit(light(nearest(&view, &layout, at)));
         }
     });
-    let flocks = flocks.into_iter().enumerate().map(flock);
-    html! { <g class="crowd" onpointerover={over}>{ for flocks }</g> }
+    let handlers = Handlers { over: Some(over), ..Handlers::default() };
+    group("crowd", flocks.into_iter().map(flock)).on(handlers)
 }
 
 /// Returns the stage and an event's point in the drawing. Returns `None` over a menu or an inbox.
@@ -317,11 +301,6 @@ pub(crate) fn picture_box(stage: &web_sys::Element) -> [f64; 4] {
     let inner = stage.query_selector(".picture-box").ok().flatten();
     let area = inner.as_ref().unwrap_or(stage).get_bounding_client_rect();
     [area.left(), area.top(), area.width(), area.height()]
-}
-
-/// Returns the SVG transform that moves the origin to `at`.
-pub(crate) fn translate(at: Point) -> String {
-    format!("translate({} {})", tenths(at.x), tenths(at.y))
 }
 
 #[cfg(test)]

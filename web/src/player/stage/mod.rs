@@ -15,6 +15,7 @@ pub(crate) mod links;
 pub(crate) mod log_table;
 mod lost;
 pub(crate) mod message;
+pub(crate) mod node;
 pub(crate) mod resting;
 pub(crate) mod server;
 pub(crate) mod space_time;

@@ -11,14 +11,14 @@ use crate::player::interventions::drag::{Aim, Grip};
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::client::ClientCard;
 use crate::player::stage::drawn::width;
-use crate::player::stage::links::{Links, line, pairs};
+use crate::player::stage::links::{Links, pairs};
 use crate::player::stage::message::{
-    Chip, MessageMark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, translate,
-    under, way, within,
+    Chip, Mark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, under, way, within,
 };
 use crate::player::stage::server::ServerMark;
 use crate::player::stage::{client, crowd, server};
-use crate::shared::geometry::{Form, Lane, Layout, Point, flight};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Point, flight};
+use crate::shared::picture::{Item, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::events::called;
@@ -37,21 +37,21 @@ pub struct Details {
     /// The line between the two sides of a partition.
     pub(crate) divide: Option<Lane>,
     /// The marks of faulty links and the links of liars, which lie below the nodes.
-    pub(crate) faults: Html,
+    pub(crate) faults: Item,
     /// The marks of liars, their peers and faulty disks, which lie above the nodes.
-    pub(crate) liars: Html,
+    pub(crate) liars: Item,
     /// The border of a partition, which lies below the nodes so that it strikes no text out.
-    pub(crate) border: Html,
+    pub(crate) border: Item,
     /// The label of that border, which lies above them.
-    pub(crate) partition: Html,
+    pub(crate) partition: Item,
     /// The log table or the map, which replaces the lab's backdrop.
-    pub(crate) backdrop: Option<Html>,
+    pub(crate) backdrop: Option<Item>,
     /// The map's cards, which replace the lab's.
-    pub(crate) cast: Html,
+    pub(crate) cast: Item,
     /// The servers' labels, which replace the plain ones.
     pub(crate) labels: Vec<server::Label>,
-    /// The element that moves messages off all text, while the run stands still.
-    pub(crate) arranger: Html,
+    /// The function that moves messages off all text, while the run stands still.
+    pub(crate) arrange: Option<fn(&mut Item, Area)>,
     /// The picture as text, while the run stands still.
     pub(crate) text: Html,
 }
@@ -61,17 +61,15 @@ pub(crate) struct Additions<'a> {
     /// The parts that the viewer chunk draws.
     pub(crate) details: Details,
     /// The layer below servers and messages.
-    pub(crate) backdrop: Html,
+    pub(crate) backdrop: Item,
     /// The lab's own nodes.
-    pub(crate) cast: Html,
+    pub(crate) cast: Item,
     /// The marks on nodes.
-    pub(crate) marks: Html,
+    pub(crate) marks: Item,
     /// The open menu of a message or a node.
-    pub(crate) menu: Html,
-    /// The drawing's width in ems, if it is larger than its room.
-    pub(crate) width: Option<String>,
-    /// The view box, if inboxes draw the waiting messages. It includes their margin.
-    pub(crate) by_hand: Option<String>,
+    pub(crate) menu: Item,
+    /// Whether inboxes draw the waiting messages.
+    pub(crate) has_inboxes: bool,
     /// Returns a message's label.
     pub(crate) says: &'a dyn Fn(&MessageView) -> Option<AttrValue>,
     /// Returns the lab's own shape for a message that has a label.
@@ -91,34 +89,22 @@ struct Stage<'a> {
     has_labels: bool,
 }
 
-/// Draws the stage. Each kind of part has its own keyed list.
-pub(crate) fn drawing(
+/// Draws the stage's picture. Each kind of part has its own keyed list.
+pub(crate) fn picture(
     run: &Run,
     interventions: &Interventions,
     page: &Page<Action>,
-    own: &Additions<'_>,
-) -> Html {
+    own: Additions<'_>,
+) -> Item {
     let scene = &run.scene;
     let (view, layout) = (&*scene.view, &scene.layout);
     let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
     let has_room = !layout.is_map() && layout.form == Form::Wide;
     // In the manual mode, the inboxes show the labels.
     let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
-    let stage = Stage { run, interventions, page, own, has_labels };
+    let stage = Stage { run, interventions, page, own: &own, has_labels };
     let names = run.session.names();
-    let form = match layout.form {
-        Form::Wide => "wide",
-        Form::Narrow => "narrow",
-    };
-    // While a tool asks for nodes, a finger draws on the stage instead of scrolling.
-    let asks = interventions.tool.asks_for_nodes();
-    let long = (layout.height > 1.5 * layout.width).then_some("long");
-    let beads = (layout.radius <= BEAD_RADIUS).then_some("beads");
-    let class = classes!("stage", form, asks.then_some("asks"), long, beads);
-    let whole = || format!("0 0 {} {}", tenths(layout.width), tenths(layout.height));
-    let view_box = own.by_hand.clone().unwrap_or_else(whole);
-    let label = tr!(page.language, "Stage");
-    let is_drawn = |it: &&MessageView| stage.is_apart(it) && !(it.held && own.by_hand.is_some());
+    let is_drawn = |it: &&MessageView| stage.is_apart(it) && !(it.held && own.has_inboxes);
     let apart: Vec<_> = view.messages.iter().filter(is_drawn).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
@@ -128,12 +114,63 @@ pub(crate) fn drawing(
     // A message with a label is drawn last, so that no other message covers the label.
     let (plain, labelled): (Vec<_>, Vec<_>) = marks.partition(|(_, (.., half))| *half == 0.0);
     let marks = plain.into_iter().chain(labelled);
-    let marks = marks.map(|((message, lift), _)| stage.message(message, lift));
+    let messages = list(marks.map(|((message, lift), _)| stage.message(message, lift)));
+    let servers = list(servers.map(|server| stage.server(server)));
+    let clients = list(clients.map(|client| stage.client(client)));
+    let crosses = path("cross", crowd::crosses(view, |message| stage.way(message)));
+    let crowd = crowded(run, &page.run, &|message| stage.is_apart(message));
+    let drag_line = stage.drag_line();
+    let cuts = pairs(&view.cuts, names, layout);
+    let Additions { details, backdrop, cast, marks, menu, .. } = own;
+    let mut picture = list([
+        signs::hatching(),
+        details.backdrop.unwrap_or(backdrop),
+        raw(html! { <Links layout={Rc::clone(layout)} {cuts} /> }),
+        list(view.clients.iter().map(|client| target(layout, names, client))),
+        details.faults,
+        group("partition", [details.border]),
+        servers,
+        clients,
+        cast,
+        details.liars,
+        group("partition", [details.partition]),
+        crosses,
+        crowd,
+        messages,
+        marks,
+        drag_line.into(),
+        menu,
+    ]);
+    if let Some(arrange) = details.arrange {
+        arrange(&mut picture, layout.bounds());
+    }
+    picture
+}
+
+/// Draws the part `bounds` of a picture as the stage. `width` is given if it exceeds its room.
+pub(crate) fn drawing(
+    run: &Run,
+    interventions: &Interventions,
+    page: &Page<Action>,
+    (picture, bounds): (Item, Area),
+    width: Option<String>,
+) -> Html {
+    let layout = &run.scene.layout;
+    let form = match layout.form {
+        Form::Wide => "wide",
+        Form::Narrow => "narrow",
+    };
+    // While a tool asks for nodes, a finger draws on the stage instead of scrolling.
+    let asks = interventions.tool.asks_for_nodes();
+    let long = (layout.height > 1.5 * layout.width).then_some("long");
+    let beads = (layout.radius <= BEAD_RADIUS).then_some("beads");
+    let class = classes!("stage", form, asks.then_some("asks"), long, beads);
+    let label = tr!(page.language, "Stage");
     html! {
         <svg
             {class}
-            width={own.width.clone()}
-            viewBox={view_box}
+            {width}
+            viewBox={[bounds.left, bounds.top, bounds.width, bounds.height].map(tenths).join(" ")}
             // An attribute is cheaper than `:has`, which the browser would evaluate in every frame.
             data-lab={if layout.is_map() { "map" } else { layout.lab.name() }}
             role="group"
@@ -143,23 +180,7 @@ pub(crate) fn drawing(
             onpointerup={page.on::<PointerEvent>(Action::Drop)}
             onpointercancel={page.on::<PointerEvent>(Action::Lost)}
         >
-            <g>{ own.details.backdrop.as_ref().unwrap_or(&own.backdrop).clone() }</g>
-            <Links layout={Rc::clone(&scene.layout)} cuts={pairs(&view.cuts, names, layout)} />
-            <g>{ for view.clients.iter().map(|client| target(layout, names, client)) }</g>
-            <g>{ own.details.faults.clone() }</g>
-            <g class="partition">{ own.details.border.clone() }</g>
-            <g>{ for servers.map(|server| stage.server(server)) }</g>
-            <g>{ for clients.map(|client| stage.client(client)) }</g>
-            <g>{ own.cast.clone() }</g>
-            <g>{ own.details.liars.clone() }</g>
-            <g class="partition">{ own.details.partition.clone() }</g>
-            <path class="cross" d={crowd::crosses(view, |message| stage.way(message))} />
-            { crowded(run, &page.run, &|message| stage.is_apart(message)) }
-            <g>{ for marks }</g>
-            <g>{ own.marks.clone() }</g>
-            <g>{ for stage.drag_line() }</g>
-            <g>{ own.menu.clone() }</g>
-            <g>{ own.details.arranger.clone() }</g>
+            { svg(picture) }
         </svg>
     }
 }
@@ -176,7 +197,7 @@ impl Stage<'_> {
         if self.has_labels { (self.own.says)(message) } else { None }
     }
 
-    fn server(&self, server: &ServerView) -> Html {
+    fn server(&self, server: &ServerView) -> Item {
         let Self { run, interventions, page, .. } = *self;
         let (view, layout) = (&*run.scene.view, &*run.scene.layout);
         let ring = server
@@ -190,7 +211,7 @@ impl Stage<'_> {
         });
         let widest_line = word.split('\n').map(width).fold(0.0, f64::max);
         let strip = server::strip(view, layout, server);
-        html! {
+        raw(html! {
             <ServerMark
                 key={server.name.to_string()}
                 node={server.node}
@@ -215,13 +236,13 @@ impl Stage<'_> {
                 height={layout.entry_height}
                 page={page.clone()}
             />
-        }
+        })
     }
 
-    fn client(&self, client: &ClientView) -> Html {
+    fn client(&self, client: &ClientView) -> Item {
         let Self { run, interventions, page, .. } = *self;
         let layout = &run.scene.layout;
-        html! {
+        raw(html! {
             <ClientCard
                 key={client.name.to_string()}
                 lines={client::lines(page.language, client)}
@@ -231,10 +252,10 @@ impl Stage<'_> {
                 armed={interventions.concerns(run, client.node)}
                 page={page.clone()}
             />
-        }
+        })
     }
 
-    fn message(&self, message: &MessageView, lift: f64) -> Html {
+    fn message(&self, message: &MessageView, lift: f64) -> Item {
         let Self { run, page, own, .. } = *self;
         let scene = &run.scene;
         let lane = self.way(message);
@@ -243,29 +264,27 @@ impl Stage<'_> {
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
         // Round, or the props would change invisibly in every frame.
         let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
-        html! {
-            <g key={message.name.to_string()} transform={translate(at)}>
-                <MessageMark
-                    id={message.id}
-                    name={message.name}
-                    ends={[message.from, message.to].map(called)}
-                    kind={message.kind}
-                    what={page.language.message_in(scene.lab, message.kind, message.kind_name)}
-                    entries={message.entries}
-                    {tail}
-                    doomed={message.breaks_us.is_some()}
-                    held={message.held && !scene.view.manual}
-                    selected={run.selection == Some(Selection::Message(message.id))}
-                    lit={run.focus.lit == Some(message.id)}
-                    shift={shift(says.as_deref(), at, &scene.layout)}
-                    {says}
-                    shape={(own.shape)(message)}
-                    {lift}
-                    dim={(own.is_dim)(message)}
-                    page={page.clone()}
-                />
-            </g>
-        }
+        let end_us = message.breaks_us.unwrap_or(message.due_us);
+        let mark = Mark {
+            id: message.id,
+            name: message.name,
+            ends: [message.from, message.to].map(called),
+            kind: message.kind,
+            what: page.language.message_in(scene.lab, message.kind, message.kind_name),
+            entries: message.entries,
+            tail,
+            doomed: message.breaks_us.is_some(),
+            held: message.held && !scene.view.manual,
+            selected: run.selection == Some(Selection::Message(message.id)),
+            lit: run.focus.lit == Some(message.id),
+            shift: shift(says.as_deref(), at, &scene.layout),
+            says,
+            shape: (own.shape)(message),
+            lift,
+            dim: (own.is_dim)(message),
+            reach: lane.until(fraction(message.sent_us, message.due_us, end_us)),
+        };
+        list([mark.draw(page)]).key(message.name.to_string()).at(at)
     }
 
     fn way(&self, message: &MessageView) -> Lane {
@@ -294,7 +313,7 @@ impl Stage<'_> {
     }
 
     /// Draws the line of the current drag.
-    fn drag_line(&self) -> Option<Html> {
+    fn drag_line(&self) -> Option<Item> {
         let drag = self.interventions.drag.filter(|drag| drag.moved)?;
         let layout = &*self.run.scene.layout;
         let from = match drag.grip {
@@ -303,7 +322,7 @@ impl Stage<'_> {
         };
         let class =
             if self.interventions.aim(self.run) == Aim::Nothing { "drag" } else { "drag aims" };
-        Some(line(class, Lane::straight(from, drag.at), "drag".to_owned()))
+        Some(line(class, Lane::straight(from, drag.at)))
     }
 }
 
@@ -335,7 +354,7 @@ fn pointer(page: &Page<Action>, layout: &Rc<Layout>, what: Pointer) -> Callback<
 }
 
 /// A thin line from a client to the server that it believes to lead.
-fn target(layout: &Layout, names: Names, client: &ClientView) -> Html {
+fn target(layout: &Layout, names: Names, client: &ClientView) -> Item {
     let to = names.id(client.target).map_or(0, NodeId::index);
-    line("target", layout.link(client.node.index(), to), client.name.to_string())
+    line("target", layout.link(client.node.index(), to))
 }

@@ -21,6 +21,19 @@ impl Area {
         self.top + self.height
     }
 
+    pub(crate) const fn right(self) -> f64 {
+        self.left + self.width
+    }
+
+    pub(crate) const fn shifted(self, across: f64, down: f64) -> Self {
+        Self { left: self.left + across, top: self.top + down, ..self }
+    }
+
+    /// Returns the area without a margin of `x` at its sides and `y` above and below.
+    pub(crate) const fn inset(self, x: f64, y: f64) -> Self {
+        Self::new(self.left + x, self.top + y, self.width - 2.0 * x, self.height - 2.0 * y)
+    }
+
     /// Returns the `x` of its centre.
     #[must_use]
     pub fn middle(self) -> f64 {

@@ -9,6 +9,7 @@ pub(crate) mod area;
 mod clearance;
 pub(crate) mod directions;
 pub mod flight;
+pub(crate) mod font;
 pub mod inbox;
 pub(crate) mod lab;
 pub(crate) mod lane;
@@ -20,6 +21,7 @@ pub(crate) mod rows;
 pub mod stepper;
 
 pub use crate::shared::geometry::area::Area;
+pub(crate) use crate::shared::geometry::font::Font;
 pub use crate::shared::geometry::lab::{LabStage, STAGES};
 pub use crate::shared::geometry::lane::Lane;
 pub use crate::shared::geometry::room::Room;
@@ -42,9 +44,15 @@ pub struct Point {
 }
 
 impl Point {
+    pub(crate) const ORIGIN: Self = Self::new(0.0, 0.0);
+
     #[must_use]
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
+    }
+
+    pub(crate) const fn shifted(self, across: f64, down: f64) -> Self {
+        Self::new(self.x + across, self.y + down)
     }
 
     /// Returns the point at a share of the way to another.
@@ -212,6 +220,11 @@ impl Layout {
         };
         let key = if logs == Logs::Empty { 0.0 } else { KEY_HEIGHT };
         frame.with_cluster(servers, clients, room, key)
+    }
+
+    /// Returns the area of the whole drawing.
+    pub(crate) const fn bounds(&self) -> Area {
+        Area::new(0.0, 0.0, self.width, self.height)
     }
 
     /// Returns whether a log entry has room for more than its term.

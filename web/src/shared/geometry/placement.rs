@@ -26,13 +26,15 @@ pub(crate) struct Obstacle {
 impl Obstacle {
     /// Tells whether an item hides any of it.
     pub(crate) fn is_covered_by(&self, item: Area) -> bool {
+        if !self.area.overlaps(item) {
+            return false;
+        }
         let centre = self.area.centre();
         let nearest = Point::new(
             centre.x.max(item.left).min(item.left + item.width),
             centre.y.max(item.top).min(item.bottom()),
         );
-        self.area.overlaps(item)
-            && (!self.is_round || nearest.distance(centre) < self.area.width / 2.0)
+        !self.is_round || nearest.distance(centre) < self.area.width / 2.0
     }
 }
 
@@ -43,22 +45,24 @@ pub(crate) fn place(item: Area, lane: Option<Lane>, obstacles: &[Obstacle], boun
         obstacles.iter().filter(|it| it.is_covered_by(area)).map(|it| it.cost).sum::<f64>()
     };
     let (home, size) = (item.centre(), (item.width, item.height));
-    let mut best = (harm(item), item);
+    let mut best = (if bounds.contains(item) { harm(item) } else { f64::INFINITY }, item);
     let fractions = (0..=LANE_PARTS).map(|part| f64::from(part) / f64::from(LANE_PARTS));
     let on_lane = fractions.filter_map(|fraction| Some(lane?.at(fraction)));
     for start in [home].into_iter().chain(on_lane) {
         let slide = SLIDE_COST * start.distance(home);
-        if slide >= best.0 {
-            continue;
-        }
-        for (across, down) in grid() {
-            let centre = Point::new(start.x + across, start.y + down);
-            let (moved, area) = (slide + start.distance(centre), Area::around(centre, size));
-            if moved < best.0 && bounds.contains(area) {
-                let is_beyond = lane.is_some_and(|lane| is_beyond_end(lane, centre));
-                let cost = moved + harm(area) + if is_beyond { OVERSHOOT_COST } else { 0.0 };
-                if cost < best.0 {
-                    best = (cost, area);
+        for across in offsets(GRID.0, best.0 - slide) {
+            for down in offsets(GRID.1, best.0 - slide) {
+                let centre = start.shifted(across, down);
+                let (moved, area) = (slide + start.distance(centre), Area::around(centre, size));
+                if moved >= best.0 {
+                    break;
+                }
+                if bounds.contains(area) {
+                    let is_beyond = lane.is_some_and(|lane| is_beyond_end(lane, centre));
+                    let cost = moved + harm(area) + if is_beyond { OVERSHOOT_COST } else { 0.0 };
+                    if cost < best.0 {
+                        best = (cost, area);
+                    }
                 }
             }
         }
@@ -72,12 +76,10 @@ fn is_beyond_end(lane: Lane, place: Point) -> bool {
     (place.x - end.x) * (end.x - before.x) + (place.y - end.y) * (end.y - before.y) > 0.0
 }
 
-/// Lists the offsets that are tried around a place, those near its axes first.
-fn grid() -> impl Iterator<Item = (f64, f64)> {
-    let line = || (1..=GRID_REACH).flat_map(|nth| [nth, -nth]);
-    let steps =
-        move |pitch: f64| [0].into_iter().chain(line()).map(move |it| pitch * f64::from(it));
-    steps(GRID.0).flat_map(move |across| steps(GRID.1).map(move |down| (across, down)))
+/// Lists the offsets below `limit` that are tried along one axis, the smallest first.
+fn offsets(pitch: f64, limit: f64) -> impl Iterator<Item = f64> {
+    let steps = [0].into_iter().chain((1..=GRID_REACH).flat_map(|nth| [nth, -nth]));
+    steps.map(move |step| pitch * f64::from(step)).take_while(move |it| it.abs() < limit)
 }
 
 #[cfg(test)]

@@ -17,13 +17,15 @@ const LEAST_NARROW_SCALE: f64 = 0.82;
 const AMPLE_HEIGHT: f64 = 341.0;
 /// The greatest height to which a drawing is spread in a high, narrow room.
 const GREATEST_HEIGHT: f64 = 560.0;
+/// The least size of a story's picture on a phone. In 360 × 340 pixels, its text has 11.
+pub(crate) const UPRIGHT: (f64, f64) = (366.0, 370.0);
 /// The room of a story on a projector of 1280 × 720.
 const USUAL_PX: [u32; 2] = [1_248, 436];
 
 /// The room that the page has for the drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Room {
-    /// The form of the drawing. The narrow one has a fixed size.
+    /// The form of the drawing.
     pub form: Form,
     /// The width and the height in pixels, once they have been measured.
     pub size_px: Option<[u32; 2]>,
@@ -50,6 +52,19 @@ impl Room {
         // The room was rounded when it was measured.
         let lacks = |px: u32, units: f64| f64::from(px + 1) < units * least;
         [lacks(width, layout.width), lacks(height, layout.height)]
+    }
+
+    /// Returns the size of a story's picture on a phone. It fills the room, has at least the size
+    /// [`UPRIGHT`], and depends on nothing else, so all pictures of a story have one scale.
+    #[must_use]
+    pub fn upright(self) -> (f64, f64) {
+        let Some(size_px) = self.size_px else { return UPRIGHT };
+        let [width, height] = size_px.map(|px| f64::from(px.max(1)));
+        let scale = (width / UPRIGHT.0).min(height / UPRIGHT.1);
+        (
+            (width / scale).min(1.2 * UPRIGHT.0).round(),
+            (height / scale).min(GREATEST_HEIGHT).round(),
+        )
     }
 
     /// Returns the size of a wide drawing that fills the room and has at least the given size.

@@ -20,7 +20,7 @@ use crate::shared::words::{say, tr};
 use crate::tools::by_hand::contents::{Contents, Item, Offers, Placed};
 use crate::tools::by_hand::control::Control;
 use crate::tools::by_hand::queue::{Queue, Waiting};
-use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag, pair, rectangle};
+use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag, rectangle};
 use crate::tools::by_hand::timers::Alarm;
 use crate::tools::by_hand::unfolded::List;
 use crate::tools::by_hand::{Action, ByHand, Layers, label, margin, words};
@@ -63,12 +63,7 @@ impl Drawing<'_> {
         let wires = contents.placed.iter().filter_map(|it| self.wire(it));
         let picture = Area::new(0.0, 0.0, run.scene.layout.width, run.scene.layout.height);
         Layers {
-            view_box: format!(
-                "{} {}",
-                pair(frame.left, frame.top),
-                pair(frame.width, frame.height)
-            ),
-            width: frame.width,
+            bounds: frame,
             below: html! {
                 <>
                     if frame != picture {

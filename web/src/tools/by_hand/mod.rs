@@ -24,6 +24,7 @@ use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use yew::Html;
 
+use crate::shared::geometry::Area;
 use crate::shared::run::{Reason, Run};
 use crate::tools::by_hand::margin::{Circumstances, Margin};
 use crate::tools::by_hand::queue::Queue;
@@ -62,9 +63,7 @@ pub struct Unfolded {
 #[derive(Clone, Debug)]
 pub struct Layers {
     /// The stage's view box, which includes the margin.
-    pub(crate) view_box: String,
-    /// The width of the view box.
-    pub(crate) width: f64,
+    pub(crate) bounds: Area,
     /// The lines, which lie below the nodes.
     pub(crate) below: Html,
     /// The messages and buttons.

@@ -23,6 +23,7 @@ use crate::player::map::view::labels::Labels;
 use crate::player::map::{Action, Map};
 use crate::player::stage::view::Details;
 use crate::shared::geometry::Area;
+use crate::shared::picture::raw;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
@@ -49,10 +50,11 @@ pub(crate) fn add_to(
     let mut labels = Labels::new(chart);
     nodes::shorten_roles(&drawn, &mut details.labels, &mut labels);
     if let Some(fences) = places::fences(&drawn, &mut labels) {
-        (details.partition, details.border, details.divide) = (fences, Html::default(), None);
+        (details.partition, details.border, details.divide) =
+            (raw(fences), Default::default(), None);
     }
     let write = write::path(&drawn, &mut labels);
-    details.backdrop = Some(html! {
+    details.backdrop = Some(raw(html! {
         <g class="map">
             { places::land(chart) }
             { places::links(&drawn, &mut labels) }
@@ -61,8 +63,8 @@ pub(crate) fn add_to(
             { places::names(&drawn) }
             { bars::panel(&drawn, hides_costs) }
         </g>
-    });
-    details.cast = nodes::cards(&drawn, interventions);
+    }));
+    details.cast = raw(nodes::cards(&drawn, interventions));
 }
 
 /// Draws the button that switches between the map and the lab's own picture, if the run has places.

@@ -22,6 +22,7 @@ use crate::player::stage::log_table::longest_preset;
 use crate::player::stage::view::Details;
 use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Layout, Point};
+use crate::shared::picture::raw;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
@@ -65,7 +66,7 @@ pub(crate) fn add_to(
     let Some(rows) = run.scene.layout.log_rows() else { return };
     let (language, repair) = (page.language, repair::Repair::of(run));
     let nodes = nodes::Nodes { run, rows, interventions, labels: &details.labels, page };
-    details.backdrop = Some(html! {
+    details.backdrop = Some(raw(html! {
         <g class="log-table log-rows" role="group" aria-label={language.log_table()}>
             { frame::bands(run, rows) }
             { frame::wires(run, rows, language) }
@@ -74,7 +75,7 @@ pub(crate) fn add_to(
             { nodes.draw() }
             { frame::key(run, rows, language, hint) }
         </g>
-    });
+    }));
     // The nodes stand in one column, so the rows themselves show the faults of links.
     (details.faults, details.border, details.partition) = Default::default();
     details.divide = None;

@@ -1,0 +1,50 @@
+//! Widths in the reader's font, which a canvas measures.
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+
+use wasm_bindgen::JsCast;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+/// The families of `--sans` in `page.css`.
+const FAMILIES: &str = include_str!("families.txt");
+/// The size at which texts are measured. It is large, so that hinting does not matter.
+const SIZE_PX: u8 = 100;
+/// The number of widths after which a ruler forgets them. Texts with a time never repeat.
+const MAX_KNOWN: usize = 4_096;
+
+/// A canvas with one font, and the widths that it has measured.
+struct Ruler {
+    canvas: CanvasRenderingContext2d,
+    known_em: RefCell<HashMap<String, f64>>,
+}
+
+impl Ruler {
+    fn new(weight: &str) -> Option<Self> {
+        let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
+        let context = element.unchecked_into::<HtmlCanvasElement>().get_context("2d").ok()??;
+        let canvas: CanvasRenderingContext2d = context.unchecked_into();
+        canvas.set_font(&format!("{weight} {SIZE_PX}px {FAMILIES}"));
+        Some(Self { canvas, known_em: RefCell::default() })
+    }
+
+    fn width_em(&self, text: &str) -> Option<f64> {
+        let mut known_em = self.known_em.borrow_mut();
+        if let Some(width_em) = known_em.get(text) {
+            return Some(*width_em);
+        }
+        if known_em.len() == MAX_KNOWN {
+            known_em.clear();
+        }
+        let width_em = self.canvas.measure_text(text).ok()?.width() / f64::from(SIZE_PX);
+        known_em.insert(text.to_owned(), width_em);
+        Some(width_em)
+    }
+}
+
+/// Measures a text. If the browser refuses a canvas, each character is taken to be a wide letter.
+pub(super) fn width_em(text: &str, is_bold: bool) -> f64 {
+    thread_local!(static RULERS: [Option<Ruler>; 2] = ["400", "650"].map(Ruler::new));
+    let measured = RULERS.with(|rulers| rulers[usize::from(is_bold)].as_ref()?.width_em(text));
+    measured.unwrap_or_else(|| text.chars().map(|_| 0.6).sum())
+}

@@ -1,0 +1,21 @@
+//! A picture as a plain value: a tree of groups, boxes, discs, paths and measured texts.
+//!
+//! A lab builds an [`Item`] with the functions of this module, and [`svg`] draws it. Each part knows
+//! its bounds and its [`Role`], so messages find free places, and a test finds unreadable text,
+//! without a browser. Style sheets give the classes their colours, and change no geometry.
+
+#[cfg(test)]
+pub(crate) mod findings;
+mod item;
+pub(crate) mod placed;
+mod shapes;
+pub(crate) mod signs;
+mod svg;
+mod texts;
+
+pub use self::item::Item;
+pub(crate) use self::item::{Handlers, Role};
+pub(crate) use self::shapes::{disc, group, hit, line, list, path, raw, rect, title};
+pub(crate) use self::svg::{svg, translate};
+pub(crate) use self::texts::{fitted, left_out, paragraph, text};
+pub(crate) use crate::shared::geometry::Font;

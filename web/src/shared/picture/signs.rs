@@ -1,0 +1,90 @@
+//! The signs that mean the same in every lab. `signs.css` has their colours.
+//!
+//! A broken outline on a node, and red, mean a fault and nothing else.
+
+use yew::prelude::*;
+
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Item, Role, disc, group, path, raw, rect};
+use crate::shared::words::{Language, tr};
+
+/// The radius of an outage's badge.
+pub(crate) const BADGE_RADIUS: f64 = 8.5;
+
+/// The reason why a node does not work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outage {
+    Down,
+    Paused,
+    /// The node runs, but its worker is stuck.
+    Stuck,
+}
+
+impl Outage {
+    /// Returns the outage of a node that is down or paused.
+    pub(crate) const fn of(up: bool, paused: bool) -> Option<Self> {
+        match (up, paused) {
+            (false, _) => Some(Self::Down),
+            (true, true) => Some(Self::Paused),
+            (true, false) => None,
+        }
+    }
+
+    pub(crate) const fn class(self) -> &'static str {
+        match self {
+            Self::Down => "down",
+            Self::Paused => "paused",
+            Self::Stuck => "stuck",
+        }
+    }
+
+    /// Returns its word. Written in a node with the class `state`, it gets the outage's colour.
+    pub(crate) fn word(self, language: Language) -> &'static str {
+        match self {
+            Self::Down => tr!(language, "down"),
+            Self::Paused => tr!(language, "paused"),
+            Self::Stuck => tr!(language, "worker stuck"),
+        }
+    }
+
+    /// Returns the path of the sign, relative to its centre.
+    pub(crate) const fn sign(self) -> &'static str {
+        match self {
+            Self::Down => "m-3.5-3.5l7 7m0-7l-7 7",
+            Self::Paused => "m-2.2-4v8m4.4-8v8",
+            Self::Stuck => "m0-4.5v5m0 3.5v.1",
+        }
+    }
+
+    /// Draws the sign on a disc around `at`.
+    pub(crate) fn badge(self, at: Point) -> Item {
+        let class = if self == Self::Down { "outage-badge is-down" } else { "outage-badge" };
+        let face = disc("", Point::ORIGIN, BADGE_RADIUS).role(Role::Sign);
+        group(class, [face, path("", self.sign())]).at(at)
+    }
+}
+
+/// A node's claim to lead. It has a double outline, and is filled unless the claim is stale.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Lead {
+    Current,
+    /// Another node leads in a later term, view or ballot.
+    Stale,
+}
+
+/// Draws the box of a log entry or a value, with its `content`: filled if its holder knows that it
+/// is committed, and outlined if it is only stored. A class that sets `--term` gives it a colour.
+pub(crate) fn entry(area: Area, is_committed: bool, content: Item) -> Item {
+    let class = if is_committed { "entry committed" } else { "entry stored" };
+    group(class, [rect("", area, (area.height / 5.0).min(5.0)).role(Role::Sign), content])
+}
+
+/// Defines the pattern that fills a node that is down.
+pub(crate) fn hatching() -> Item {
+    raw(html! {
+        <pattern id="hatch" class="hatching" width="8" height="8" patternUnits="userSpaceOnUse">
+            <rect width="8" height="8" />
+            <path d="M-2 2l4-4M0 8l8-8M6 10l4-4" />
+        </pattern>
+    })
+}
