@@ -69,7 +69,7 @@ test("a cut has all who hear each other on one side, and an answer is given in f
   inStories(projector, async (page) => {
     const sides = await atStep(page, "minority-leader", 3, () => {
       const line = document.querySelector(".divide-line");
-      const [x1, y1, x2, y2] = ["x1", "y1", "x2", "y2"].map((name) => line[name].baseVal.value);
+      const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [0, line.getTotalLength()].map((length) => line.getPointAtLength(length));
       const isLeft = (node) => {
         const { e: x, f: y } = node.transform.baseVal[0].matrix;
         return (x2 - x1) * (y - y1) > (y2 - y1) * (x - x1);

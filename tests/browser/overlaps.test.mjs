@@ -1,6 +1,6 @@
-// No text overlaps or is cut off where a story rests, on a phone and at a desk. By default a sample is dealt out to some of the
-// languages and fonts. With LOCKSTEP_ALL it checks all stories in all of them, and with LOCKSTEP_STORIES those whose names match that
-// regular expression. LOCKSTEP_LANGUAGE selects one language.
+// No text overlaps or is cut off where a story rests, and each has the box that the page has predicted. The page's native test relies
+// on those boxes for every story. By default a sample is dealt out to some of the languages and fonts. With LOCKSTEP_ALL it checks all
+// stories in all of them, and with LOCKSTEP_STORIES those whose names match that regular expression. LOCKSTEP_LANGUAGE selects one language.
 // LOCKSTEP_SHOTS receives a screenshot of each step that has a finding.
 
 import assert from "node:assert/strict";
@@ -8,22 +8,17 @@ import { test } from "node:test";
 import { open, seek, shoot, waitFor, withPage } from "./harness.mjs";
 import { STORIES, eachStep, goToStep, tell } from "./legibility.mjs";
 import { findUnreadable } from "./overlaps.mjs";
+import { findMispredicted } from "./predicted.mjs";
 import { IS_ALL } from "./sample.mjs";
 
-const PHONE = { name: "phone", size: { width: 390, height: 844, hasTouch: true }, sample: [["id", "dejavu"], ["zh", "noto"]] };
+const PHONE = { name: "phone", size: { width: 390, height: 664, hasTouch: true }, sample: [["id", "dejavu"], ["zh", "noto"]] };
 const DESK = { name: "desk", size: { width: 1280, height: 720 }, sample: [["en", "dejavu"], ["id", "noto"]] };
 
-// The tour, and the fullest pictures of each lab.
+// A full picture of each kind.
 const SAMPLE = `^(${[
-  "system-tour-.*|system-bug-post-forgets",
-  "conflicting-log|membership-2015|joint-change|bug-count-new-majority-only|tuned-slowdown|five-continents|hung-disk|applied-twice",
-  "lock-busy-shop|lock-phantom|lock-bug-limit-outlives-wait",
-  "cache-bus|cache-false-sharing|cache-partitioned-sharer|vector-clocks",
-  "queue-one-leaves|queue-bug-give-and-forget|incident-io-2022",
-  "detector-sick-accuser|detector-unlucky-heartbeats|detector-bug-late-beat-revives|generals-together",
-  "paxos-duel|paxos-flexible-quorums|paxos-bug-vote-keeps-promise|commit-replicated|commit-ask-peer",
-  "quorums-meet|quorums-sloppy|quorums-two-carts",
-  "pbft-wrong-reply|pbft-three-replicas|pbft-bug-view-timeout-never-grows",
+  "system-bug-post-forgets|conflicting-log|membership-2015|tuned-slowdown|five-continents|lock-phantom|lock-paused-client",
+  "cache-bus|cache-silent-upgrade|vector-clocks|queue-one-leaves|incident-io-2022|detector-sick-accuser|detector-unlucky-heartbeats",
+  "generals-together|paxos-duel|commit-replicated|quorums-sloppy|pbft-three-replicas",
 ].join("|")})$`;
 
 const pattern = process.env.LOCKSTEP_STORIES ?? (IS_ALL ? "" : SAMPLE);
@@ -48,7 +43,7 @@ for (const { name, size, sample } of [PHONE, DESK]) {
         for (const story of stories) {
           await tell(page, story);
           await eachStep(page, async (step) => {
-            const found = await findUnreadable(page);
+            const found = [...(await findUnreadable(page)), ...(await findMispredicted(page))];
             if (found.length > 0) await shoot(page, `overlaps-${story}-${step}-${name}-${language}-${font}`);
             findings.push(...found.map((finding) => `${story}, step ${step}: ${finding}`));
           });

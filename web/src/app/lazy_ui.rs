@@ -32,6 +32,7 @@ use crate::screens::catalogue::practised::Practised;
 use crate::screens::exercise::{self, Solving};
 use crate::screens::story::Telling;
 use crate::screens::story_editor;
+use crate::shared::picture::{self, Item, raw};
 use crate::shared::run::Run;
 use crate::shared::words::{Language, sentences};
 use crate::tools::by_hand::{self, Layers};
@@ -93,7 +94,7 @@ pub trait LazyUi: Debug + Sync {
     fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead>;
 
     /// Draws each node's share of the futures.
-    fn shares(&self, model: &Model) -> Option<Html>;
+    fn shares(&self, model: &Model) -> Option<Item>;
 
     /// Draws a story's handout, if the story has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
@@ -111,7 +112,7 @@ pub trait LazyUi: Debug + Sync {
     fn lanes(&self, model: &Model, page: &Context) -> Html;
 
     /// Marks the right answer in the picture, for the story's author.
-    fn right(&self, model: &Model, page: &Context) -> Option<Html>;
+    fn right(&self, model: &Model, page: &Context) -> Option<Item>;
 
     /// Tells a reader who has acted in a story what they did, and what has followed.
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String>;
@@ -138,7 +139,7 @@ pub trait LazyUi: Debug + Sync {
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the steppers, and the open menu of a message or a node.
-    fn menu(&self, model: &Model, page: &Context) -> Html;
+    fn menu(&self, model: &Model, page: &Context) -> Item;
 
     /// Asks for the Go program of a run, unless that is loaded.
     fn ask_for_program(&self, model: &mut Model, scenario: &Scenario) -> Option<Vec<Effect>>;
@@ -312,7 +313,7 @@ impl LazyUi for WholeLazyUi {
         view::story_futures::instead(model, telling, page)
     }
 
-    fn shares(&self, model: &Model) -> Option<Html> {
+    fn shares(&self, model: &Model) -> Option<Item> {
         let (asked, is_revealed) = features::futures::here(model)?;
         asked
             .query()
@@ -339,7 +340,7 @@ impl LazyUi for WholeLazyUi {
         view::timeline_card::lanes(model, page)
     }
 
-    fn right(&self, model: &Model, page: &Context) -> Option<Html> {
+    fn right(&self, model: &Model, page: &Context) -> Option<Item> {
         story_editor::panel::mark(&model.per_run.author, &model.run, &page.of(Action::Author))
     }
 
@@ -384,7 +385,7 @@ impl LazyUi for WholeLazyUi {
         )
     }
 
-    fn menu(&self, model: &Model, page: &Context) -> Html {
+    fn menu(&self, model: &Model, page: &Context) -> Item {
         let own = page.of(Action::Interventions);
         let offer = |command| features::interventions::offer(model, command, page.language);
         let menu = interventions::view::menu(&model.per_run.interventions, &model.run, &own, offer);
@@ -392,7 +393,7 @@ impl LazyUi for WholeLazyUi {
         let of_place = || map::view::menu::menu(&model.run, &page.of(Action::Map));
         let steppers = view::steppers::of_model(model, page);
         let (logs, menu) = (features::log_editor::view(model, page), menu.or_else(of_node));
-        html! { <>{ steppers }{ logs }<g>{ for menu.or_else(of_place) }</g></> }
+        picture::list([steppers, raw(logs), menu.or_else(of_place).map(raw).into()])
     }
 
     fn dialog(&self, model: &Model, page: &Context) -> Html {

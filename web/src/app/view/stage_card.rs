@@ -93,7 +93,7 @@ fn room(model: &Model, page: &Context) -> Html {
     let (is_cramped, is_whole) = (is_cramped(model), model.run.window.wants_whole);
     let scrolls = is_cramped && !is_whole;
     let class = classes!("room", is_cramped.then_some("cramped"), scrolls.then_some("scrolls"));
-    let over = [marked(model, page), raw(menu)];
+    let over = [marked(model, page), menu];
     let fit = if is_whole { text!("Larger") } else { text!("Whole picture") };
     let other = page.of(Action::Page).on::<MouseEvent>(Page::Window(Window::Whole(!is_whole)));
     html! {
@@ -136,8 +136,8 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Context) -> Html {
 }
 
 /// Draws any run's whole picture, with `marks` above it.
-pub(crate) fn picture_with(shown: &Shown<'_>, page: &Context, marks: Html) -> Html {
-    drawn(None, shown, page, [raw(marks), Item::default()], false)
+pub(crate) fn picture_with(shown: &Shown<'_>, page: &Context, marks: Item) -> Html {
+    drawn(None, shown, page, [marks, Item::default()], false)
 }
 
 /// Draws a picture with the marks on its nodes and a message's open menu. `model` is `None` unless
@@ -211,11 +211,11 @@ fn composed(
 /// Draws the shares of futures, or the nodes that answer a question. An author sees the right one.
 fn marked(model: &Model, page: &Context) -> Item {
     if let Some(shares) = lazy_ui().and_then(|lazy_ui| lazy_ui.shares(model)) {
-        return raw(shares);
+        return shares;
     }
     match &model.story {
         Some(_) if model.per_run.author.writes() => {
-            lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).map(raw).into()
+            lazy_ui().and_then(|lazy_ui| lazy_ui.right(model, page)).into()
         }
         Some(telling) => marks(telling, &model.run),
         None => Item::default(),

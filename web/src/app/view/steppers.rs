@@ -1,7 +1,5 @@
 //! The steppers that a run's picture has room for.
 
-use yew::prelude::*;
-
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::view::Context;
@@ -9,11 +7,12 @@ use crate::labs::{self, Shown};
 use crate::player::stage::log_table;
 use crate::screens::screen::Screen;
 use crate::shared::geometry::stepper::Stepper;
+use crate::shared::picture::{Item, group};
 use crate::shared::run::embed::{Control, shows};
 use crate::tools::settings::stepper;
 
 /// Draws the steppers of the open run. They have buttons only in the laboratory.
-pub(crate) fn of_model(model: &Model, page: &Context) -> Html {
+pub(crate) fn of_model(model: &Model, page: &Context) -> Item {
     let (window, film) = (&model.run.window, &model.per_run.film);
     let is_recorded = window.prints || film.taking.is_some();
     let may_step = model.screen == Screen::Laboratory && shows(window.embed, Control::Act);
@@ -21,10 +20,10 @@ pub(crate) fn of_model(model: &Model, page: &Context) -> Html {
 }
 
 /// Draws the steppers of any run.
-pub(crate) fn draw(shown: &Shown<'_>, page: &Context, has_buttons: bool) -> Html {
+pub(crate) fn draw(shown: &Shown<'_>, page: &Context, has_buttons: bool) -> Item {
     let own = has_buttons.then(|| page.of(Action::Settings));
     let draw = |it: &Stepper| stepper::draw(it, &shown.run.session, page.language, own.as_ref());
-    html! { <g class="steppers">{ for places(shown).iter().filter_map(draw) }</g> }
+    group("steppers", places(shown).iter().filter_map(draw))
 }
 
 /// Lists the steppers of the picture that is shown.

@@ -7,13 +7,11 @@
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::Names;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 use crate::player::interventions::{Action, Command};
-use crate::player::stage::drawn::{BOLD, width};
 use crate::player::stage::faults::beside;
-use crate::player::stage::links::line;
 use crate::shared::geometry::{Area, Lane, Layout, Point, RING_GAP};
+use crate::shared::picture::{Font, Item, group, line, path};
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, tr};
@@ -70,13 +68,13 @@ impl Partition {
     }
 
     /// Draws the border, and its label. For the keyboard, the border is the button that heals it.
-    pub(crate) fn draw(&self, layout: &Layout, page: &Page<Action>) -> (Html, Html) {
+    pub(crate) fn draw(&self, layout: &Layout, page: &Page<Action>) -> (Item, Item) {
         let text = self.label(page.language);
         let (border, near, is_upright) = match &self.border {
             Border::Line(lane @ Lane { from, to, .. }) => {
                 let near = lane.at(30.0 / from.distance(*to).max(30.0));
                 let is_upright = 2.0 * (to.y - from.y).abs() > (to.x - from.x).abs();
-                (line("divide-line", *lane, String::new()), near, is_upright)
+                (line("divide-line", *lane), near, is_upright)
             }
             Border::Fences(areas) => {
                 let outline = |area: &Area| {
@@ -85,25 +83,15 @@ impl Partition {
                     format!("M{x} {y}h{width}v{height}h-{width}z")
                 };
                 let ties = areas.windows(2).map(|pair| tie(pair[0], pair[1]));
-                let path: String = areas.iter().map(outline).chain(ties).collect();
+                let data: String = areas.iter().map(outline).chain(ties).collect();
                 let (near, is_beside) = fence_anchor(layout, areas[0], text);
-                (html! { <path class="divide-line" d={path} /> }, near, is_beside)
+                (path("divide-line", data), near, is_beside)
             }
         };
-        let heal = Action::Do(Command::Heal);
-        let button = html! {
-            <g
-                class="divide"
-                role="button"
-                tabindex="0"
-                aria-label={tr!(page.language, "Heal the partition")}
-                onclick={page.on::<MouseEvent>(heal.clone())}
-                onkeydown={page.on_key(heal)}
-            >
-                { border }
-            </g>
-        };
-        (button, beside(layout, "beside-mark bad", near, is_upright, text))
+        let button = group("divide", [border])
+            .button(page, Action::Do(Command::Heal))
+            .named(tr!(page.language, "Heal the partition"));
+        (button, beside(layout, near, is_upright, text, true))
     }
 }
 
@@ -121,7 +109,7 @@ fn tie(one: Area, other: Area) -> String {
 /// neighbour's card it would seem to be about that node, so it goes below the fence instead.
 fn fence_anchor(layout: &Layout, fence: Area, text: &str) -> (Point, bool) {
     let corner = Point::new(fence.left + fence.width - 6.0, fence.top + 12.0);
-    let label = Area::new(corner.x + 10.0, fence.top + 4.0, BOLD * width(text), 16.0);
+    let label = Area::new(corner.x + 10.0, fence.top + 4.0, Font::BOLD.width(text), 16.0);
     let is_on_card = |node| node >= layout.server_count() && layout.covers(node, label);
     match (0..layout.bodies()).any(is_on_card) {
         true => (Point::new(fence.middle(), fence.bottom() + 8.0), false),

@@ -9,11 +9,13 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::player::interventions::lie::{numbered, sides};
-use crate::player::stage::drawn::{fitted, shortened, width, word};
-use crate::player::stage::links::line;
+use crate::player::stage::drawn::{shortened, word};
 use crate::player::stage::message::translate;
 use crate::player::stage::server::{self, Strip};
 use crate::shared::geometry::{Area, Body, LOG_DROP, Layout, Point, RING_GAP, STAGES};
+use crate::shared::picture::{
+    Font, Item, Role, fitted, group, line, list, path, raw, rect, signs, text,
+};
 use crate::shared::run::Run;
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::number::{real, tenths};
@@ -23,7 +25,6 @@ use crate::shared::words::{Language, say, tr, words};
 const MIN_WIDTH: f64 = 64.0;
 /// The least size of a half that also shows its copy's state.
 const MIN_STATE_SIZE: (f64, f64) = (46.0, 32.0);
-const TAG_HEIGHT: f64 = 16.0;
 /// The most letters of a key and its value below a server.
 const MAX_VALUE_CHARS: usize = 7;
 
@@ -34,7 +35,7 @@ fn liars(run: &Run) -> &[LiarView] {
 }
 
 /// Draws the lines from each copy to its peers. They lie below the nodes.
-pub(super) fn links(run: &Run) -> Html {
+pub(super) fn links(run: &Run) -> Item {
     let (layout, names) = (&*run.scene.layout, run.session.names());
     let mut lines = Vec::new();
     for liar in liars(run) {
@@ -48,56 +49,44 @@ pub(super) fn links(run: &Run) -> Html {
                     (true, 0) => layout.lane(from, to),
                     (true, _) => layout.lane(to, from),
                 };
-                lines.push(line(class, lane, format!("{from}-{copy}-{to}")));
+                lines.push(line(class, lane));
             }
         }
     }
-    html! { <g>{ for lines }</g> }
+    list(lines)
 }
 
 /// Draws the split bodies and the tags. They lie above the nodes, and let clicks through.
-pub(super) fn marks(run: &Run, language: Language) -> Html {
+pub(super) fn marks(run: &Run, language: Language) -> Item {
     if liars(run).is_empty() {
-        return Html::default();
+        return Item::default();
     }
     let split = liars(run).iter().filter(|liar| liar.sides.is_some());
-    let nodes = run.session.names().nodes();
-    html! {
-        <g class="liars" role="img" aria-label={language.lies(liars(run))}>
-            <g>{ for split.map(|liar| body(run, language, liar)) }</g>
-            <g>{ for nodes.map(|(node, _)| tags(run, language, node)) }</g>
-        </g>
-    }
+    let nodes = run.session.names().nodes().filter(|(it, _)| run.scene.layout.shows(it.index()));
+    let bodies = list(split.map(|liar| body(run, language, liar)));
+    group("liars", [bodies, list(nodes.map(|(node, _)| tags(run, language, node)))])
+        .with("role", "img")
+        .named(language.lies(liars(run)))
 }
 
 /// Draws a split server over its usual shape.
-fn body(run: &Run, language: Language, liar: &LiarView) -> Html {
+fn body(run: &Run, language: Language, liar: &LiarView) -> Item {
     let (area, radius) = outline(&run.scene.layout, liar.node.index());
     let has_states = area.width / 2.0 >= MIN_STATE_SIZE.0 && area.height >= MIN_STATE_SIZE.1;
     let states = declared_states(run, language, liar.node).filter(|_| has_states);
     let half = |copy: u8| {
         let (part, index) = (area.column(copy, 2), usize::from(copy));
-        let middle = part.top + part.height / 2.0;
-        let name_y = if states.is_some() { middle - 2.0 } else { middle + 4.5 };
-        let state = states.map(|states| {
-            fitted("", Point::new(part.middle(), middle + 11.5), states[index], part.width - 8.0)
-        });
-        html! {
-            <g data-copy={COPIES[index]}>
-                <path d={half_path(area, radius, copy == 0)} />
-                { word("name", Point::new(part.middle(), name_y), &copy_name(liar.name, index)) }
-                { state.unwrap_or_default() }
-            </g>
-        }
+        let at = |down: f64| part.centre().shifted(0.0, if states.is_some() { down } else { 0.0 });
+        let state =
+            states.map(|it| fitted("", at(7.0), Font::PLAIN, &[it[index]], part.width - 4.0));
+        let name = text("name", at(-6.5), Font::BOLD, &copy_name(liar.name, index));
+        list([path("", half_path(area, radius, copy == 0)), name, state.into()])
+            .with("data-copy", COPIES[index])
     };
+    let whole = rect("hit", area, radius).role(Role::Replacement);
     let twin = run.session.twin_server(liar.node, run.scene.view.first_index);
-    html! {
-        <g key={liar.node.0} class="split">
-            { half(0) }
-            { half(1) }
-            { twin.map(|twin| second_log(run, language, &twin)).unwrap_or_default() }
-        </g>
-    }
+    let log = twin.map(|twin| raw(second_log(run, language, &twin)));
+    group("split", [whole, half(0), half(1), log.into()])
 }
 
 /// Returns the area of a split body and the radius of its corners. It covers a disc with its ring,
@@ -180,7 +169,7 @@ fn second_log(run: &Run, language: Language, twin: &ServerView) -> Html {
 }
 
 /// Draws a node's tags in a row that ends at its upper right corner.
-fn tags(run: &Run, language: Language, node: NodeId) -> Html {
+fn tags(run: &Run, language: Language, node: NodeId) -> Item {
     let (layout, names) = (&*run.scene.layout, run.session.names());
     let mut tags: Vec<(Option<&'static str>, String)> = Vec::new();
     for liar in liars(run) {
@@ -199,18 +188,13 @@ fn tags(run: &Run, language: Language, node: NodeId) -> Html {
     let (overhang, rise) = if is_disc { (24.0, 8.0) } else { (3.0, 3.0) };
     let mut right = (card.left + card.width + overhang).min(layout.width);
     let top = (card.top - rise).max(0.0);
-    let tag = |(index, (copy, text)): (usize, (Option<&'static str>, String))| {
-        let wide = width(&text) + 12.0;
-        right -= wide + 1.0;
-        let [x, y, width, height] = [right, top, wide, TAG_HEIGHT].map(tenths);
-        html! {
-            <g key={index} class="copy-tag" data-copy={copy}>
-                <rect {x} {y} {width} {height} rx="8" />
-                { word("", Point::new(right + wide / 2.0, top + 12.2), &text) }
-            </g>
-        }
+    let tag = |(copy, words): (Option<&'static str>, String)| {
+        let width = signs::tag_width(&words);
+        right -= width + 1.0;
+        signs::tag("copy-tag", Point::new(right + width / 2.0, top + 8.0), &words)
+            .with_some("data-copy", copy)
     };
-    html! { <g key={node.0}>{ for tags.into_iter().enumerate().rev().map(tag) }</g> }
+    list(tags.into_iter().rev().map(tag))
 }
 
 /// Returns the label below a Raft server while any server lies. A split one has both copies' roles.

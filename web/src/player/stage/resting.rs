@@ -20,6 +20,7 @@ struct Mover {
     /// The area of all of it, if it is or has a label.
     labelled: Option<Area>,
     lane: Option<Lane>,
+    is_pinned: bool,
     /// The way to its place, once it has one.
     offset: Option<Point>,
     /// Whether its label has found no free place.
@@ -44,7 +45,8 @@ pub(crate) fn arrange(picture: &mut Item, bounds: Area) {
     for is_message in [false, true] {
         for mover in movers.iter_mut().filter(|it| it.lane.is_some() == is_message) {
             let Some(area) = mover.labelled else { continue };
-            let area = mover.settle(area, &obstacles, bounds);
+            let first = if mover.is_pinned { bodies } else { 0 };
+            let area = mover.settle(area, &obstacles[first..], bounds);
             let is_harmed = |it: &Obstacle| it.cost >= BODY_COST && it.is_covered_by(area);
             mover.is_folded = is_message && obstacles.iter().any(is_harmed);
             if !mover.is_folded {
@@ -74,6 +76,7 @@ fn movers(parts: &[Placed<'_>]) -> Vec<Mover> {
         let Some((nth, role)) = part.within.mover else { continue };
         movers.resize(movers.len().max(nth + 1), Mover::default());
         let mover = &mut movers[nth];
+        mover.is_pinned = *role == Role::Pinned;
         if let Role::Message(lane) = role {
             mover.lane = Some(**lane);
         }
@@ -95,7 +98,7 @@ fn obstacles(parts: &[Placed<'_>]) -> (Vec<Obstacle>, usize) {
     let (mut bodies, mut others) = (Vec::new(), Vec::new());
     for part in parts.iter().filter(|part| part.within.mover.is_none()) {
         match part.item.role {
-            Role::Body => bodies.push(part.obstacle(GRAZE, BODY_COST)),
+            Role::Body | Role::Replacement => bodies.push(part.obstacle(GRAZE, BODY_COST)),
             Role::Sign => others.push(part.obstacle(0.0, BODY_COST)),
             Role::Icon => others.push(part.obstacle(0.0, ICON_COST)),
             _ if part.text().is_some() => others.push(part.obstacle(0.0, TEXT_COST)),

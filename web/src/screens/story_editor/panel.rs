@@ -5,16 +5,15 @@ use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::scenario::{ANSWERS, Question, Wording};
 use yew::prelude::*;
 
-use crate::player::stage::message::translate;
 use crate::screens::story_editor::asking::{Asking, Offer, Own};
 use crate::screens::story_editor::notes::at;
 use crate::screens::story_editor::view::{button, field, title};
 use crate::screens::story_editor::{Action, Author, Field, Stage};
 use crate::shared::geometry::Point;
+use crate::shared::picture::{Font, Item, Role, disc, group, list, path, text};
 use crate::shared::run::Run;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::{Page, inputs};
-use crate::shared::words::number::tenths;
 use crate::shared::words::{text, tr};
 
 /// Returns the query that is asked at the panel's moment.
@@ -193,7 +192,7 @@ fn form(author: &Author, own: &Own, run: &Run, page: &Page<Action>) -> Html {
 }
 
 /// Marks the right answer in the picture.
-pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Html> {
+pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Item> {
     let asking = author.asking.as_ref().filter(|_| !author.hides_answers())?;
     let asked = query(asking, run)?;
     let answer = &asking.offers.iter().find(|offer| offer.query == *asked)?.answer;
@@ -207,18 +206,14 @@ pub(crate) fn mark(author: &Author, run: &Run, page: &Page<Action>) -> Option<Ht
     let at = Point::new(2.0 * middle.x - corner.x + 4.0, corner.y);
     // Near the right edge, the label goes to the left.
     let is_left = at.x > layout.width * 0.72;
-    let (x, aside) = if is_left { (-17.0, Some("leftwards")) } else { (17.0, None) };
-    let text = page.language.stated_at(statement, asking.later.time_us);
-    Some(html! {
-        <g class={classes!("right-mark", aside)} transform={translate(at)}>
-            <circle r="11" />
-            <path d="M-5 0l3.5 4L5-3.5" />
-            <text x={tenths(x)} y="0">{ text }</text>
-            <text class="quiet" x={tenths(x)} y="16">
-                { tr!(page.language, "hidden in the story") }
-            </text>
-        </g>
-    })
+    let (x, font) = if is_left { (-17.0, Font::PLAIN.end()) } else { (17.0, Font::PLAIN.start()) };
+    let stated = page.language.stated_at(statement, asking.later.time_us);
+    let label = list([
+        text("", Point::new(x, -4.0), Font { is_bold: true, ..font }, &stated),
+        text("quiet", Point::new(x, 12.0), font, tr!(page.language, "hidden in the story")),
+    ]);
+    let face = disc("", Point::ORIGIN, 11.0).role(Role::Sign);
+    Some(group("right-mark", [face, path("", "M-5 0l3.5 4L5-3.5"), label.role(Role::Loose)]).at(at))
 }
 
 /// Draws the top bar's button that opens the form.

@@ -23,6 +23,9 @@ pub(crate) fn findings(picture: &mut Item, bounds: Area, min_size: f64) -> Vec<S
         let (below, above) = (&parts[..nth], &parts[nth + 1..]);
         let mut say = |fault: &str| found.push(format!("{} {fault}", name(part)));
         let inner = part.area.inset(SLACK, SLACK);
+        if above.iter().any(|it| it.item.role == Role::Replacement && it.area.contains(inner)) {
+            continue;
+        }
         let matters = part.text().is_some() || matches!(part.item.role, Role::Body | Role::Sign);
         if matters && !bounds.contains(inner) {
             say("leaves the picture");

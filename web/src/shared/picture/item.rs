@@ -61,6 +61,10 @@ pub(crate) enum Role {
     Label,
     /// An item that moves to the nearest free place while the run stands still.
     Loose,
+    /// A mark on a node. Like a loose item it moves off text, but it may stay on the node's body.
+    Pinned,
+    /// A shape that stands in for the node that it covers.
+    Replacement,
     /// A text that had no room. It is not drawn, and fails the test of the stories.
     LeftOut,
 }

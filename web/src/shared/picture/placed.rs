@@ -54,7 +54,7 @@ impl Item {
 
     /// Tells whether the item looks for a free place while the run stands still.
     pub(crate) const fn is_mover(&self) -> bool {
-        matches!(self.role, Role::Message(_) | Role::Loose)
+        matches!(self.role, Role::Message(_) | Role::Loose | Role::Pinned)
     }
 
     /// Returns the area that the item itself covers, in its own coordinates.

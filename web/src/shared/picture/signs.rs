@@ -5,7 +5,7 @@
 use yew::prelude::*;
 
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Item, Role, disc, group, path, raw, rect};
+use crate::shared::picture::{Font, Item, Role, disc, group, path, raw, rect, text};
 use crate::shared::words::{Language, tr};
 
 /// The radius of an outage's badge.
@@ -77,6 +77,26 @@ pub(crate) enum Lead {
 pub(crate) fn entry(area: Area, is_committed: bool, content: Item) -> Item {
     let class = if is_committed { "entry committed" } else { "entry stored" };
     group(class, [rect("", area, (area.height / 5.0).min(5.0)).role(Role::Sign), content])
+}
+
+/// Returns the width of a [`tag`].
+pub(crate) fn tag_width(words: &str) -> f64 {
+    Font::BOLD.width(words) + 10.0
+}
+
+/// Draws a few words on a pill that is pinned to a node.
+pub(crate) fn tag(class: &'static str, at: Point, words: &str) -> Item {
+    let face = rect("", Area::around(at, (tag_width(words), 16.0)), 8.0).role(Role::Sign);
+    group(class, [face, text("", at, Font::BOLD, words)]).role(Role::Pinned)
+}
+
+/// Draws the mark of a node that can be tapped as an answer, at its `corner`.
+pub(crate) fn answer_mark(class: &'static str, corner: Point, sign: &str) -> Item {
+    const RADIUS: f64 = 10.0;
+    let face = disc("", Point::ORIGIN, RADIUS).role(Role::Sign);
+    group(class, [face, text("", Point::ORIGIN, Font::BOLD.sized(13.0), sign)])
+        .at(Point::new(corner.x.max(RADIUS), corner.y.max(RADIUS)))
+        .role(Role::Pinned)
 }
 
 /// Defines the pattern that fills a node that is down.

@@ -8,9 +8,9 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::player::interventions::condition;
-use crate::player::stage::message::translate;
 use crate::shared::geometry::inbox::{Direction, Inboxes, Label};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::translate;
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::look;

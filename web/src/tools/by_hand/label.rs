@@ -3,18 +3,14 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 
-use crate::player::stage::drawn::letter_width;
+use crate::shared::geometry::Font;
 use crate::shared::geometry::inbox::Label;
-use crate::shared::words::{Language, is_wide, tr};
+use crate::shared::words::{Language, tr};
 
 /// The width of the icon of a message's kind, with its gap, in text sizes.
 pub(super) const ICON: f64 = 1.3;
-/// The factor by which bold text is wider than plain text.
-const BOLD: f64 = 1.1;
 /// The factor by which a label is squeezed before it loses a word.
-const MAX_SQUEEZE: f64 = 1.08;
-/// The factor by which the widest usual font exceeds the estimate.
-const WIDE_FONT: f64 = 1.12;
+const MAX_SQUEEZE: f64 = 1.15;
 
 /// Returns the text of a message: `own`, its lab's, or else its kind with its entries and term.
 pub(crate) fn text(
@@ -43,19 +39,14 @@ pub(crate) fn plain(language: Language, message: &MessageView, text: &str) -> La
     Label { bold: text.to_owned(), plain: String::new(), short: short.unwrap_or_default() }
 }
 
-/// Estimates the width of a plain text, in text sizes.
+/// Measures a plain text, in text sizes.
 pub(super) fn width(text: &str) -> f64 {
-    let of_letter = |letter| match letter {
-        _ if is_wide(letter) => 1.0,
-        'm' | 'w' | 'M' | 'W' => 0.88,
-        _ => letter_width(letter) / 12.0,
-    };
-    text.chars().map(of_letter).sum()
+    Font::PLAIN.sized(1.0).width(text)
 }
 
-/// Estimates the width of a bold text, in text sizes.
+/// Measures a bold text, in text sizes.
 pub(super) fn bold_width(text: &str) -> f64 {
-    BOLD * width(text)
+    Font::BOLD.sized(1.0).width(text)
 }
 
 /// The form of a label that fits its room.
@@ -64,7 +55,7 @@ pub(super) struct Fitted {
     pub(super) has_icon: bool,
     pub(super) bold: String,
     pub(super) plain: String,
-    /// The width that the text is given, in text sizes, if a wide font could overrun the room.
+    /// The width to which the text is squeezed, in text sizes, if it is wider than its room.
     pub(super) length: Option<f64>,
 }
 
@@ -82,8 +73,7 @@ pub(super) fn fit(label: &Label, prefix: &str, room: f64) -> Fitted {
             Some(next) => (bold, plain) = (next, String::new()),
             None => {
                 let has_icon = needed + ICON <= room;
-                let room = if has_icon { room - ICON } else { room };
-                let length = (WIDE_FONT * needed > room).then(|| room.min(1.04 * needed));
+                let length = (needed > room).then_some(room);
                 return Fitted { has_icon, bold, plain, length };
             }
         }

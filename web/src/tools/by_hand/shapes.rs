@@ -4,9 +4,9 @@
 use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
-use crate::player::stage::message::translate;
 use crate::shared::geometry::inbox::{Direction, Label};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::translate;
 use crate::shared::ui::icons::message_shape;
 use crate::shared::ui::kinds::look;
 use crate::shared::words::number::tenths;

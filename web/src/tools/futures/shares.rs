@@ -7,8 +7,8 @@ use lockstep_core::labs::raft::electable::Support;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::player::stage::message::translate;
 use crate::shared::geometry::{Body, Point};
+use crate::shared::picture::{Font, Item, Role, disc, group, path, signs, text};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, tenths};
@@ -73,7 +73,7 @@ pub(crate) fn list(asked: &Asked, run: &Run, page: &Page<Action>) -> Html {
 }
 
 /// Draws the reader's marks over the picture and, once revealed, fills each node to its share.
-pub(crate) fn in_nodes(asked: &Asked, is_revealed: bool, run: &Run) -> Html {
+pub(crate) fn in_nodes(asked: &Asked, is_revealed: bool, run: &Run) -> Item {
     let layout = &run.scene.layout;
     let tally = asked.tally().filter(|_| is_revealed);
     let node = |(node, name): (NodeId, String)| {
@@ -87,24 +87,16 @@ pub(crate) fn in_nodes(asked: &Asked, is_revealed: bool, run: &Run) -> Html {
             (true, _) => Some(("ask-mark marked", "✓")),
             (false, _) => None,
         };
-        html! {
-            <g key={node.index()}>
-                { for share.map(|share| filled(layout.body(node.index()), name, share)) }
-                if let Some((class, sign)) = mark {
-                    <g {class} transform={translate(layout.corner(node.index()))}>
-                        <circle r="12.5" />
-                        <text y="5">{ sign }</text>
-                    </g>
-                }
-            </g>
-        }
+        let level = share.map(|share| filled(layout.body(node.index()), &name, share));
+        let corner = layout.corner(node.index());
+        [level.into(), mark.map(|(class, sign)| signs::answer_mark(class, corner, sign)).into()]
     };
-    let nodes = candidates(asked, run).into_iter().map(node);
-    html! { <g class="shares" aria-hidden="true">{ for nodes }</g> }
+    let shown = candidates(asked, run).into_iter().filter(|(node, _)| layout.shows(node.index()));
+    group("shares", shown.flat_map(node)).unspoken()
 }
 
 /// Draws a disc filled to a share, over a server or at the corner of a card.
-fn filled(body: Body, name: String, Share { hits, of }: Share) -> Html {
+fn filled(body: Body, name: &str, Share { hits, of }: Share) -> Item {
     const SMALL: f64 = 19.0;
     let (centre, radius) = match body {
         Body::Disc { centre, radius } => (centre, radius),
@@ -119,14 +111,12 @@ fn filled(body: Body, name: String, Share { hits, of }: Share) -> Html {
     let below = format!("M{x} {y}A{r} {r} 0 {} 1 -{x} {y}z", u8::from(level < 0.0));
     let class = classes!("share-of", (hits == 0).then_some("none"));
     let is_named = matches!(body, Body::Disc { .. });
-    html! {
-        <g {class} transform={translate(centre)}>
-            <circle {r} />
-            <path class="level" d={below} />
-            if is_named {
-                <text y="-7">{ name }</text>
-            }
-            <text class="hits" y={if is_named { "14" } else { "6" }}>{ hits }</text>
-        </g>
-    }
+    let count_at = Point::new(0.0, if is_named { 7.5 } else { 0.0 });
+    let parts = [
+        disc("", Point::ORIGIN, radius).role(Role::Replacement),
+        path("level", below),
+        is_named.then(|| text("", Point::new(0.0, -11.0), Font::BOLD.sized(14.0), name)).into(),
+        text("hits", count_at, Font::BOLD.sized(17.0), &hits.to_string()),
+    ];
+    group(class, parts).at(centre)
 }

@@ -3,16 +3,13 @@
 use lockstep_core::lab::Session;
 use yew::prelude::*;
 
-use crate::player::stage::drawn::fitted;
 use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, raw, rect, text};
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr, words};
 use crate::tools::settings::{Action, count};
-
-/// The font size for which [`fitted`] estimates a text's width.
-const FITTED_SIZE: f64 = 12.0;
 
 /// Draws a stepper with the value in force. Without a `page` it has no buttons.
 pub(crate) fn draw(
@@ -20,7 +17,7 @@ pub(crate) fn draw(
     session: &Session,
     language: Language,
     page: Option<&Page<Action>>,
-) -> Option<Html> {
+) -> Option<Item> {
     let Stepper { counted, label, label_area, pill, size } = *stepper;
     let (value, bounds) = count::value(session, counted)?;
     let (key, name) = match counted {
@@ -28,54 +25,41 @@ pub(crate) fn draw(
         Counted::Named(name) => (name, words(session.config().lab()).term(language, name)),
     };
     let is_beside = label_area.bottom() > pill.centre().y;
-    let line = |area: Area, x: f64| Point::new(x, area.centre().y + 0.35 * size);
-    let (class, x) = if is_beside {
-        ("label beside", label_area.left + label_area.width)
-    } else {
-        ("label", label_area.middle())
-    };
+    let font = Font::PLAIN.sized(size).shrunk(label, label_area.width);
+    let (font, x) =
+        if is_beside { (font.end(), label_area.right()) } else { (font, label_area.middle()) };
+    let label =
+        fitted("label", Point::new(x, label_area.centre().y), font, &[label], label_area.width);
     // Without buttons, the value stands next to its label.
     let value_x = if is_beside && page.is_none() { pill.left + 0.3 * size } else { pill.middle() };
-    let text = |class, at: Point, text: &str, room: f64| {
-        let scale = size / FITTED_SIZE;
-        let transform = format!(
-            "translate({} {}) scale({}e-2)",
-            tenths(at.x),
-            tenths(at.y),
-            tenths(100.0 * scale)
-        );
-        html! { <g {transform}>{ fitted(class, Point::new(0.0, 0.0), text, room / scale) }</g> }
-    };
+    let at = Point::new(value_x, pill.centre().y);
+    let count = text("count", at, Font::BOLD.sized(size), &value.to_string());
     let steps = [value.checked_sub(1), Some(value + 1)];
     let steps = steps.map(|step| step.filter(|value| bounds.contains(*value)));
-    Some(html! {
-        <g {key} class="stepper" data-counts={key} role="group" aria-label={name}>
-            <g>{ for page.map(|_| face(pill, size, steps)) }</g>
-            { text(class, line(label_area, x), label, label_area.width) }
-            <g aria-live={page.map(|_| "polite")}>
-                { text("count", line(pill, value_x), &value.to_string(), pill.width) }
-            </g>
-            <g>{ for page.map(|page| buttons(page, stepper, name, steps)) }</g>
-        </g>
-    })
+    let parts = [
+        page.map(|_| face(pill, size, steps)).into(),
+        label,
+        list([count]).with_some("aria-live", page.map(|_| "polite")),
+        page.map(|page| raw(buttons(page, stepper, name, steps))).into(),
+    ];
+    Some(
+        group("stepper", parts).key(key).with("data-counts", key).with("role", "group").named(name),
+    )
 }
 
 /// Draws the pill with its − and +. Saved pictures leave it out.
-fn face(pill: Area, size: f64, [lower, higher]: [Option<u64>; 2]) -> Html {
-    let [x, y, width, height] = [pill.left, pill.top, pill.width, pill.height].map(tenths);
+fn face(pill: Area, size: f64, [lower, higher]: [Option<u64>; 2]) -> Item {
     let (inset, middle, arm) = (0.2 * pill.width, pill.centre().y, 0.36 * size);
     let length = tenths(2.0 * arm);
     let minus = |x: f64| format!("M{} {}h{length}", tenths(x - arm), tenths(middle));
     let right = pill.left + pill.width - inset;
     let plus = format!("{}M{} {}v{length}", minus(right), tenths(right), tenths(middle - arm));
     let class = |step: Option<u64>| if step.is_some() { "sign" } else { "sign at-end" };
-    html! {
-        <g class="screen-only">
-            <rect class="track" {x} {y} {width} {height} rx={tenths(pill.height / 2.0)} />
-            <path class={class(lower)} d={minus(pill.left + inset)} />
-            <path class={class(higher)} d={plus} />
-        </g>
-    }
+    let track = rect("track", pill, pill.height / 2.0).role(Role::Sign);
+    group(
+        "screen-only",
+        [track, path(class(lower), minus(pill.left + inset)), path(class(higher), plus)],
+    )
 }
 
 /// Lays two transparent buttons over the halves of the pill.

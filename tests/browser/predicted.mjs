@@ -1,0 +1,23 @@
+// Compares the boxes that the page predicts for a picture's texts with those that the browser draws.
+
+/**
+ * Returns a sentence for each text that lies elsewhere than its attributes say, as when a style sheet has changed its font.
+ * @param {import("playwright-core").Page} page
+ * @returns {Promise<string[]>}
+ */
+export const findMispredicted = (page) =>
+  page.evaluate(() => {
+    const SLACK = 1.5;
+    const pen = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
+    const texts = /** @type {SVGTextElement[]} */ ([...document.querySelectorAll(".stage text[text-anchor]")]);
+    return texts.flatMap((text) => {
+      const line = text.textContent?.trim();
+      if (!line || text.getClientRects().length === 0) return [];
+      pen.font = `${text.getAttribute("font-weight")} 100px ${getComputedStyle(document.body).fontFamily}`;
+      const width = (pen.measureText(line).width * Number(text.getAttribute("font-size"))) / 100;
+      const halves = ["start", "middle", "end"].indexOf(text.getAttribute("text-anchor") ?? "");
+      const left = Number(text.getAttribute("x")) - (halves * width) / 2;
+      const error = Math.max(Math.abs(text.getStartPositionOfChar(0).x - left), Math.abs(text.getComputedTextLength() - width));
+      return error > SLACK ? [`“${line}” (${text.classList}) is ${error.toFixed(1)} units off its predicted box`] : [];
+    });
+  });
