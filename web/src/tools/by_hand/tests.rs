@@ -220,7 +220,7 @@ fn a_label_loses_its_icon_and_its_words_but_never_its_numbers() {
     assert_eq!(shown(&append, 10.5), ("append t8, after 9/t6".to_owned(), false));
     assert_eq!(shown(&append, 7.0), ("t8, 9/t6".to_owned(), true));
     assert_eq!(shown(&append, 1.0).0, "t8, 9/t6");
-    assert_eq!([13.0, 20.0].map(|room| fit(&append, "", room).length.is_some()), [true, false]);
+    assert_eq!([10.5, 13.0].map(|room| fit(&append, "", room).length.is_some()), [true, false]);
     let grant = label("granted, token 3", "", "");
     assert_eq!([6.0, 2.0].map(|room| shown(&grant, room).0), ["granted, 3", "3"]);
     assert_eq!(shown(&label("accept 1.1 X", "", ""), 3.0).0, "1.1 X");
