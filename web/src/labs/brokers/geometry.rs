@@ -1,18 +1,19 @@
-//! The positions of the queue lab's nodes, and the lanes between them.
+//! The positions of the queue lab's nodes.
 //!
 //! Messages flow from the producers at the left, through one line per broker, to the consumers at
-//! the right. On a phone they flow downwards.
+//! the right. On a phone the producers are above the lines, and the consumers below them.
 
 use lockstep_core::lab::{Lab, Names};
 
-use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
+use crate::shared::geometry::room::UPRIGHT;
+use crate::shared::geometry::{Area, Form, LOWEST, Layout, Room};
 use crate::shared::table::Own;
 
 /// The parts of the picture that the nodes' cards do not describe.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QueuePlaces {
-    brokers: usize,
-    consumers: usize,
+    pub(super) brokers: usize,
+    pub(super) consumers: usize,
     /// The consumers, then the producers.
     clients: Vec<Client>,
     /// The row that explains the envelopes, if there is room for it.
@@ -33,7 +34,7 @@ pub(super) struct Client {
 
 /// The height of a line of text.
 pub(super) const TEXT: f64 = 16.0;
-/// The height that is left free at the upper left, for the switch between the pictures.
+/// The height that is left free at the top, for the switch between the pictures.
 const SWITCH: f64 = 46.0;
 /// The height of the keeper and of the ledger.
 const SERVICE: f64 = 40.0;
@@ -42,10 +43,10 @@ const KEY_HEIGHT: f64 = 24.0;
 const MAX_FULL: u8 = 3;
 /// The height of a consumer's role and its two lines of status.
 const CONSUMER_TEXT: f64 = 3.0 * TEXT + 2.0;
-/// On a phone: the width that each of two lines gives up for the link between them.
-const HALF_LINK: f64 = 40.0;
-/// The distance between a route and the lane of its replies.
-const REPLY_OFFSET: f64 = 9.0;
+/// On a phone: the width beside several lines, in which their routes run.
+pub(super) const GUTTER: f64 = 20.0;
+/// On a phone: the least gap above and below the lines, and the gap that holds a flying envelope.
+const FLIGHT: (f64, f64) = (12.0, 36.0);
 /// The space above the first consumer. With less, a question's badge moves below the card.
 const BADGE_TOP: f64 = 6.0;
 /// The gap between consumers that keeps a question's badge off the words above it.
@@ -62,8 +63,8 @@ impl Client {
             false => Area { top: card.top + TEXT, height: card.height - CONSUMER_TEXT, ..card },
         };
         let size = inner.height.min(50.0);
-        let disc = Area::new(card.left + card.width - size - 2.0, inner.top, size, size);
-        Self { card, disc, beside: Area { width: card.width - size - 7.0, ..inner }, is_small }
+        let disc = Area::new(card.left + card.width - size - 5.0, inner.top, size, size);
+        Self { card, disc, beside: Area { width: card.width - size - 9.0, ..inner }, is_small }
     }
 
     /// Places a producer whose words stand below its disc.
@@ -77,8 +78,8 @@ impl Client {
 
     /// Places a producer whose words stand beside its disc: a count at the left, else at the right.
     fn flat(card: Area, is_small: bool) -> Self {
-        let (size, width) = (card.height, card.width - card.height - 4.0);
-        let (disc, words) = if is_small { (width + 4.0, 0.0) } else { (0.0, size + 4.0) };
+        let (size, width) = (card.height, card.width - card.height - 6.0);
+        let (disc, words) = if is_small { (width + 6.0, 0.0) } else { (0.0, size + 6.0) };
         let height = if is_small { TEXT } else { 2.0 * TEXT };
         let beside = Area::new(card.left + words, card.centre().y - height / 2.0, width, height);
         Self { card, disc: Area::new(card.left + disc, card.top, size, size), beside, is_small }
@@ -122,7 +123,8 @@ impl Layout {
     ) -> Self {
         let layout = match room.form {
             Form::Wide => Self::wide_queue(names, room, told, prefetches),
-            Form::Narrow => Self::narrow_queue(names, prefetches),
+            Form::Narrow if told => Self::narrow_queue(names, room.upright(), prefetches),
+            Form::Narrow => Self::narrow_queue(names, UPRIGHT, prefetches),
         };
         Self { told, ..layout }
     }
@@ -191,50 +193,53 @@ impl Layout {
         frame.with_nodes(names, &brokers, all, services, key)
     }
 
-    fn narrow_queue(names: Names, prefetches: bool) -> Self {
+    /// Lays out a phone's picture of this size. Many nodes make it higher.
+    fn narrow_queue(names: Names, (width, height): (f64, f64), prefetches: bool) -> Self {
         let Names { servers, clients, producers, ledger, .. } = names;
-        let frame = Self::narrow_frame(servers);
-        let row = |top: f64, height: f64| Area::new(4.0, top, frame.width - 8.0, height);
-        let keeper = Area::new(frame.width - 106.0, 4.0, 102.0, SERVICE);
+        let row = |top: f64, height: f64| Area::new(4.0, top, width - 8.0, height);
+        // Several brokers have a switch at the right, and their routes start in the left gutter.
+        let (producer, keeper, gutter) = match servers {
+            1 => (width / 2.0 - 20.0, Area::new(4.0, 5.0, 150.0, SERVICE), 6.0),
+            _ => (3.0, Area::new(width / 2.0 - 36.0, 5.0, 108.0, SERVICE), GUTTER - 4.0),
+        };
         let (cards, place): (_, fn(Area, bool) -> Client) = match producers {
-            ..=1 => (rows(Area::new(134.0, 2.0, 120.0, 44.0), producers, 1, 120.0), Client::flat),
-            2..=MAX_FULL => (rows(row(SWITCH + 4.0, 42.0), producers, 3, 130.0), Client::flat),
+            ..=1 => {
+                (rows(Area::new(producer, 5.0, 142.0, 40.0), producers, 1, 142.0), Client::flat)
+            }
+            2..=MAX_FULL => (rows(row(SWITCH + 4.0, 36.0), producers, 3, 142.0), Client::flat),
             _ => (rows(row(SWITCH + TEXT, 52.0), producers, 8, 60.0), Client::upright),
         };
-        let top = cards.last().map_or(SWITCH, |last| last.bottom()) + 36.0;
+        let top = cards.last().map_or(SWITCH, |last| last.bottom());
 
-        // The whole system adds a footer. Further rows of clients take their room from the lines.
         let is_small = clients > MAX_FULL;
-        let height = if names.is_shared() { 402.0 } else { 432.0 };
-        let height = height + if is_small && producers > 1 { 40.0 } else { 0.0 };
-        let (consumer, all_consumers) = match clients {
+        let (heading, consumer) = match clients {
             0 => (0.0, 0.0),
-            1..=2 if prefetches => (CONSUMER_TEXT + 70.0, CONSUMER_TEXT + 70.0),
-            1..=MAX_FULL => (CONSUMER_TEXT + 44.0, CONSUMER_TEXT + 44.0),
-            4 => (36.0, 40.0),
-            _ => (36.0, 82.0),
+            1..=2 if prefetches => (0.0, CONSUMER_TEXT + 70.0),
+            1..=MAX_FULL => (0.0, CONSUMER_TEXT + 40.0),
+            _ => (TEXT, 32.0),
         };
-        let consumers_top = height - all_consumers - if ledger { SERVICE + 2.0 } else { 1.0 };
-        let flight = match clients {
-            0 => 4.0,
-            1..=MAX_FULL => 26.0,
-            _ => 42.0,
-        };
-        let mut brokers = rows(row(top, consumers_top - flight - top), servers, 8, 270.0);
-        if let [left, right] = &mut brokers[..] {
-            left.width -= HALF_LINK;
-            (right.left, right.width) = (right.left + HALF_LINK, left.width);
-        }
-        let widest = if prefetches { frame.width } else { 190.0 };
+        let all_consumers = heading + consumer + if clients > 4 { consumer + 6.0 } else { 0.0 };
+        let count = f64::from(servers);
+        let gap = if servers == 2 { FLIGHT.1 } else { 5.0 };
+        let fixed = top + gap * (count - 1.0) + all_consumers + if ledger { SERVICE } else { 0.0 };
+        let line = |flight: f64| (height - fixed - 2.0 * flight) / count;
+        let least = if servers > 4 { 38.0 } else { 52.0 };
+        let line = line(FLIGHT.1).clamp(78.0, 116.0).min(line(FLIGHT.0)).max(least).floor();
+        let used = fixed + line * count;
+        let flight = ((height - used) / 2.0).clamp(FLIGHT.0, 2.0 * FLIGHT.1);
+
+        let lines = row(top + flight, (line + gap) * count - gap).inset(gutter, 0.0);
+        let widest = if prefetches { width } else { 190.0 };
         // The badge of a question needs room at the left.
-        let inset = if is_small { 0.0 } else { 9.0 };
-        let first = Area::new(4.0 + inset, consumers_top, frame.width - 8.0 - inset, consumer);
-        let consumers = rows(first, clients, 4, widest);
-        let mut all: Vec<_> =
-            consumers.into_iter().map(|card| Client::consumer(card, is_small)).collect();
+        let first = Area::new(10.0, lines.bottom() + flight + heading, width - 12.0, consumer);
+        let consumers = rows(first, clients, 4, widest).into_iter();
+        let mut all: Vec<_> = consumers.map(|card| Client::consumer(card, is_small)).collect();
         all.extend(cards.into_iter().map(|card| place(card, producers > MAX_FULL)));
-        let services = [keeper, Area::new(83.0, height - SERVICE - 1.0, 200.0, SERVICE)];
-        Self { height, ..frame }.with_nodes(names, &brokers, all, services, None)
+        let end = used + 2.0 * flight;
+        let services =
+            [keeper, Area::new(width / 2.0 - 105.0, end - SERVICE, 210.0, SERVICE - 1.0)];
+        let frame = Self { width, height: height.max(end), ..Self::narrow_frame(servers) };
+        frame.with_nodes(names, &column(lines, servers, line, gap), all, services, None)
     }
 
     /// Adds the nodes' cards, in the kernel's order. `services` are the keeper and the ledger.
@@ -264,50 +269,5 @@ impl QueuePlaces {
     /// Returns the place of a node, if it is a producer or a consumer.
     pub(super) fn client(&self, node: usize) -> Option<Client> {
         self.clients.get(node.checked_sub(self.brokers)?).copied()
-    }
-
-    /// Returns the line between two nodes. With `beside`, a reply flies next to the route.
-    pub(super) fn lane(
-        &self,
-        layout: &Layout,
-        [from, to]: [usize; 2],
-        beside: f64,
-    ) -> Option<Lane> {
-        let (low, high) = (from.min(to), from.max(to));
-        let is_wide = layout.form == Form::Wide;
-        // Work with a flow from left to right, and turn the result for a phone.
-        let turned = |at: Point| if is_wide { at } else { Point::new(at.y, at.x) };
-        let [entry, exit] = [-0.5, 0.5].map(|side: f64| {
-            move |area: Area| {
-                let (centre, size) = (turned(area.centre()), Point::new(area.width, area.height));
-                Point::new(centre.x + side * (turned(size).x + 4.0), centre.y)
-            }
-        });
-        let is_consumer = |node| (self.brokers..self.brokers + self.consumers).contains(&node);
-        let (one, other) = (layout.card(low), layout.card(high));
-        let aside = |at: Point| Point::new(at.x, at.y + 14.0);
-        let (start, end, bulge) = match (self.client(low), self.client(high)) {
-            (Some(client), None) if is_wide && is_consumer(low) => {
-                (aside(entry(client.beside)), entry(other), 70.0)
-            }
-            _ if low >= self.brokers => return None,
-            _ if !is_wide && (high, self.brokers) == (1, 2) => return None,
-            (_, Some(client)) if is_consumer(high) => (exit(one), entry(client.beside), 0.0),
-            (_, Some(client)) if is_wide || !client.is_small => {
-                (exit(client.disc), entry(one), 0.0)
-            }
-            _ if high < self.brokers => (aside(entry(one)), aside(entry(other)), 56.0),
-            _ if is_wide => (Point::new(other.middle(), other.top), aside(entry(one)), 0.0),
-            _ => (exit(other), entry(one), 0.0),
-        };
-        let via = match bulge > 0.0 {
-            true => Point::new(start.x - bulge, f64::midpoint(start.y, end.y)),
-            false => Point::new(start.x + 0.3 * (end.x - start.x), end.y),
-        };
-        let is_forward = (from == low) == (bulge > 0.0 || is_consumer(high));
-        let offset = if is_forward { 0.0 } else { beside * REPLY_OFFSET };
-        let [start, via, end] = [start, via, end].map(|at| turned(Point::new(at.x, at.y + offset)));
-        let (from, to) = if is_forward { (start, end) } else { (end, start) };
-        Some(Lane { from, to, via: Some(via) })
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod form;
 pub mod geometry;
+mod lanes;
 mod progress;
 pub(crate) mod ring;
 pub(crate) mod said;
@@ -26,7 +27,7 @@ use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::player::stage::message::Shape;
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Item, list};
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -138,15 +139,12 @@ impl LabPage for BrokersPage {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        raw(view::backdrop(shown, own(&shown.run.scene.view)))
+        view::backdrop(shown, own(&shown.run.scene.view))
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw({
-            let lines = || view::cast(shown, page, own(&shown.run.scene.view));
-            let picture = ring::picture(shown, page).unwrap_or_else(lines);
-            html! { <><g>{ ring::switch(shown, page) }</g><g>{ picture }</g></> }
-        })
+        let lines = || view::cast(shown, page, own(&shown.run.scene.view));
+        list([ring::switch(shown, page), ring::picture(shown, page).unwrap_or_else(lines)])
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -172,8 +170,7 @@ impl LabPage for BrokersPage {
     }
 
     fn shape(&self, message: &MessageView) -> Option<Shape> {
-        enveloped(message)
-            .map(|_| Shape(|kind, says, width| raw(view::shapes::flying(kind, says, width))))
+        enveloped(message).map(|_| Shape(view::shapes::flying))
     }
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
@@ -244,9 +241,12 @@ impl LabPage for BrokersPage {
         Some(verbs)
     }
 
-    /// Opens with several brokers, which the ring and the copies need.
+    /// Opens with several brokers, which the ring and the copies need. Each has one point, so that
+    /// the ring's rule can be read off the picture.
     fn first_config(&self) -> Option<LabConfig> {
-        Some(LabConfig::usual(Lab::Brokers))
+        let mut config = LabConfig::usual(Lab::Brokers);
+        config.brokers_mut()?.features.points = 1;
+        Some(config)
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {

@@ -34,11 +34,7 @@ pub(super) fn layout(room: Room, told: bool) -> Layout {
         Form::Wide => room.filled(700.0, LOWEST),
         // The laboratory's page grows with its picture, so only a story's room is filled.
         Form::Narrow if !told => (366.0, 384.0),
-        Form::Narrow => {
-            let fitting =
-                |[across, down]: [u32; 2]| 366.0 * f64::from(down) / f64::from(across.max(1));
-            (366.0, room.size_px.map_or(0.0, fitting).clamp(384.0, 460.0))
-        }
+        Form::Narrow => room.upright(),
     };
     let frame = Layout::frame(2, room.form);
     let mut layout = Layout { width, height, told, speakers: Some(1), lab: Lab::Generals, ..frame };
@@ -59,7 +55,7 @@ impl Valley {
         let (side, earth, depth) = match layout.form {
             Form::Wide if height < 300.0 => (0.26 * width, 66.0, 36.0),
             Form::Wide => (0.24 * width, 84.0, 52.0),
-            Form::Narrow => (84.0, 120.0, 34.0),
+            Form::Narrow => (0.25 * width, 120.0, 34.0),
         };
         let plateau = height - earth;
         Self { is_wide, width, height, side, plateau, floor: plateau + depth }

@@ -24,7 +24,7 @@ use crate::labs::generals::layout::Valley;
 use crate::labs::{Action, LabPage, Shown};
 use crate::player::interventions::{Command, Deed, fire, selected_node};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -104,11 +104,11 @@ impl LabPage for GeneralsPage {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        raw(view::backdrop(shown))
+        view::backdrop(shown)
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::cast(shown, page))
+        view::cast(shown, page)
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

@@ -1,20 +1,21 @@
 //! The ring itself: the brokers' points, and the arc that ends at each of them.
 //!
-//! With few points, each arc is an arrow to its broker. With many, points are ticks, and only the
-//! arcs that have changed hands and those of one broker are highlighted.
+//! With few points, each arc is an arrow to its broker. With many, points are ticks, and as many
+//! as have room are named. Arcs and points have their broker's colour.
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
 use super::Picture;
 use super::circle::{push, turn};
-use super::rows::disc;
-use crate::player::stage::message::translate;
+use super::envelope::Rank;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Handlers, Item, Role, disc, group, list, path, text};
 use crate::shared::run;
-use crate::shared::words::number::tenths;
+use crate::shared::words::number::{microseconds, tenths};
 
 /// The most points that have an arrow and a disc.
 const MAX_ARROWS: usize = 12;
@@ -33,11 +34,14 @@ struct Arc {
 }
 
 impl Arc {
-    /// Tells whether the arc has a part in common with a changed one. Of two such arcs, one always
-    /// lies within the other.
-    fn includes(self, changed: Self) -> bool {
-        [changed.to, changed.to - 1.0].into_iter().any(|to| self.from < to && to <= self.to)
+    /// Tells whether a turn lies on the arc.
+    fn includes(self, turn: f64) -> bool {
+        [turn, turn - 1.0].into_iter().any(|to| self.from < to && to <= self.to)
     }
+}
+
+fn of_broker(arcs: &[Arc], broker: Option<NodeId>) -> Vec<Arc> {
+    arcs.iter().copied().filter(|arc| Some(arc.broker) == broker).collect()
 }
 
 impl Picture<'_> {
@@ -59,8 +63,14 @@ impl Picture<'_> {
         if has_discs { (self.places.circle.radius / 7.5).clamp(11.5, 18.0) } else { 0.0 }
     }
 
+    /// Returns the radius of the ring's middle that the brokers' discs or names leave free.
+    pub(super) fn free_radius(&self) -> f64 {
+        let stem = if self.places.is_narrow { 7.0 } else { 12.0 };
+        self.places.circle.radius - (2.0 * self.inner_disc_radius() + stem).max(28.0)
+    }
+
     /// Draws the ring.
-    pub(super) fn arcs(&self) -> Html {
+    pub(super) fn arcs(&self) -> Item {
         let arcs = self.arcs_of(&self.view.ring.points);
         let (mut gone, mut joined) = (Vec::new(), NodeSet::EMPTY);
         if let Some(change) = self.change {
@@ -85,46 +95,63 @@ impl Picture<'_> {
         path
     }
 
-    fn of_subject(&self, arcs: &[Arc]) -> Vec<Arc> {
-        arcs.iter().copied().filter(|arc| Some(arc.broker) == self.subject).collect()
-    }
-
     /// Shades the sectors in which the messages of the highlighted arcs lie.
-    fn sectors(&self, arcs: &[Arc], changed: &[Arc]) -> Html {
+    fn sectors(&self, arcs: &[Arc], changed: &[Arc]) -> Item {
         let reach = self.places.reach;
         let sector = |class: &'static str, arcs: &[Arc]| {
-            html! { <path {class} d={self.path(arcs, reach / 2.0)} stroke-width={tenths(reach)} /> }
+            path(class, self.path(arcs, reach / 2.0)).with("stroke-width", tenths(reach))
         };
-        html! {
-            <g>
-                { sector("sector is-subject", &self.of_subject(arcs)) }
-                { sector("sector is-moved", changed) }
-            </g>
-        }
+        list([
+            sector("sector is-subject", &of_broker(arcs, self.subject)),
+            sector("sector is-moved", changed),
+        ])
     }
 
-    fn ticks(&self, arcs: &[Arc], changed: &[Arc]) -> Html {
-        let circle = self.places.circle;
-        let (mut track, mut ticks) = (String::new(), String::new());
+    fn ticks(&self, arcs: &[Arc], changed: &[Arc]) -> Item {
+        let (circle, mut track) = (self.places.circle, String::new());
         circle.push_arc(&mut track, 0.0, 1.0);
-        for arc in arcs {
-            circle.push_tick(&mut ticks, arc.to, (-10.0, 2.0));
-        }
-        html! {
-            <g>
-                { self.sectors(arcs, changed) }
-                <path class="ring-arc" d={track} />
-                <path class="ring-arc is-subject" d={self.path(&self.of_subject(arcs), 0.0)} />
-                <path class="ring-arc is-moved" d={self.path(changed, 0.0)} />
-                <path class="ring-points" d={ticks} />
-            </g>
-        }
+        let share = |broker: NodeId| {
+            let (own, mut ticks) = (of_broker(arcs, Some(broker)), String::new());
+            own.iter().for_each(|arc| circle.push_tick(&mut ticks, arc.to, (-8.0, 2.0)));
+            group(self.hue(broker), [path("ring-arc", self.path(&own, 0.0)), path("", ticks)])
+        };
+        list([
+            self.sectors(arcs, changed),
+            path("ring-arc", track),
+            path("ring-arc is-moved", self.path(changed, 3.0)),
+            group("ring-points", self.view.brokers.iter().map(|broker| share(broker.node))),
+            self.point_names(arcs),
+        ])
+    }
+
+    /// Names the points that have room: first those that own a notable message, then those with the
+    /// longest arcs.
+    fn point_names(&self, arcs: &[Arc]) -> Item {
+        let notable = || self.envelopes.iter().filter(|it| it.rank > Rank::Plain);
+        let order = |arc: &Arc| {
+            let rank = notable().filter(|it| arc.includes(it.turn)).map(|it| it.rank as u64).max();
+            (Rank::Named as u64 - rank.unwrap_or(0), microseconds((1.0 + arc.from - arc.to) * 1e6))
+        };
+        let mut arcs: Vec<_> = arcs.iter().map(|arc| (order(arc), arc)).collect();
+        arrange(&mut arcs, |(order, _)| *order);
+        let (circle, mut taken) = (self.places.circle, Vec::<Area>::new());
+        let name = |(_, arc): (_, &Arc)| {
+            let area = Area::around(circle.widened(-20.0).at(arc.to), (23.0, 17.0));
+            taken.iter().all(|other| !other.overlaps(area)).then(|| {
+                taken.push(area);
+                let (name, mut stem) = (self.view.brokers[arc.broker.index()].name, String::new());
+                circle.push_tick(&mut stem, arc.to, (-11.0, 2.0));
+                let name = text("point-name", area.centre(), Font::BOLD, &name.to_string());
+                group(self.hue(arc.broker), [path("stem", stem), name])
+            })
+        };
+        list(arcs.into_iter().filter_map(name)).unspoken()
     }
 
     /// Draws an arrow and a disc for each point. The points of `gone` have left the ring.
-    fn arrows(&self, arcs: &[Arc], gone: &[Arc], changed: &[Arc]) -> Html {
+    fn arrows(&self, arcs: &[Arc], gone: &[Arc], changed: &[Arc]) -> Item {
         let (circle, radius) = (self.places.circle, self.inner_disc_radius());
-        let inner = circle.widened(-radius - 12.0);
+        let inner = circle.widened(self.free_radius() + radius - circle.radius);
         // A point that is gone keeps an arrow of no length, which grows if its broker joins again.
         let mut all: Vec<Arc> = gone.iter().map(|arc| Arc { from: arc.to, ..*arc }).collect();
         all.extend(arcs);
@@ -134,8 +161,8 @@ impl Picture<'_> {
             let broker = &self.view.brokers[arc.broker.index()];
             let tone = match arc.broker {
                 _ if !broker.member => "is-gone",
-                node if Some(node) == self.subject => "is-subject",
-                _ if changed.iter().any(|other| arc.includes(*other)) => "is-moved",
+                node if Some(node) == self.subject => "",
+                _ if changed.iter().any(|other| arc.includes(other.to)) => "is-moved",
                 _ => "",
             };
             let at = inner.at(disc_turn);
@@ -143,29 +170,25 @@ impl Picture<'_> {
             push(&mut stem, "M", inner.widened(radius).at(disc_turn));
             push(&mut stem, "L", circle.widened(-5.0).at(arc.to));
             push(&mut stem, "L", circle.widened(8.0).at(arc.to));
-            let touch = self.page.act::<MouseEvent>(run::Action::Touch(arc.broker));
-            html! {
-                <g key={arc.point} class={classes!("ring-point", tone)}>
-                    { self.arrow(*arc) }
-                    <path class="stem" d={stem} />
-                    // The broker's row has the button for the keyboard and for screen readers.
-                    <g class="twin" transform={translate(at)} aria-hidden="true" onclick={touch}>
-                        { disc(broker, radius) }
-                    </g>
-                </g>
-            }
+            // The broker's row has the button for the keyboard and for screen readers.
+            let touch = Handlers::acting(self.page, run::Action::Touch(arc.broker));
+            let class = classes!(
+                "twin",
+                "ring-disc",
+                (!broker.member).then_some("is-outside"),
+                (!broker.up).then_some("node down")
+            );
+            let name = text("on-body", Point::ORIGIN, Font::BOLD, &broker.name.to_string());
+            let twin = group(class, [disc("body", Point::ORIGIN, radius).role(Role::Body), name]);
+            let parts = [self.arrow(*arc), path("stem", stem), twin.on(touch).unspoken().at(at)];
+            group(classes!("ring-point", self.hue(arc.broker), tone), parts).key(arc.point)
         };
-        html! {
-            <g>
-                { self.sectors(arcs, changed) }
-                <g>{ for all.iter().zip(inner.spread(&wanted)).map(point) }</g>
-            </g>
-        }
+        list([self.sectors(arcs, changed), list(all.iter().zip(inner.spread(&wanted)).map(point))])
     }
 
     /// Draws an arc as an arrow. Its shaft is a dash on a whole circle that runs backwards from the
     /// head, so that it grows at its tail when the arc does.
-    fn arrow(&self, arc: Arc) -> Html {
+    fn arrow(&self, arc: Arc) -> Item {
         let circle = self.places.circle;
         let length = ((arc.to - arc.from) * circle.length() - 4.0).max(0.0);
         let head = HEAD.min(length);
@@ -175,11 +198,6 @@ impl Picture<'_> {
         circle.push_tick(&mut tip, neck, (-0.6 * head, 0.6 * head));
         push(&mut tip, "L", circle.at(arc.to - 1.0 / circle.length()));
         let dashes = format!("{} 9999", tenths(length - head));
-        html! {
-            <>
-                <path class="ring-arc" d={shaft} stroke-dasharray={dashes} />
-                <path class="tip" d={tip} />
-            </>
-        }
+        list([path("ring-arc", shaft).with("stroke-dasharray", dashes), path("tip", tip)])
     }
 }

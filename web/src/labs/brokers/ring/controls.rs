@@ -7,17 +7,17 @@ use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::labs::brokers::protocol::setup::HEARTBEAT_US;
 use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::{Callback, classes};
 
 use super::geometry::{BUTTON, switch_area};
 use super::{Picture, is_shown};
 use crate::labs::brokers::own;
 use crate::labs::brokers::update::Deal;
-use crate::labs::figure::{Side, Switch, rounded};
+use crate::labs::figure::{Side, Switch};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::{self, Verb};
-use crate::player::stage::drawn::{fitted_bold, word};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, fitted, group, hit, list, rect, text};
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
@@ -32,32 +32,13 @@ fn face(target: Area) -> Area {
     Area::around(target.centre(), (target.width, (target.height - 2.0).min(MAX_HEIGHT)))
 }
 
-/// Draws a button with a text and an accessible name.
-fn button(page: &Page<Action>, area: Area, text: &str, label: String, action: Action) -> Html {
-    let at = Point::new(area.middle(), area.centre().y + 4.3);
-    html! {
-        <g
-            class="ring-button"
-            role="button"
-            tabindex="0"
-            aria-label={label}
-            onclick={page.on::<MouseEvent>(action.clone())}
-            onkeydown={page.on_key(action)}
-        >
-            { rounded("hit", area, 0.0) }
-            { rounded("face", face(area), 7.0) }
-            { fitted_bold("", at, text, area.width - 5.0) }
-        </g>
-    }
-}
-
 /// Draws the switch between the lines and the ring. A single broker has no ring.
-pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -> Html {
+pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -> Item {
     let layout = &shown.run.scene.layout;
     if shown.run.session.names().servers < 2 && !is_shown(layout) {
-        return Html::default();
+        return Item::default();
     }
-    let target = switch_area(layout.form);
+    let target = switch_area(layout);
     let area = face(target);
     let [label, lines, ring] = page.language.picture_switch();
     let side = |text: &str, is_ring: bool| Side {
@@ -68,7 +49,7 @@ pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -
         action: Deal::ShowRing(is_ring).into(),
     };
     let switch = Switch { class: "picture-switch", label: Some(label), area, target };
-    switch.draw(page, &[side(lines, false), side(ring, true)])
+    switch.item(page, &[side(lines, false), side(ring, true)])
 }
 
 /// Returns the request that makes a broker leave the ring or join it. The last member cannot leave,
@@ -91,7 +72,7 @@ pub(in crate::labs::brokers) fn verb(run: &Run, language: Language, node: NodeId
 
 impl Picture<'_> {
     /// Draws the button that removes a broker from the ring or adds it.
-    pub(super) fn membership_button(&self, broker: &BrokerView) -> Option<Html> {
+    pub(super) fn membership_button(&self, broker: &BrokerView) -> Option<Item> {
         let (language, places) = (self.page.language, self.places);
         let Verb { label: text, call, .. } =
             membership(self.view, language, broker).filter(|_| self.has_buttons())?;
@@ -101,12 +82,13 @@ impl Picture<'_> {
         let label = language.with_label(&broker.name, &text);
         let action = Action::Interventions(interventions::Action::Call(call));
         let class = classes!("ring-change", "screen-only", (!broker.member).then_some("joins"));
-        let button = button(self.page, area, &text, label, action);
-        Some(html! { <g {class}>{ button }</g> })
+        let words = fitted("", area.centre(), Font::BOLD, &[&text], area.width - 2.0);
+        let parts = [hit(area), rect("face", face(area), 7.0).role(Role::Sign), words];
+        Some(group(class, [group("ring-button", parts).button(self.page, action).named(label)]))
     }
 
     /// Draws the heading of the rows, with the choice of the number of points per broker.
-    pub(super) fn points_control(&self) -> Html {
+    pub(super) fn points_control(&self) -> Item {
         let (language, heading) = (self.page.language, self.places.heading);
         let setting = AnySetting::Broker(Setting::Points);
         let now = self.shown.run.session.setting(setting);
@@ -130,23 +112,14 @@ impl Picture<'_> {
             action: Action::Interventions(interventions::Action::Set(setting, points)),
         };
         let sides: Vec<Side> = POINTS.into_iter().zip(0..).map(side).collect();
-        let (baseline, [title, label]) = (heading.centre().y + 4.3, language.ring_heading());
+        let (y, [title, label]) = (heading.centre().y, language.ring_heading());
         let switch =
             Switch { class: "points-switch", label: Some(label), area: face(area), target: area };
-        html! {
-            <g>
-                <g>
-                    if !self.places.is_narrow {
-                        { word("heading", Point::new(heading.left, baseline), title) }
-                    }
-                </g>
-                if self.has_buttons() && self.has_circle() {
-                    <g class="ring-change screen-only">
-                        { word("before", Point::new(area.left - 8.0, baseline), label) }
-                        { switch.draw(&page, &sides) }
-                    </g>
-                }
-            </g>
-        }
+        let title = text("heading", Point::new(heading.left, y), Font::BOLD.start(), title);
+        let control = (self.has_buttons() && self.has_circle()).then(|| {
+            let label = text("before", Point::new(area.left - 8.0, y), Font::PLAIN.end(), label);
+            group("ring-change screen-only", [label, switch.item(&page, &sides)])
+        });
+        list([(!self.places.is_narrow).then_some(title).into(), control.into()])
     }
 }

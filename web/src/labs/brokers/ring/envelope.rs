@@ -6,15 +6,15 @@ use lockstep_core::labs::brokers::view::MessageItem;
 use lockstep_core::scenario::{Caption, Question};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
-use yew::prelude::*;
+use yew::{Classes, classes};
 
 use super::circle::{push, turn};
 use super::is_rebalancing;
 use crate::labs::Shown;
 use crate::labs::brokers::named;
 use crate::labs::brokers::view::short;
-use crate::player::stage::drawn::{width, word};
-use crate::shared::geometry::Point;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, group, path, text};
 
 /// The most messages that are drawn as envelopes.
 pub(super) const MAX_ENVELOPES: usize = 60;
@@ -125,16 +125,16 @@ impl Envelope<'_> {
             _ if subject == Some(NodeId(self.owner)) => "is-subject",
             _ => "is-staying",
         };
-        classes!("mail", tone, (self.rank == Rank::Named).then_some("is-named"))
+        classes!(tone, (self.rank == Rank::Named).then_some("is-named"))
     }
 
     /// Returns its size with its label.
     pub(super) fn labelled_size(&self) -> (f64, f64) {
-        ((width(&self.label) + 8.0).max(LABELLED.0), LABELLED.1)
+        ((Font::BOLD.width(&self.label) + 7.0).max(LABELLED.0), LABELLED.1)
     }
 
     /// Draws it around the origin. A size that is high enough gets the label.
-    pub(super) fn shape(&self, (wide, high): (f64, f64)) -> Html {
+    pub(super) fn shape(&self, (wide, high): (f64, f64)) -> Item {
         let has_label = high >= LABELLED.1;
         let (x, y) = (wide / 2.0, high / 2.0);
         let mut outline = String::new();
@@ -145,13 +145,8 @@ impl Envelope<'_> {
         for (command, x, y) in corners.into_iter().chain(flap.into_iter().filter(|_| wide > 6.0)) {
             push(&mut outline, command, Point::new(x, y));
         }
-        html! {
-            <>
-                <path d={outline} />
-                if has_label {
-                    { word("", Point::new(0.0, 6.6), &self.label) }
-                }
-            </>
-        }
+        let paper = path("", outline).filling(Area::around(Point::ORIGIN, (wide, high)));
+        let label = has_label.then(|| text("", Point::new(0.0, 2.4), Font::BOLD, &self.label));
+        group("mail", [paper.role(Role::Sign), label.into()]).key(self.name)
     }
 }

@@ -7,9 +7,8 @@ use super::circle::Circle;
 use crate::shared::geometry::{Area, Body, Form, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
 
-/// The switch between the pictures, on a desk and on a phone.
-const SWITCH: Area = Area::new(1.0, 2.0, 100.0, 28.0);
-const NARROW_SWITCH: Area = Area::new(6.0, 1.0, 116.0, 42.0);
+/// The switch between the pictures, on a desk.
+const SWITCH: Area = Area::new(1.0, 2.0, 106.0, 28.0);
 /// The distance from the circle to the outer edge of the envelopes around it.
 const REACH: f64 = 38.0;
 const NARROW_REACH: f64 = 33.0;
@@ -51,7 +50,7 @@ pub(super) struct RingPlaces {
 impl RingPlaces {
     /// Returns the radius of a broker's disc in its row.
     pub(super) fn radius(&self) -> f64 {
-        (self.pitch / 2.0 - 1.5).min(17.0)
+        (self.pitch / 2.0 - 1.0).min(17.0)
     }
 
     /// Returns the centre of a broker's disc.
@@ -67,10 +66,10 @@ impl RingPlaces {
 }
 
 /// Returns the place of the switch between the pictures.
-pub(super) const fn switch_area(form: Form) -> Area {
-    match form {
+pub(super) const fn switch_area(layout: &Layout) -> Area {
+    match layout.form {
         Form::Wide => SWITCH,
-        Form::Narrow => NARROW_SWITCH,
+        Form::Narrow => Area::new(layout.width - SWITCH.width - 3.0, 1.0, SWITCH.width, TARGET),
     }
 }
 
@@ -90,7 +89,8 @@ pub(in crate::labs::brokers) fn layout(names: Names, room: Room, told: bool) -> 
     let brokers = f64::from(names.servers);
     let (places, (width, height)) = match room.form {
         Form::Wide => wide(brokers, strips, room),
-        Form::Narrow => narrow(brokers, strips, frame.width, told),
+        Form::Narrow if told => narrow(brokers, strips, room.upright(), true),
+        Form::Narrow => narrow(brokers, strips, (frame.width, 0.0), false),
     };
     let disc = |broker| Body::Disc { centre: places.disc(broker), radius: places.radius() };
     let slot = (places.rows.width / f64::from(in_row)).clamp(MIN_SLOT, 132.0);
@@ -127,7 +127,7 @@ fn wide(brokers: f64, strips: f64, room: Room) -> (RingPlaces, (f64, f64)) {
         has_buttons: true,
         circle: Circle { centre, radius: outer - REACH },
         reach: REACH,
-        key: Point::new(2.0, height - 6.0),
+        key: Point::new(2.0, height - 10.0),
         heading: Area { top: top + 2.0, height: HEADING - 6.0, ..rows },
         rows,
         pitch,
@@ -137,24 +137,34 @@ fn wide(brokers: f64, strips: f64, room: Room) -> (RingPlaces, (f64, f64)) {
 }
 
 /// Lays out a phone's picture. A story has no buttons, so that it fits without scrolling.
-fn narrow(brokers: f64, strips: f64, width: f64, told: bool) -> (RingPlaces, (f64, f64)) {
-    const OUTER: f64 = 108.0;
-    let pitch = if told { (165.0 / brokers).clamp(MIN_PITCH, TARGET) } else { TARGET };
-    let heading = Area::new(12.0, 2.0 * OUTER + 3.0, width - 18.0, if told { 0.0 } else { TARGET });
+fn narrow(
+    brokers: f64,
+    strips: f64,
+    (width, height): (f64, f64),
+    told: bool,
+) -> (RingPlaces, (f64, f64)) {
+    /// The width of the texts beside the circle.
+    const COLUMN: f64 = 142.0;
+    // The rows leave room for the marks of a question.
+    let (least, free) = (MIN_PITCH + 2.0, height - strips - 4.0);
+    let widest = (width - COLUMN) / 2.0 - 4.0;
+    let outer = if told { ((free - least * brokers) / 2.0).clamp(99.0, widest) } else { widest };
+    let pitch = if told { ((free - 2.0 * outer) / brokers).clamp(least, 48.0) } else { TARGET };
+    let heading = Area::new(12.0, 2.0 * outer + 3.0, width - 18.0, if told { 0.0 } else { TARGET });
     let rows = Area { top: heading.bottom(), height: pitch * brokers, ..heading };
-    let centre = Point::new(width - OUTER - 1.0, OUTER + 1.0);
+    let centre = Point::new(widest + 2.0, outer + 1.0);
     let places = RingPlaces {
         is_narrow: true,
         has_buttons: !told,
-        circle: Circle { centre, radius: OUTER - NARROW_REACH },
+        circle: Circle { centre, radius: outer - NARROW_REACH },
         reach: NARROW_REACH,
-        key: Point::new(8.0, 2.0 * OUTER - 4.0),
+        key: Point::new(width - COLUMN, 190.0),
         heading,
         rows,
         pitch,
-        comparison: Area::new(8.0, 50.0, 134.0, 96.0),
+        comparison: Area::new(width - COLUMN, 44.0, COLUMN - 4.0, 88.0),
     };
-    (places, (width, rows.bottom() + strips + 1.0))
+    (places, (width, height.max((rows.bottom() + strips + 1.0).round())))
 }
 
 /// Returns the line between two brokers, which curves round the discs between them.

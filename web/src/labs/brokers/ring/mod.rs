@@ -27,7 +27,6 @@ use lockstep_core::labs::brokers::placement::MembershipChange;
 use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 pub(super) use self::choice::{arrange, show_step};
 pub(super) use self::controls::{switch, verb};
@@ -38,6 +37,7 @@ use self::geometry::RingPlaces;
 use crate::labs::brokers::own;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::Layout;
+use crate::shared::picture::{Item, group, list};
 use crate::shared::run::Selection;
 use crate::shared::ui::Page;
 
@@ -76,6 +76,15 @@ impl Picture<'_> {
         matches!(self.view.placement.algorithm, Placement::Ring | Placement::Bounded)
     }
 
+    /// Returns the class that gives a broker its colour.
+    fn hue(&self, broker: NodeId) -> String {
+        if Some(broker) == self.subject {
+            "is-subject".to_owned()
+        } else {
+            format!("hue-{}", broker.0)
+        }
+    }
+
     /// Tells whether the picture offers to change the ring. It does not at a story's question.
     fn has_buttons(&self) -> bool {
         self.places.has_buttons && self.shown.step.is_none_or(|step| step.ask.is_none())
@@ -97,8 +106,8 @@ pub(super) fn lines(shown: &Shown<'_>) -> Option<Vec<String>> {
     let mut lines = vec![language.ring_rule(view)];
     lines.extend(view.brokers.iter().map(row));
     if let Some(change) = view.placement.change.as_ref().filter(|change| change.all > 0) {
-        let (count, unit) = language.ring_moved(change.moved, change.all, true);
-        let (rival, moved) = change.rival;
+        let [(_, actual), (rival, moved)] = summary::shares(shown, view, change);
+        let (count, unit) = language.ring_moved(actual, change.all, true);
         lines.push(
             language.clauses(
                 [
@@ -119,7 +128,7 @@ pub(super) fn lines(shown: &Shown<'_>) -> Option<Vec<String>> {
 }
 
 /// Draws the ring, if the layout is for it.
-pub(super) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
+pub(super) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Option<Item> {
     let run = shown.run;
     let (places, view) = (geometry::places(&run.scene.layout)?, own(&run.scene.view));
     let change = view.placement.change.as_ref();
@@ -130,19 +139,16 @@ pub(super) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Option<Html> {
     let subject = subject.filter(|node| view.brokers.get(node.index()).is_some_and(|it| it.member));
     let envelopes = envelope::list(shown, view);
     let picture = Picture { shown, page, view, places, change, subject, envelopes };
-    Some(html! {
-        <g class="hash-ring">
-            <g>
-                if picture.has_circle() {
-                    { picture.arcs() }
-                    { picture.orbit() }
-                }
-            </g>
-            { picture.summary() }
-            { picture.points_control() }
-            { picture.rows() }
-            { picture.shelves() }
-            { picture.comparison() }
-        </g>
-    })
+    let circle = picture.has_circle().then(|| list([picture.arcs(), picture.orbit()]));
+    Some(group(
+        "hash-ring",
+        [
+            circle.into(),
+            picture.summary(),
+            picture.points_control(),
+            picture.rows(),
+            picture.shelves(),
+            picture.comparison(),
+        ],
+    ))
 }

@@ -4,13 +4,12 @@
 //! every envelope stays beside its own arc.
 
 use lockstep_core::sim::order::arrange;
-use yew::prelude::*;
 
 use super::Picture;
 use super::circle::{Circle, push, turn};
 use super::envelope::{Envelope, LABELLED, PLAIN, Rank, stacked};
-use crate::player::stage::message::translate;
 use crate::shared::geometry::length;
+use crate::shared::picture::{Item, group, list, path};
 use crate::shared::words::number::{microseconds, tenths};
 
 /// The share of the orbit that envelopes may fill. More would push them far from their hashes.
@@ -65,7 +64,7 @@ fn folded<'a>(envelopes: &'a [Envelope<'a>], fold: (Rank, bool)) -> Vec<Placed<'
 
 impl Picture<'_> {
     /// Draws the messages around the ring.
-    pub(super) fn orbit(&self) -> Html {
+    pub(super) fn orbit(&self) -> Item {
         let circle = self.places.circle;
         let orbit = circle.widened(self.places.reach - 13.5);
         let stacks = stacked(&self.envelopes);
@@ -84,27 +83,22 @@ impl Picture<'_> {
         }
         let draw = |placed: &Placed<'_>| {
             let Placed { envelope, size, turn, outwards } = *placed;
-            let mut transform = translate(orbit.widened(outwards).at(turn));
+            let mut shape = envelope.shape(size).class(envelope.class(self.subject));
             if !placed.has_label() {
-                transform = format!("{transform} rotate({})", tenths(turn * 360.0));
+                shape = shape.with("transform", format!("rotate({})", tenths(turn * 360.0)));
             }
-            html! {
-                <g key={envelope.name} class={envelope.class(self.subject)} {transform}>
-                    { envelope.shape(size) }
-                </g>
-            }
+            list([shape]).key(envelope.name).at(orbit.widened(outwards).at(turn))
         };
         let ([staying_ticks, moved_ticks], [staying, moved]) = (ticks, threads);
-        html! {
-            <g class="orbit" aria-hidden="true">
-                <path class="threads" d={staying} />
-                <path class="threads is-moved" d={moved} />
-                <path class="hashes" d={staying_ticks} />
-                <path class="hashes is-moved" d={moved_ticks} />
-                <g>{ for placed.iter().filter(|it| !it.has_label()).map(draw) }</g>
-                <g>{ for placed.iter().filter(|it| it.has_label()).map(draw) }</g>
-            </g>
-        }
+        let parts = [
+            path("threads", staying),
+            path("threads is-moved", moved),
+            path("hashes", staying_ticks),
+            path("hashes is-moved", moved_ticks),
+            list(placed.iter().filter(|it| !it.has_label()).map(draw)),
+            list(placed.iter().filter(|it| it.has_label()).map(draw)),
+        ];
+        group("orbit", parts).unspoken()
     }
 
     /// Chooses the fullest fold that has room, and moves its envelopes apart.

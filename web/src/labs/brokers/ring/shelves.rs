@@ -3,17 +3,14 @@
 //! Those that stay are at the left. Each one that has moved has a column at the right, where an
 //! arrow leads from its old row to its new one. Many messages become one bar per row.
 
-use yew::prelude::*;
-
 use super::Picture;
 use super::circle::push;
 use super::envelope::{Envelope, LABELLED, MAX_ENVELOPES, PLAIN, Rank};
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
-use crate::labs::figure::gliding;
-use crate::player::stage::message::translate;
-use crate::shared::geometry::Point;
-use crate::shared::words::number::{real, tenths};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Handlers, Item, group, list, path, rect};
+use crate::shared::words::number::real;
 
 /// The greatest share of a row that the columns of moved messages take.
 const MAX_COLUMNS: f64 = 0.7;
@@ -41,7 +38,7 @@ impl Picture<'_> {
     }
 
     /// Draws the messages in the rows.
-    pub(super) fn shelves(&self) -> Html {
+    pub(super) fn shelves(&self) -> Item {
         if self.has_bars() {
             return self.bars();
         }
@@ -74,18 +71,12 @@ impl Picture<'_> {
             if let Some(from) = envelope.from {
                 push_arrow(&mut arrows, at(from), at(envelope.owner), size);
                 if from != envelope.holder {
-                    ghosts.push(ghost(envelope, at(from), size));
+                    ghosts.push(envelope.shape(size).class("is-ghost").at(at(from)));
                 }
             }
             envelopes.push(self.shelved(envelope, at(envelope.holder), size));
         }
-        html! {
-            <g class="shelves">
-                <path class="handovers" d={arrows} />
-                <g aria-hidden="true">{ for ghosts }</g>
-                <g>{ for envelopes }</g>
-            </g>
-        }
+        group("shelves", [path("handovers", arrows), list(ghosts).unspoken(), list(envelopes)])
     }
 
     /// Fits the messages that stay into the width `free`. Returns the least rank that gets a label,
@@ -110,16 +101,14 @@ impl Picture<'_> {
     }
 
     /// Draws a message in its row. A click follows it.
-    fn shelved(&self, envelope: &Envelope<'_>, at: Point, size: (f64, f64)) -> Html {
-        let follow = |message| self.page.on::<MouseEvent>(Action::from(Deal::Follow(message)));
-        let content = html! {
-            <g onclick={envelope.transaction.map(follow)}>{ envelope.shape(size) }</g>
-        };
-        gliding(envelope.name, envelope.class(self.subject), at, content)
+    fn shelved(&self, envelope: &Envelope<'_>, at: Point, size: (f64, f64)) -> Item {
+        let click = envelope.transaction.map(|it| self.page.on(Action::from(Deal::Follow(it))));
+        let shape = envelope.shape(size).class("glides").class(envelope.class(self.subject));
+        shape.on(Handlers { click, ..Handlers::default() }).at(at)
     }
 
     /// Draws each broker's load as a bar, which ends in what it has gained or lost.
-    fn bars(&self) -> Html {
+    fn bars(&self) -> Item {
         let shelves = self.places.shelves();
         let parts = |broker: u8| {
             let (gained, lost) = self.change.map_or((0, 0), |it| it.balances[usize::from(broker)]);
@@ -130,20 +119,18 @@ impl Picture<'_> {
         let longest = brokers().map(|it| parts(it).iter().sum()).fold(1.0, f64::max);
         let bar = |broker: u8| {
             let [kept, gained, lost] = parts(broker).map(|part| part * shelves.width / longest);
-            let y = tenths(self.places.disc(broker).y - BAR / 2.0);
-            let part = |class: &'static str, left: f64, wide: f64| {
-                let [x, width, height] = [shelves.left + left, wide, BAR].map(tenths);
-                html! { <rect {class} {x} y={y.clone()} {width} {height} /> }
+            let top = self.places.disc(broker).y - BAR / 2.0;
+            let part = |(class, left, wide): (&'static str, f64, f64)| {
+                rect(class, Area::new(shelves.left + left, top, wide, BAR), 0.0)
             };
-            html! {
-                <g key={broker} class="load-bar">
-                    { part("is-staying", 0.0, kept) }
-                    { part("is-moved", kept, gained) }
-                    { part("is-ghost", kept + gained, lost) }
-                </g>
-            }
+            let parts = [
+                ("is-staying", 0.0, kept),
+                ("is-moved", kept, gained),
+                ("is-ghost", kept + gained, lost),
+            ];
+            group("load-bar", parts.map(part))
         };
-        html! { <g class="shelves">{ for brokers().map(bar) }</g> }
+        group("shelves", brokers().map(bar))
     }
 }
 
@@ -151,15 +138,6 @@ impl Picture<'_> {
 fn plain(pitch: f64) -> (f64, f64) {
     let wide = (pitch - GAP).clamp(1.0, MAX_PLAIN);
     (wide, (0.7 * wide).max(PLAIN.1))
-}
-
-/// Draws the place that a message has left.
-fn ghost(envelope: &Envelope<'_>, at: Point, size: (f64, f64)) -> Html {
-    html! {
-        <g key={envelope.name} class="mail is-ghost" transform={translate(at)}>
-            { envelope.shape(size) }
-        </g>
-    }
 }
 
 /// Appends a vertical arrow between two envelopes of this size.

@@ -117,6 +117,23 @@ fn a_thousand_messages_are_bars_and_are_all_counted() {
 }
 
 #[test]
+fn a_story_counts_the_messages_that_its_bug_has_moved() {
+    let model = told("queue-bug-modulo-placement", 2);
+    assert_eq!(texts(&model, ".ring-summary .total"), ["3 of 3"]);
+    assert_eq!(texts(&model, ".ring-share text"), ["Modulo", "moves 3", "Ring", "would move 1"]);
+}
+
+#[test]
+fn points_have_the_name_and_the_colour_of_their_broker() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Lab(Lab::Brokers)), of_lab(Deal::ShowRing(true))]);
+    assert_eq!(texts(&model, ".ring-point").len(), 3, "a new run has one point for each");
+    assert_eq!(texts(&model, ".ring-point.hue-1"), ["n2"]);
+    let names = texts(&told("queue-one-leaves", 1), ".hue-0 .point-name");
+    assert!(!names.is_empty() && names.iter().all(|name| name == "n1"), "{names:?}");
+}
+
+#[test]
 fn a_message_that_its_owner_lacks_is_marked() {
     let model = told("queue-bug-modulo-placement", 1);
     assert_eq!(texts(&model, ".shelves .is-misplaced"), ["1", "2"]);
@@ -166,7 +183,7 @@ fn nothing_overlaps_at_any_size() {
             let what = format!("{names:?} {room:?} {told}");
             assert_eq!(layout.bodies(), names.nodes().count(), "{what}");
             let mut areas: Vec<Area> = (0..layout.bodies()).map(|it| layout.card(it)).collect();
-            let switch = geometry::switch_area(room.form);
+            let switch = geometry::switch_area(&layout);
             areas.extend([switch, places.heading, places.shelves(), places.comparison]);
             assert_apart(&areas, (layout.width, layout.height), &what);
             let Circle { centre, radius } = places.circle.widened(places.reach);

@@ -42,7 +42,7 @@ impl Language {
     /// Describes a broker that is not a running member.
     pub(super) fn ring_broker(self, broker: &BrokerView) -> &'static str {
         match broker {
-            BrokerView { up: false, .. } => tr!(self, "crashed"),
+            BrokerView { up: false, .. } => tr!(self, "down"),
             BrokerView { paused: true, .. } => tr!(self, "paused"),
             BrokerView { member: false, .. } => tr!(self, "not in ring"),
             _ => "",

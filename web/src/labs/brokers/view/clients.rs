@@ -6,25 +6,25 @@ use lockstep_core::lab::session::Lane;
 use lockstep_core::labs::brokers::contents::Wait;
 use lockstep_core::labs::brokers::view::{ConsumerView, HeldView, ProducerView};
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::Shown;
+use crate::labs::brokers::about;
 use crate::labs::brokers::geometry::{Client, TEXT};
-use crate::labs::brokers::view::items::{Item, Row};
+use crate::labs::brokers::view::items::{Letter, Row};
 use crate::labs::brokers::view::line::{Placed, fitting};
-use crate::labs::brokers::view::picture::{BASELINE, Picture, words};
-use crate::labs::brokers::view::shapes::{Look, label, text_width};
+use crate::labs::brokers::view::picture::{Picture, status_font};
+use crate::labs::brokers::view::shapes::Look;
 use crate::labs::brokers::view::short;
-use crate::labs::figure::rounded;
-use crate::player::stage::drawn::{letters, shortened};
-use crate::shared::geometry::{Area, Form, Point};
-use crate::shared::words::number::{fraction, real, tenths};
+use crate::player::stage::node::{Node, Outline};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, fitted, hit, list, rect, text};
+use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{say, tr};
 
 /// The least size of a place in a tray: an envelope, with the bar of its timeout below it.
 const CELL: (f64, f64) = (50.0, 31.0);
-/// The most messages that are named in the tray of a crashed consumer.
-const MAX_HAD: usize = 3;
 
 /// Says that brokers have confirmed all of a producer's puts, or else how far it has got.
 pub(super) fn producer_status(shown: &Shown<'_>, producer: &ProducerView) -> String {
@@ -45,114 +45,99 @@ pub(super) fn producer_status(shown: &Shown<'_>, producer: &ProducerView) -> Str
 }
 
 impl Picture<'_> {
-    pub(super) fn producer(&self, producer: &ProducerView) -> Option<Html> {
+    pub(super) fn producer(&self, producer: &ProducerView) -> Option<Item> {
         let (language, place) = (self.language, self.places.client(producer.node.index())?);
         let area = place.beside;
-        let line = |class, top: f64, text: &str| {
-            label(class, Point::new(area.middle(), top + BASELINE), text, area.width)
+        let outage = Outage::of(producer.up, producer.paused);
+        let (tone, status) = match outage {
+            Some(outage) => ("state", outage.word(language).to_owned()),
+            None => ("", producer_status(self.shown, producer)),
         };
-        let outage = self.outage(producer.up, producer.paused);
-        let tone = if outage.is_some() { "centred is-alarm" } else { "centred" };
-        let status = outage.unwrap_or_else(|| producer_status(self.shown, producer));
-        let is_first = self.view.producers.first().is_some_and(|it| it.node == producer.node);
-        let content = html! {
-            if place.is_small {
-                { line("centred", area.top, &producer.puts.to_string()) }
-            } else {
-                { line("centred", area.top, tr!(language, "producer")) }
-                { line(tone, area.top + TEXT, &status) }
-            }
+        let (puts, is_beside) = (producer.puts.to_string(), area.left > place.disc.right());
+        let line = |tone: &'static str, nth: f64, line: &str| {
+            let font = status_font(tone, line, area.width);
+            let (x, font) =
+                if is_beside { (area.left, font.start()) } else { (area.middle(), font) };
+            let at = Point::new(x, area.top + TEXT * (nth + 0.5));
+            fitted(tone, at, font, &[line, &puts], area.width)
         };
-        let who = (producer.node, producer.up, producer.paused);
-        Some(html! {
-            <g key={producer.node.0}>
-                { self.client(who, classes!("producer"), place, content) }
-                if place.is_small && is_first {
-                    { self.heading(producer.node, tr!(language, "producers")) }
-                }
-            </g>
-        })
+        let content = match place.is_small {
+            true => line("", 0.0, &puts),
+            false => list([line("", 0.0, tr!(language, "producer")), line(tone, 1.0, &status)]),
+        };
+        let has_heading = place.is_small && self.view.producers[0].node == producer.node;
+        Some(list([
+            self.client(producer.node, outage, place, content).class("producer"),
+            has_heading.then(|| self.heading(producer.node, tr!(language, "producers"))).into(),
+        ]))
     }
 
-    pub(super) fn consumer(&self, consumer: &ConsumerView) -> Option<Html> {
+    pub(super) fn consumer(&self, consumer: &ConsumerView) -> Option<Item> {
         let (language, place) = (self.language, self.places.client(consumer.node.index())?);
         let (card, tray) = (self.layout.card(consumer.node.index()), place.beside);
         let role = match consumer.name {
             NodeName::Worker(_) => tr!(language, "worker", context = "role"),
             _ => tr!(language, "consumer"),
         };
-        let below = Area { top: tray.bottom() + 2.0, height: TEXT, ..card };
-        let lowest = Area { top: below.bottom(), ..below };
-        let (tone, status) = self.status(consumer);
-        // On a phone, the badge of a question on the next consumer reaches into this card.
-        let inset = if self.layout.form == Form::Narrow { 16.0 } else { 0.0 };
-        let corner = Point::new(card.left + card.width - inset, card.top + BASELINE - 1.0);
-        let middle = Point::new(tray.middle(), tray.centre().y + 4.5);
-        let content = html! {
-            <>
-                { rounded("body consumer-tray", tray, 8.0) }
-                if !place.is_small {
-                    { label("to-right", corner, role, card.width) }
-                    { words(tone, below, &status) }
-                    { words("", lowest, &self.detail(consumer, card)) }
-                    { label("centred", middle, &self.had(consumer), tray.width - 8.0) }
-                }
-            </>
-        };
+        let mut content = vec![rect("consumer-tray", tray, 8.0)];
+        if !place.is_small {
+            let corner = Point::new(place.disc.middle() + 6.0, card.top + 7.0);
+            content.push(text("", corner, Font::PLAIN.end(), role));
+            let (tone, status) = self.status(consumer);
+            let font = status_font(tone, &status, card.width).start();
+            let at = |nth: u8| Point::new(card.left, tray.bottom() + 10.0 + TEXT * f64::from(nth));
+            // A long status takes the line of the detail.
+            let lines = font.fit(&[&status], card.width, 2);
+            content
+                .extend(lines.iter().zip(0..).map(|(line, nth)| text(tone, at(nth), font, line)));
+            if lines.len() < 2 {
+                let detail = self.detail(consumer);
+                content.push(fitted("", at(1), Font::PLAIN.start(), &[&detail], card.width));
+            }
+            let had = self.had(consumer);
+            content.push(fitted("", tray.centre(), Font::PLAIN, &[&had, ""], tray.width - 4.0));
+        }
         let class = classes!("consumer", (!consumer.there).then_some("is-outside"));
-        let who = (consumer.node, consumer.up, consumer.paused);
-        let is_first = self.view.consumers.first().is_some_and(|it| it.node == consumer.node);
-        Some(html! {
-            <g key={consumer.node.0} data-tray={consumer.name.to_string()}>
-                { self.client(who, class, place, content) }
-                { self.envelopes(self.tray(consumer, place)) }
-                if place.is_small && is_first {
-                    { self.heading(consumer.node, tr!(language, "consumers")) }
-                }
-            </g>
-        })
+        let outage = Outage::of(consumer.up, consumer.paused);
+        let has_heading = place.is_small && self.view.consumers[0].node == consumer.node;
+        let parts = [
+            self.client(consumer.node, outage, place, list(content)).class(class),
+            self.envelopes(self.tray(consumer, place)),
+            has_heading.then(|| self.heading(consumer.node, tr!(language, "consumers"))).into(),
+        ];
+        Some(list(parts).with("data-tray", consumer.name.to_string()))
     }
 
     /// Draws a client's disc with its name, and `content` beside it.
-    fn client(
-        &self,
-        who: (NodeId, bool, bool),
-        class: Classes,
-        Client { disc, .. }: Client,
-        content: Html,
-    ) -> Html {
-        let (centre, radius) = (disc.centre(), disc.width / 2.0);
-        let (size, drop) =
-            if radius < 19.0 { ("client-name", 4.5) } else { ("client-name is-large", 6.0) };
-        let name = self.names.name(who.0).to_string();
-        let content = html! {
-            <>
-                { rounded("hit", self.layout.card(who.0.index()), 0.0) }
-                { content }
-                <circle
-                    class="body client-disc"
-                    cx={tenths(centre.x)}
-                    cy={tenths(centre.y)}
-                    r={tenths(radius - 1.0)}
-                />
-                { label(size, Point::new(centre.x, centre.y + drop), &name, disc.width) }
-            </>
-        };
-        let reach = (0.75 * radius).max(14.0);
-        self.node(who, class, Point::new(centre.x + reach, centre.y + reach - 2.0), content)
+    fn client(&self, node: NodeId, outage: Option<Outage>, place: Client, content: Item) -> Item {
+        let (centre, radius) = (place.disc.centre(), place.disc.width / 2.0 - 1.0);
+        let font = Font::BOLD.sized(if radius < 18.0 { 12.0 } else { 16.0 });
+        let name = text("on-body", Point::ORIGIN, font, &self.names.name(node).to_string());
+        let beside = list([hit(self.layout.card(node.index())), content]);
+        let content = [name, beside.at(Point::new(-centre.x, -centre.y))];
+        self.node(Node::new(node, Outline::Disc(radius), outage), content).at(centre)
     }
 
     /// Names the role of small clients above the first of them.
-    fn heading(&self, node: NodeId, role: &str) -> Html {
-        let card = self.layout.card(node.index());
-        words("", Area::new(card.left + 2.0, card.top - TEXT - 1.0, 100.0, TEXT), role)
+    fn heading(&self, node: NodeId, role: &str) -> Item {
+        text("", self.layout.corner(node.index()).shifted(2.0, -10.0), Font::PLAIN.start(), role)
+    }
+
+    /// Tells whether a consumer holds back a message's ack, because the ledger has yet to answer.
+    fn awaits_ledger(&self, consumer: NodeId, name: &str) -> bool {
+        let Some(ledger) = &self.view.ledger else { return false };
+        let flying = self.shown.run.scene.view.messages.iter().filter(|it| about(it) == Some(name));
+        match flying.map(|it| [it.id.from, it.id.to]).find(|ends| ends.contains(&consumer)) {
+            Some(ends) => ends.contains(&ledger.node),
+            None => !ledger.up || ledger.paused || ledger.effects == 0,
+        }
     }
 
     /// Says what a consumer does, with the class of that text.
     fn status(&self, consumer: &ConsumerView) -> (&'static str, String) {
         let language = self.language;
-        if let Some(outage) = self.outage(consumer.up, consumer.paused) {
-            return ("is-alarm", outage);
+        if let Some(outage) = Outage::of(consumer.up, consumer.paused) {
+            return ("state", outage.word(language).to_owned());
         }
         match (consumer.pocket.first(), &consumer.unconfirmed) {
             _ if !consumer.there => {
@@ -162,6 +147,13 @@ impl Picture<'_> {
                 let message = language.queue_try(&short(self.names, &held.message), held.delivery);
                 ("is-busy", say!(language, "works on {message}"))
             }
+            (_, Some(name)) if self.awaits_ledger(consumer.node, name) => {
+                let status = match self.names.is_shared() {
+                    true => tr!(language, "waits for the post office"),
+                    false => tr!(language, "waits for the ledger"),
+                };
+                ("", status.to_owned())
+            }
             (_, Some(name)) => ("", language.queue_unconfirmed(&short(self.names, name))),
             _ => ("", tr!(language, "idle", context = "without work").to_owned()),
         }
@@ -169,7 +161,7 @@ impl Picture<'_> {
 
     /// Names the message that has crashed a consumer, else quotes the payload of its only message,
     /// else counts its processed messages.
-    fn detail(&self, consumer: &ConsumerView, card: Area) -> String {
+    fn detail(&self, consumer: &ConsumerView) -> String {
         if let Some(message) = consumer.crashed_on.as_ref().map(|it| short(self.names, it)) {
             return say!(self.language, "crashed on {message}");
         }
@@ -178,7 +170,7 @@ impl Picture<'_> {
                 // An order's payload begins with its name, which the envelope has already.
                 let rest =
                     held.body.strip_prefix(&format!("{} ", short(self.names, &held.message)));
-                format!("“{}”", shortened(rest.unwrap_or(&held.body), letters(card.width)))
+                format!("“{}”", rest.unwrap_or(&held.body))
             }
             (_, 0) => String::new(),
             (_, works) => say!(self.language, "{works} processed"),
@@ -197,10 +189,7 @@ impl Picture<'_> {
         });
         let had: Vec<_> = had.map(|message| short(self.names, &message.name)).collect();
         let messages = self.language.enumerated(&had);
-        let room = self.places.client(consumer.node.index()).map_or(0.0, |it| it.beside.width);
-        let text = say!(self.language, "had {messages}");
-        let fits = (1..=MAX_HAD).contains(&had.len()) && text_width(&text) < 1.2 * room;
-        if fits { text } else { String::new() }
+        if had.is_empty() { messages } else { say!(self.language, "had {messages}") }
     }
 
     /// Places a consumer's messages in its tray, the first of them next to its disc.
@@ -208,21 +197,22 @@ impl Picture<'_> {
         let config = self.shown.run.session.config().brokers();
         let visibility_us = config.map_or(0, |queue| queue.features.visibility_us);
         let item = |held: &HeldView| {
-            let mut item = Item::new(self.names, &held.message, Look::Held);
+            let mut item = Letter::new(self.names, &held.message, Look::Held);
             if held.delivery > 1 {
                 item.text = format!("{} ×{}", item.text, held.delivery);
                 // A consumer can hold two deliveries of one message.
                 item.name = Some(format!("{} ×{}", held.message, held.delivery));
             }
-            Item { left: Some(fraction(0, visibility_us, held.left_us)), ..item }
+            Letter { left: Some(fraction(0, visibility_us, held.left_us)), ..item }
         };
         let tray = place.beside;
-        let columns = fitting(tray.width - 6.0, CELL.0).max(1);
-        let rows = fitting(tray.height - 6.0, CELL.1).max(1);
-        let width = ((tray.width - 6.0) / real(columns as u64)).min(62.0);
-        let height = ((tray.height - 5.0) / real(rows as u64)).min(46.0);
         let row = Row::new(Look::Held, consumer.pocket.iter().map(item).collect(), 0);
-        let place = |(nth, item): (usize, Item)| {
+        let least = CELL.0.max(row.least_width() + 4.0);
+        let columns = fitting(tray.width - 6.0, least).max(1);
+        let rows = fitting(tray.height - 6.0, CELL.1).max(1);
+        let width = ((tray.width - 6.0) / real(columns as u64)).min(least.max(62.0));
+        let height = ((tray.height - 5.0) / real(rows as u64)).min(46.0);
+        let place = |(nth, item): (usize, Letter)| {
             let left = tray.left + tray.width - 1.0 - width * real((nth % columns) as u64 + 1);
             let top = tray.top + 4.0 + height * real((nth / columns) as u64);
             Placed { item, area: Area::new(left, top, width - 4.0, height - 8.0), note: None }

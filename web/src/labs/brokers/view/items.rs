@@ -3,12 +3,12 @@
 use lockstep_core::lab::Names;
 use lockstep_core::labs::brokers::contents::{StoredMessage, Timeout, Wait};
 use lockstep_core::labs::brokers::protocol::record::{State, Turn};
-use lockstep_core::labs::brokers::view::BrokerView;
+use lockstep_core::labs::brokers::view::{BrokerView, QueueView};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::labs::brokers::named;
-use crate::labs::brokers::view::shapes::Look;
+use crate::labs::brokers::view::shapes::{Look, least_width};
 use crate::labs::brokers::view::short;
 use crate::shared::words::number::fraction;
 use crate::shared::words::{Language, say, tr};
@@ -18,7 +18,7 @@ const MAX_DONE: u64 = 12;
 
 /// An envelope, or a stack of them.
 #[derive(Clone, Debug)]
-pub(super) struct Item {
+pub(super) struct Letter {
     /// The message's whole name. A stack has none.
     pub(super) name: Option<String>,
     pub(super) text: String,
@@ -33,7 +33,7 @@ pub(super) struct Item {
     pub(super) message: Option<Transaction>,
 }
 
-impl Item {
+impl Letter {
     pub(super) fn new(names: Names, name: &str, look: Look) -> Self {
         let (text, message) = (short(names, name), named(names, name));
         Self { name: Some(name.to_owned()), text, message, ..Self::blank(look) }
@@ -44,7 +44,7 @@ impl Item {
         Self { name: None, text, look, floats: false, note: None, left: None, turn, message: None }
     }
 
-    fn stored(language: Language, names: Names, message: &StoredMessage) -> Self {
+    fn stored(language: Language, names: Names, view: &QueueView, message: &StoredMessage) -> Self {
         let look = match (message.state, &message.wait) {
             (State::Done, _) => Look::Done,
             (State::Dead, _) => Look::Dead,
@@ -74,7 +74,15 @@ impl Item {
             }
         });
         let floats = !message.is_on_disk && message.state == State::Waiting;
-        Self { floats, note, left, turn: message.turn, ..Self::new(names, &message.name, look) }
+        let mut letter = Self::new(names, &message.name, look);
+        if look == Look::Done {
+            letter.text.insert(0, '✓');
+        } else if look == Look::Ghost
+            && let Some(deliveries @ 2..) = view.message(&message.name).map(|it| it.deliveries)
+        {
+            letter.text = format!("{} ×{deliveries}", letter.text);
+        }
+        Self { floats, note, left, turn: message.turn, ..letter }
     }
 
     /// Returns the key that sorts items into the order of delivery, with floating ones last.
@@ -92,21 +100,28 @@ impl Item {
 pub(super) struct Row {
     pub(super) look: Look,
     /// The first of them. Only these are known by name.
-    pub(super) items: Vec<Item>,
+    pub(super) items: Vec<Letter>,
     pub(super) count: usize,
     /// Whether all of them are only in memory, including the unnamed ones.
     pub(super) floats: bool,
 }
 
 impl Row {
-    pub(super) fn new(look: Look, items: Vec<Item>, count: u64) -> Self {
+    pub(super) fn new(look: Look, items: Vec<Letter>, count: u64) -> Self {
         let count = usize::try_from(count).unwrap_or(0).max(items.len());
         Self { look, items, count, floats: false }
     }
 
+    /// Returns the width that any of its envelopes needs, or its stack.
+    pub(super) fn least_width(&self) -> f64 {
+        let longest = self.items.iter().map(|item| &item.text).max_by_key(|text| text.len());
+        let stack = least_width(&format!("+{}", self.count), true);
+        longest.map_or(stack, |text| least_width(text, false).max(stack))
+    }
+
     /// Folds the row into at most `slots` items. Its middle becomes a stack. The last item stays
     /// apart, or the highlighted message in its place.
-    pub(super) fn folded(self, slots: usize, lit: Option<Transaction>) -> Vec<Item> {
+    pub(super) fn folded(self, slots: usize, lit: Option<Transaction>) -> Vec<Letter> {
         let Self { look, mut items, count, floats } = self;
         if count <= slots.max(1) && count == items.len() {
             return items;
@@ -121,7 +136,8 @@ impl Row {
         let like = items.get(first).or(items.last()).or(last.as_ref());
         let (floats, turn) =
             like.map_or((floats, Turn::default()), |item| (item.floats, item.turn));
-        let stack = Item { text: format!("+{}", count - apart), floats, turn, ..Item::blank(look) };
+        let stack =
+            Letter { text: format!("+{}", count - apart), floats, turn, ..Letter::blank(look) };
         items.truncate(first);
         items.push(stack);
         items.extend(last);
@@ -144,26 +160,26 @@ pub(super) struct Stock {
 }
 
 impl Stock {
-    /// Sorts a broker's messages. `done` is the number of done messages in the whole queue.
+    /// Sorts a broker's messages.
     pub(super) fn new(
         language: Language,
         names: Names,
         broker: &BrokerView,
-        done: u64,
-        lost: Vec<Item>,
+        view: &QueueView,
+        lost: Vec<Letter>,
     ) -> Self {
         let contents = &broker.contents;
         // With a delayed sync, the record that a message is done may not be on disk.
-        let shows_done = done <= MAX_DONE && !contents.acks_before_sync;
+        let shows_done = view.metrics.done <= MAX_DONE && !contents.acks_before_sync;
         let is_drawn = |message: &&StoredMessage| match message.state {
             State::Waiting => true,
             State::Dead => message.is_in_line,
             State::Done => shows_done,
         };
         let stored = contents.messages.iter().filter(is_drawn);
-        let mut all: Vec<_> = stored.map(|it| Item::stored(language, names, it)).collect();
-        arrange(&mut all, Item::order);
-        let mut row = |look: Look, count: u64, belongs: &dyn Fn(&Item) -> bool| {
+        let mut all: Vec<_> = stored.map(|it| Letter::stored(language, names, view, it)).collect();
+        arrange(&mut all, Letter::order);
+        let mut row = |look: Look, count: u64, belongs: &dyn Fn(&Letter) -> bool| {
             Row::new(look, all.extract_if(.., |item| belongs(item)).collect(), count)
         };
         let ghosts = row(Look::Ghost, broker.out, &|item| item.look == Look::Ghost);

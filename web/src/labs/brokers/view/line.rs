@@ -1,26 +1,23 @@
 //! The places of a broker's envelopes: in its line, and in the disk below the line's floor.
 //!
-//! The front of a line is at the right, or at the bottom on a phone, where the floor is the line's
-//! right side.
+//! The front of a line is at the right.
 
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::labs::brokers::geometry::TEXT;
-use crate::labs::brokers::view::items::{Item, Row, Stock};
-use crate::labs::brokers::view::shapes::{Look, text_width};
-use crate::shared::geometry::Area;
+use crate::labs::brokers::view::items::{Letter, Row, Stock};
+use crate::labs::brokers::view::shapes::Look;
+use crate::shared::geometry::{Area, Font};
 use crate::shared::words::number::{real, whole};
 use crate::shared::words::{Language, tr};
 
-/// The width that a broker's name and state take at the back of a wide line.
-pub(super) const HEAD_WIDTH: f64 = 128.0;
-/// The height that they take on a phone.
+/// The height of a broker's name, with the space above it.
 const HEAD_HEIGHT: f64 = 23.0;
-/// The width of a note with its stopwatch.
-const NOTE_WIDTH: f64 = 96.0;
-/// The width of the words below the floating envelopes.
-const MEMORY_WIDTH: f64 = 112.0;
+/// The width of a stopwatch before its note.
+pub(super) const WATCH: f64 = 18.0;
+/// The least width of a note with a stopwatch, so that envelopes stand still while the time runs.
+const TIMER_WIDTH: f64 = 90.0;
 /// The most places for ghosts: three, and the stack of the others.
 const MAX_GHOSTS: usize = 4;
 /// The most distance between the floor and a floating envelope.
@@ -30,18 +27,30 @@ const GAP: f64 = 4.0;
 /// An envelope at its place.
 #[derive(Debug)]
 pub(super) struct Placed {
-    pub(super) item: Item,
+    pub(super) item: Letter,
     pub(super) area: Area,
     /// The place of its note, if that is drawn.
     pub(super) note: Option<Area>,
 }
 
+/// The form of a line, which follows from its height.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Height {
+    /// It has no room for notes, nor for envelopes in its disk.
+    Thin,
+    /// Notes stand at the left of their envelopes.
+    Low,
+    /// Notes stand above their envelopes.
+    Full,
+}
+
 /// The parts of a broker's card.
 #[derive(Debug)]
 pub(super) struct Line {
-    pub(super) is_wide: bool,
-    /// Whether it has no room for notes, nor for envelopes in its disk.
-    pub(super) is_thin: bool,
+    pub(super) height: Height,
+    /// The width that the broker's name and state take at the back.
+    head: f64,
+    note_width: f64,
     pub(super) disk: Area,
     lane: Area,
     /// The size of an envelope in the lane.
@@ -67,89 +76,89 @@ fn share(free: &mut usize, count: usize, later: &[usize]) -> usize {
 
 impl Line {
     /// Divides an empty card.
-    pub(super) fn new(card: Area, is_wide: bool) -> Self {
-        let is_thin = if is_wide { card.height < 72.0 } else { card.width < 100.0 };
-        let (lane, disk, size) = if is_wide {
-            let depth = if is_thin { 4.0 } else { (0.27 * card.height).clamp(24.0, 42.0) };
-            let lane = Area { height: card.height - depth, ..card };
-            let height = lane.height - if is_thin { 11.0 } else { 34.0 };
-            let height = if is_thin { height.min(36.0) } else { height.clamp(26.0, 52.0) };
-            let disk = Area { top: lane.bottom(), height: depth, ..card };
-            (lane, disk, ((1.4 * height).max(48.0), height))
-        } else {
-            let depth = if is_thin { 3.0 } else { (0.3 * card.width).clamp(42.0, 68.0) };
-            let (top, height) = (card.top + HEAD_HEIGHT, card.height - HEAD_HEIGHT);
-            let lane = Area::new(card.left, top, card.width - depth, height);
-            let disk = Area { left: card.left + lane.width, width: depth, ..lane };
-            let width = (lane.width - if is_thin { 8.0 } else { 22.0 }).min(62.0);
-            let is_roomy = lane.width > 190.0 && lane.height > 170.0;
-            let size = if is_thin { (width, 23.0) } else { (width, 29.0) };
-            (lane, disk, if is_roomy { (72.0, 35.0) } else { size })
+    pub(super) fn new(card: Area, head: f64) -> Self {
+        let depth = (0.27 * card.height).clamp(24.0, 42.0);
+        let (height, depth, high) = match card.height {
+            ..50.0 => (Height::Thin, 5.0, card.height - 15.0),
+            50.0..72.0 => (Height::Low, 23.0, (card.height - 31.0).min(30.0)),
+            _ => (Height::Full, depth, (card.height - depth - 48.0).clamp(26.0, 52.0)),
         };
-        Self { is_wide, is_thin, disk, lane, size, placed: Vec::new(), words: Vec::new() }
+        // The front leaves room for the badge of an outage.
+        let lane = Area::new(card.left, card.top, card.width - 9.0, card.height - depth);
+        let disk = Area { top: lane.bottom(), height: depth, ..card };
+        let (size, placed, words) = ((1.5 * high, high), Vec::new(), Vec::new());
+        Self { height, head, note_width: 0.0, disk, lane, size, placed, words }
     }
 
     /// Places a broker's messages. The highlighted message `lit` is kept out of stacks.
     pub(super) fn fill(&mut self, language: Language, stock: Stock, lit: Option<Transaction>) {
         let Stock { ghosts, waiting, floating, lost, copies, dead, mut done } = stock;
-        // A wide row is filled from the right, but done messages are read from the left.
-        if self.is_wide {
-            done.items.reverse();
-        }
+        // A row is filled from the right, but done messages are read from the left.
+        done.items.reverse();
         let raised = floating.count + lost.count;
-        let is_in_front = |ghost: &Item| waiting.items.iter().all(|it| it.turn >= ghost.turn);
+        let is_in_front = |ghost: &Letter| waiting.items.iter().all(|it| it.turn >= ghost.turn);
         // Envelopes that stand on the floor fit below the broker's name.
         let is_low = raised == 0
             && ghosts.items.last().is_none_or(is_in_front)
             && waiting.items.iter().all(|item| item.note.is_none());
-        let is_below_name = is_low || floating.count == 0 && self.is_tall();
-        let mut length = match self.is_wide {
-            true if is_below_name && !self.is_thin => self.lane.width - 3.0 * GAP,
-            true => self.lane.width - HEAD_WIDTH - GAP,
-            false => self.lane.height - GAP,
-        };
-        let names_memory = !self.is_thin && floating.count > 0 && lost.count == 0;
-        if names_memory && !self.is_wide {
-            length -= TEXT + 2.0;
-        }
-        // A thin line has the disk's stacks at its back. A wide one says its copies in words.
-        let mut stacks = Vec::new();
-        if self.is_thin {
-            if !self.is_wide {
-                stacks = copies.folded(1, None);
-            }
-            stacks.append(&mut dead.folded(1, None));
+        let is_below_name = self.height == Height::Full && is_low && ghosts.count < 3
+            || floating.count == 0 && self.is_tall();
+        let mut length = self.lane.width - GAP - if is_below_name { GAP } else { self.head };
+        let mut names_memory = self.height != Height::Thin && floating.count > 0 && lost.count == 0;
+        // A thin line has its dead letters at its back, and says its copies in words.
+        let mut stack = None;
+        if self.height == Height::Thin {
+            stack = dead.folded(1, None).pop();
         } else {
             self.fill_disk(language, [dead, done, copies], lit);
         }
         let rows = [ghosts, lost, floating, waiting];
-        self.shrink(length, stacks.len() + rows.iter().filter(|row| row.count > 0).count());
-        for item in stacks {
+        let kinds =
+            real((stack.iter().len() + rows.iter().filter(|it| it.count > 0).count()) as u64);
+        self.resize(&rows, length, kinds);
+        if let Some(item) = stack {
             length -= self.pitch(false);
             self.put(item, length, false);
         }
+        let mut memory = tr!(language, "only in memory");
+        if self.height == Height::Low {
+            memory = tr!(language, "in memory");
+            let rest = length - Font::PLAIN.width(memory) - GAP;
+            names_memory &= rest >= kinds * self.pitch(false);
+            length = if names_memory { rest } else { length };
+        }
         let items = self.folded(rows, length, lit);
-        self.fill_lane(language, items, names_memory);
+        self.fill_lane(memory, items, names_memory);
     }
 
     /// Tells whether a fully lifted envelope and its note fit below the broker's name.
     fn is_tall(&self) -> bool {
-        self.is_wide && self.lane.height >= HEAD_HEIGHT + TEXT + self.size.1 + MAX_LIFT + GAP
+        self.lane.height >= HEAD_HEIGHT + TEXT + self.size.1 + MAX_LIFT + GAP
     }
 
-    /// Makes envelopes smaller if `count` of them do not fit into `length`.
-    fn shrink(&mut self, length: f64, count: usize) {
-        let excess = (self.pitch(false) - length / real(count.max(1) as u64)).max(0.0);
-        *(if self.is_wide { &mut self.size.0 } else { &mut self.size.1 }) -= excess;
+    /// Measures the notes, and makes envelopes smaller before they are folded. One of each of the
+    /// `kinds` fits into `length` in any case.
+    fn resize(&mut self, rows: &[Row], length: f64, kinds: f64) {
+        let width = |item: &Letter| {
+            let text = Font::PLAIN.width(item.note.as_ref()?);
+            Some(if item.left.is_some() { TIMER_WIDTH.max(WATCH + text) } else { text })
+        };
+        let notes = rows.iter().flat_map(|row| row.items.iter().filter_map(width).take(MAX_GHOSTS));
+        self.note_width = notes.fold(0.0, f64::max);
+        let least = rows.iter().map(Row::least_width).fold(0.0, f64::max);
+        let count = real(rows.iter().map(|row| row.count as u64).sum());
+        let even = (length - self.note_width) / count.max(1.0) - GAP;
+        let width = self.size.0.min(even.floor()).max(least).min(length / kinds.max(1.0) - GAP);
+        self.size = (width, self.size.1.min((0.75 * width).max(24.0)));
     }
 
     /// Folds the rows of the lane, of which the first has the ghosts, to fit into `length`.
-    fn folded(&self, rows: [Row; 4], length: f64, lit: Option<Transaction>) -> Vec<Item> {
+    fn folded(&self, rows: [Row; 4], length: f64, lit: Option<Transaction>) -> Vec<Letter> {
         let [ghosts, rest @ ..] = rows;
-        let (plain, noted) = (self.pitch(false), self.pitch(!self.is_thin));
+        let (plain, noted) = (self.pitch(false), self.pitch(true));
         let counts = rest.each_ref().map(|row| row.count);
         let notes = rest.iter().filter(|row| row.items.iter().any(|it| it.note.is_some())).count();
-        let used = |items: &[Item]| -> f64 {
+        let used = |items: &[Letter]| -> f64 {
             items.iter().map(|item| if item.note.is_some() { noted } else { plain }).sum()
         };
         let rest_length = length - real(notes as u64) * (noted - plain);
@@ -172,82 +181,63 @@ impl Line {
                 item.note = None;
             }
         }
-        arrange(&mut items, Item::order);
+        arrange(&mut items, Letter::order);
         items
     }
 
-    fn fill_lane(&mut self, language: Language, items: Vec<Item>, names_memory: bool) {
-        let (mut along, mut memory) = (0.0, None);
+    /// Places the envelopes, and the `words` below the floating ones, or behind them in a low line.
+    fn fill_lane(&mut self, words: &'static str, items: Vec<Letter>, names_memory: bool) {
+        let (mut along, mut end) = (0.0, None);
         // The words fit below a ghost only if no envelope stands beside it.
-        let has_room = items.len() == 1 && self.is_tall();
+        let has_room = items.len() == 1 && self.lane.height >= self.size.1 + 2.0 * TEXT + 9.0;
         for item in items {
-            let has_note = item.note.is_some() && !self.is_thin;
+            let has_note = item.note.is_some() && self.height != Height::Thin;
             let is_in_memory =
                 item.floats && (has_room || names_memory && item.look != Look::Ghost);
             let area = self.put(item, along, has_note);
             along += self.pitch(has_note);
-            // The words stand below the first floating envelope, or above the last on a phone.
-            if is_in_memory && self.is_wide {
-                let (left, top) =
-                    (area.left + area.width - MEMORY_WIDTH, self.lane.bottom() - TEXT - 2.0);
-                memory.get_or_insert(Area::new(left, top, MEMORY_WIDTH, TEXT));
+            if is_in_memory && self.height == Height::Low {
+                end = Some((area.left - GAP, area.centre().y - TEXT / 2.0));
             } else if is_in_memory {
-                let width = (self.lane.width - GAP).min(NOTE_WIDTH);
-                let top = self.lane.bottom() - along - TEXT - 2.0;
-                memory = Some(Area::new(self.disk.left - width - 2.0, top, width, TEXT));
+                end.get_or_insert((area.right(), self.lane.bottom() - TEXT - 2.0));
             }
         }
-        let word =
-            if self.is_wide { tr!(language, "only in memory") } else { tr!(language, "in memory") };
-        self.words.extend(memory.map(|area| ("word-memory", word, area)));
-    }
-
-    /// Tells whether notes stand at the left of their envelopes, and not above them.
-    fn has_notes_beside(&self) -> bool {
-        !self.is_wide && self.lane.width >= self.size.0 + NOTE_WIDTH + 30.0
+        if let Some((right, top)) = end {
+            let width = Font::PLAIN.width(words);
+            self.words.push(("word-memory", words, Area::new(right - width, top, width, TEXT)));
+        }
     }
 
     /// Returns the length of the lane that an envelope takes.
     fn pitch(&self, has_note: bool) -> f64 {
-        match (self.is_wide, has_note) {
-            (true, true) => NOTE_WIDTH + GAP,
-            (true, false) => self.size.0 + GAP + 2.0,
-            (false, true) if !self.has_notes_beside() => self.size.1 + GAP + TEXT + 3.0,
-            (false, _) => self.size.1 + GAP,
+        GAP + match self.height {
+            Height::Full if has_note => self.size.0.max(self.note_width),
+            Height::Low if has_note => self.size.0 + GAP + self.note_width,
+            _ => self.size.0,
         }
     }
 
     /// Places an envelope at the distance `along` from the front, and returns its area.
-    fn put(&mut self, item: Item, along: f64, has_note: bool) -> Area {
+    fn put(&mut self, item: Letter, along: f64, has_note: bool) -> Area {
         let (lane, (width, height)) = (self.lane, self.size);
-        let right = lane.left + lane.width;
-        let headroom = match self.is_wide {
-            true => lane.height - height - if has_note { TEXT + 7.0 } else { 4.0 },
-            false => lane.width - width - 4.0,
-        };
+        let is_below_note = has_note && self.height == Height::Full;
+        let headroom = lane.height - height - if is_below_note { TEXT + 6.0 } else { 4.0 };
         let lift = 2.0 + if item.floats { headroom.min(MAX_LIFT) } else { 0.0 };
-        let area = if self.is_wide {
-            let middle = right - GAP - along - self.pitch(has_note) / 2.0;
-            Area::new(middle - width / 2.0, lane.bottom() - lift - height, width, height)
-        } else {
-            Area::new(right - lift - width, lane.bottom() - GAP - along - height, width, height)
+        let middle = lane.right() - GAP - along - self.pitch(is_below_note) / 2.0;
+        let area = Area::new(middle - width / 2.0, lane.bottom() - lift - height, width, height);
+        let (left, top) = match is_below_note {
+            true => (middle - self.note_width / 2.0, area.top - TEXT - 2.0),
+            false => (area.left - GAP - self.note_width, area.centre().y - TEXT / 2.0),
         };
-        let room = NOTE_WIDTH.min(lane.width - GAP);
-        let (left, top) = match self.is_wide {
-            true => (area.middle() - room / 2.0, area.top - TEXT - 2.0),
-            false if self.has_notes_beside() => (area.left - room - 6.0, area.top + 6.0),
-            false => (right - room - 2.0, area.top - TEXT - 2.0),
-        };
-        let note = has_note.then_some(Area::new(left, top, room, TEXT));
+        let note = has_note.then_some(Area::new(left, top, self.note_width, TEXT));
         self.placed.push(Placed { item, area, note });
         area
     }
 
     /// Places dead letters and done messages at the front of the disk, and copies at its back.
     fn fill_disk(&mut self, language: Language, rows: [Row; 3], lit: Option<Transaction>) {
-        let (disk, is_wide) = (self.disk, self.is_wide);
+        let disk = self.disk;
         let dead = match rows[0].count {
-            _ if !is_wide => tr!(language, "dead", context = "short for dead letters"),
             1 => tr!(language, "dead letter"),
             _ => tr!(language, "dead letters"),
         };
@@ -256,27 +246,20 @@ impl Line {
             _ => tr!(language, "copies"),
         };
         let words = [("word-dead", dead), ("", tr!(language, "done")), ("", copies)];
-        let (size, start, mut end) = if is_wide {
-            (((1.45 * disk.height - 9.0).max(38.0), disk.height - 7.0), 68.0, disk.width - GAP)
-        } else {
-            ((disk.width - 7.0, 20.0), TEXT + 6.0, disk.height - 2.0)
-        };
-        let pitch = 3.0 + if is_wide { size.0 } else { size.1 };
+        let width = rows.iter().map(Row::least_width).fold(1.3 * disk.height - 9.0, f64::max);
+        let (size, pitch) = ((width, disk.height - 6.0), width + 3.0);
+        let (start, mut end) = (58.0, disk.width - GAP);
         let counts = rows.each_ref().map(|row| row.count);
         let length = |nth: usize| match counts[nth] {
             0 => 0.0,
-            _ if is_wide => text_width(words[nth].1) + 14.0,
-            _ => TEXT + 1.0,
+            _ => Font::PLAIN.width(words[nth].1) + 10.0,
         };
         let all_words = length(0) + length(1) + length(2);
         let groups = counts.iter().filter(|count| **count > 0).count();
         let has_words = fitting(end - start - all_words, pitch) >= groups;
         let mut free = fitting(end - start - if has_words { all_words } else { 0.0 }, pitch);
-        let part = |from: f64, (width, height): (f64, f64)| match is_wide {
-            true => {
-                Area::new(disk.left + from, disk.centre().y - height / 2.0 + 0.5, width, height)
-            }
-            false => Area::new(disk.middle() - width / 2.0 + 0.5, disk.top + from, width, height),
+        let part = |from: f64, (width, height): (f64, f64)| {
+            Area::new(disk.left + from, disk.centre().y - height / 2.0 + 0.5, width, height)
         };
         for (nth, row) in rows.into_iter().enumerate().filter(|(_, row)| row.count > 0) {
             let slots = share(&mut free, row.count, &counts[nth + 1..]);
@@ -285,8 +268,7 @@ impl Line {
             end -= word + pitch * real(items.len() as u64);
             let mut from = if nth == 2 { start } else { end };
             if has_words {
-                let width = if is_wide { word - GAP } else { disk.width - 5.0 };
-                self.words.push((words[nth].0, words[nth].1, part(from, (width, TEXT))));
+                self.words.push((words[nth].0, words[nth].1, part(from, (word - GAP, TEXT))));
             }
             from += word;
             for item in items {

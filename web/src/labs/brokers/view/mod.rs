@@ -41,6 +41,7 @@ pub(super) use crate::labs::brokers::view::text::lines;
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::view::shapes::{Look, envelope};
+use crate::shared::picture::svg;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -59,7 +60,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
             <li key={look.class()}>
                 <svg class="mark" viewBox="-12 -9 24 18" aria-hidden="true">
                     <g class={classes!("envelope", look.class())}>
-                        { envelope("", (22.0, 16.0), false) }
+                        { svg(envelope("", (22.0, 16.0), false)) }
                     </g>
                 </svg>
                 { text }

@@ -6,22 +6,21 @@ use lockstep_core::labs::brokers::view::LedgerView;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::brokers::geometry::{QueuePlaces, TEXT};
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::view::line::Placed;
+use crate::labs::brokers::view::line::{Placed, WATCH};
 use crate::labs::brokers::view::point;
-use crate::labs::brokers::view::shapes::{Look, drain, envelope, label, stopwatch, text_width};
-use crate::labs::figure::{self, Outage, rounded};
+use crate::labs::brokers::view::shapes::{Look, drain, envelope, stopwatch};
 use crate::labs::{Action, Shown};
-use crate::player::stage::message::translate;
+use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Handlers, Item, Role, fitted, group, list, path, text};
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, plural, tr};
 
-/// The distance from the top of a line of text to its baseline.
-pub(super) const BASELINE: f64 = 12.5;
 const RING_ICON: &str = "M3-12.6A13 13 0 0 1 12.4 3.7M9.4 9A13 13 0 0 1-9.4 9M-12.4 3.7\
                          A13 13 0 0 1-3-12.6";
 const BOOK_ICON: &str = "M-10-13h20v26h-20zM-5-6h10M-5 0h10M-5 6h6";
@@ -44,63 +43,48 @@ pub(in crate::labs::brokers) fn cast(
     shown: &Shown<'_>,
     page: &Page<Action>,
     view: &QueueView,
-) -> Html {
+) -> Item {
     let layout = &*shown.run.scene.layout;
-    let Some(places) = layout.queue() else { return Html::default() };
+    let Some(places) = layout.queue() else { return Item::default() };
     let (language, names, lit) =
         (page.language, shown.run.session.names(), shown.lit_transaction());
     let picture = Picture { shown, page, view, layout, places, language, names, lit };
-    html! {
-        <g class="queue-lines">
-            <g>{ for view.producers.iter().filter_map(|one| picture.producer(one)) }</g>
-            <g>{ for view.brokers.iter().map(|one| picture.broker(one)) }</g>
-            <g>{ for view.consumers.iter().filter_map(|one| picture.consumer(one)) }</g>
-            <g>{ picture.keeper() }</g>
-            <g>{ for view.ledger.iter().map(|one| picture.ledger(one)) }</g>
-        </g>
-    }
+    group(
+        "queue-lines",
+        [
+            list(view.producers.iter().filter_map(|one| picture.producer(one))),
+            list(view.brokers.iter().map(|one| picture.broker(one))),
+            list(view.consumers.iter().filter_map(|one| picture.consumer(one))),
+            picture.keeper(),
+            view.ledger.as_ref().map(|one| picture.ledger(one)).into(),
+        ],
+    )
 }
 
-/// Draws a text in the first line of an area, from its left.
-pub(super) fn words(class: &'static str, area: Area, text: &str) -> Html {
-    label(class, Point::new(area.left, area.top + BASELINE), text, area.width)
+/// Returns the type of a node's status: bold if it has a `tone` and the room for that.
+pub(super) fn status_font(tone: &str, status: &str, room: f64) -> Font {
+    if !tone.is_empty() && Font::BOLD.fits(status, room) { Font::BOLD } else { Font::PLAIN }
 }
 
 impl Picture<'_> {
-    /// Makes a drawing the button of a node. A node that does not run gets a badge at `corner`.
-    pub(super) fn node(
-        &self,
-        (node, up, paused): (NodeId, bool, bool),
-        class: Classes,
-        corner: Point,
-        content: Html,
-    ) -> Html {
-        let state = (!up).then_some("is-down").or(paused.then_some("is-paused"));
-        let badge = Outage::of(up, paused).map(|outage| outage.badge(corner, 8.5));
-        let content = html! { <>{ content }{ badge.unwrap_or_default() }</> };
-        let class = classes!("queue-node", class, state);
-        figure::node(self.shown, self.page, node, (class, Point::new(0.0, 0.0)), content)
-    }
-
-    /// Returns the word for a node that does not run.
-    pub(super) fn outage(&self, up: bool, paused: bool) -> Option<String> {
-        let word = if up { tr!(self.language, "paused") } else { tr!(self.language, "crashed") };
-        (!up || paused).then(|| word.to_owned())
+    pub(super) fn node(&self, node: Node, content: impl IntoIterator<Item = Item>) -> Item {
+        self.shown.node(self.page, node, content).class("queue-node")
     }
 
     /// Draws envelopes, which glide when their places change. A tap follows a message.
-    pub(super) fn envelopes(&self, mut placed: Vec<Placed>) -> Html {
+    pub(super) fn envelopes(&self, mut placed: Vec<Placed>) -> Item {
         // The order in the document must not depend on the places.
         arrange(&mut placed, |placed| {
             placed.item.message.map_or((0, 0), |it| (it.number.into(), it.requester.0.into()))
         });
-        html! { <g>{ for placed.iter().map(|placed| self.envelope(placed)) }</g> }
+        list(placed.iter().map(|placed| self.envelope(placed)))
     }
 
-    fn envelope(&self, Placed { item, area, note }: &Placed) -> Html {
+    fn envelope(&self, Placed { item, area, note }: &Placed) -> Item {
         let centre = area.centre();
         let is_lit = item.message.is_some() && item.message == self.lit;
         let class = classes!(
+            "glides",
             "envelope",
             item.look.class(),
             item.floats.then_some("in-memory"),
@@ -109,48 +93,31 @@ impl Picture<'_> {
             item.name.is_none().then_some("is-stack"),
         );
         let timer = match (note, &item.note) {
-            (Some(note), Some(text)) => {
-                let watch = if item.left.is_some() { 18.0 } else { 0.0 };
-                let width = text_width(text).min(note.width - watch);
-                let left = note.middle() - centre.x - f64::midpoint(width, watch);
-                let top = note.top - centre.y;
-                html! {
-                    <>
-                        if let Some(share) = item.left {
-                            { stopwatch(Point::new(left + 7.5, top + 8.0), share) }
-                        }
-                        { words("envelope-note", Area::new(left + watch, top, width, TEXT), text) }
-                    </>
-                }
+            (Some(note), Some(words)) => {
+                let watch = if item.left.is_some() { WATCH } else { 0.0 };
+                let half = f64::midpoint(Font::PLAIN.width(words), watch);
+                let start = note.centre().shifted(-centre.x - half, -centre.y);
+                list([
+                    item.left.map(|share| stopwatch(start.shifted(7.5, 0.0), share)).into(),
+                    text("envelope-note", start.shifted(watch, 0.0), Font::PLAIN.start(), words),
+                ])
             }
             _ => {
                 let y = area.height / 2.0 + if item.look == Look::Held { 3.5 } else { 0.0 };
                 item.left.map(|left| drain(y, area.width - 6.0, left)).unwrap_or_default()
             }
         };
-        let follow =
-            item.message.map(|it| self.page.on::<MouseEvent>(Action::from(Deal::Follow(it))));
-        let text = if item.look == Look::Done && item.name.is_some() {
-            format!("✓{}", item.text)
-        } else {
-            item.text.clone()
-        };
-        let content = html! {
-            <g
-                data-letter={item.name.clone()}
-                onclick={follow}
-                onpointerover={point(self.page, item.message)}
-                onpointerout={point(self.page, None)}
-            >
-                { envelope(&text, (area.width, area.height), item.name.is_none()) }
-                { timer }
-            </g>
-        };
+        let click = item.message.map(|it| self.page.on(Action::from(Deal::Follow(it))));
+        let [over, out] = [item.message, None].map(|it| Some(point(self.page, it)));
         let stack = || [item.look.class(), if item.floats { " floats" } else { "" }].concat();
-        figure::gliding(item.name.clone().unwrap_or_else(stack), class, centre, content)
+        group(class, [envelope(&item.text, (area.width, area.height), item.name.is_none()), timer])
+            .on(Handlers { click, over, out, ..Handlers::default() })
+            .with_some("data-letter", item.name.clone())
+            .key(item.name.clone().unwrap_or_else(stack))
+            .at(centre)
     }
 
-    fn keeper(&self) -> Html {
+    fn keeper(&self) -> Item {
         let keeper = &self.view.keeper;
         let members = self.view.ring.shares.len();
         let is_removed = !keeper.missing.is_empty()
@@ -164,41 +131,44 @@ impl Picture<'_> {
             self.language.queue_missing(&keeper.missing)
         };
         let who = (keeper.node, keeper.up, keeper.paused);
-        self.service(who, ("ring-icon", RING_ICON), status, !keeper.missing.is_empty())
+        self.service(who, ("ring-icon", RING_ICON), &status, !keeper.missing.is_empty())
     }
 
-    fn ledger(&self, ledger: &LedgerView) -> Html {
+    fn ledger(&self, ledger: &LedgerView) -> Item {
         let status = self.language.queue_effects(ledger.effects, ledger.messages);
         let who = (ledger.node, ledger.up, ledger.paused);
-        self.service(who, ("book-icon", BOOK_ICON), status, ledger.effects > ledger.messages)
+        self.service(who, ("book-icon", BOOK_ICON), &status, ledger.effects > ledger.messages)
     }
 
     /// Draws the keeper or the ledger: an icon if there is room, its name and its status.
     fn service(
         &self,
-        who @ (node, up, paused): (NodeId, bool, bool),
+        (node, up, paused): (NodeId, bool, bool),
         (class, icon): (&'static str, &'static str),
-        status: String,
+        status: &str,
         is_alarming: bool,
-    ) -> Html {
+    ) -> Item {
         let card = self.layout.card(node.index());
-        let indent = if card.width > 130.0 { 38.0 } else { 6.0 };
-        let first = Area::new(card.left + indent, card.top + 4.0, card.width - indent - 3.0, TEXT);
-        let status = self.outage(up, paused).unwrap_or(status);
-        let tone = if is_alarming || !up { "is-alarm" } else { "" };
-        let content = html! {
-            <>
-                { rounded("body", card, 8.0) }
-                if indent > TEXT {
-                    <g transform={translate(Point::new(card.left + 18.0, card.centre().y))}>
-                        <path {class} d={icon} />
-                    </g>
-                }
-                { words("service-name", first, &self.language.node_label(self.names.name(node))) }
-                { words(tone, Area { top: first.bottom(), ..first }, &status) }
-            </>
+        let outage = Outage::of(up, paused);
+        let (tone, status) = match outage {
+            Some(outage) => ("state", outage.word(self.language)),
+            None => (if is_alarming { "is-alarm" } else { "" }, status),
         };
-        let corner = Point::new(card.left + card.width - 11.0, card.top + 11.0);
-        self.node(who, classes!("service"), corner, content)
+        let has_icon = card.width > 130.0 && Font::PLAIN.fits(status, card.width - 37.0);
+        let indent = if has_icon { 36.0 } else { 4.0 };
+        let (at, room) = (Point::new(card.left + indent, card.top + 12.0), card.width - indent);
+        let icon = path(class, icon).filling(Area::around(Point::ORIGIN, (28.0, 28.0)));
+        let name = self.language.node_label(self.names.name(node));
+        let font = status_font(tone, status, room).start();
+        // The keeper's short form only names the brokers that it misses.
+        let missing = self.language.enumerated(&self.view.keeper.missing) + "?";
+        let forms =
+            [status, if node == self.view.keeper.node && is_alarming { &missing } else { status }];
+        let content = [
+            has_icon.then(|| icon.role(Role::Icon).at(at.shifted(-19.0, 8.0))).into(),
+            text("service-name", at, Font::BOLD.start(), &name),
+            fitted(tone, at.shifted(0.0, TEXT), font, &forms, room),
+        ];
+        self.node(Node::new(node, Outline::Card(card), outage), content).class("service")
     }
 }

@@ -4,14 +4,15 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::Shown;
-use crate::labs::brokers::view::picture::words;
-use crate::labs::brokers::view::shapes::{Look, envelope, stopwatch, text_width};
+use crate::labs::brokers::geometry::GUTTER;
+use crate::labs::brokers::view::shapes::{Look, envelope, stopwatch};
 use crate::player::stage::drawn::arrow;
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Area, Point};
+use crate::shared::geometry::{Area, Form, Lane, Point};
+use crate::shared::picture::{Font, Item, group, list, path, text};
+use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, tr};
 
 /// The most routes on one side of the brokers that are drawn while no message uses them.
@@ -20,11 +21,13 @@ const MAX_IDLE: usize = 4;
 const SAMPLE: f64 = 42.0;
 /// The distance by which the key may reach beyond the lines.
 const KEY_OVERHANG: f64 = 56.0;
+/// The length of an arrowhead, and half its width.
+const HEAD: (f64, f64) = (8.0, 4.5);
 
 /// Draws the routes and the key.
-pub(in crate::labs::brokers) fn backdrop(shown: &Shown<'_>, view: &QueueView) -> Html {
+pub(in crate::labs::brokers) fn backdrop(shown: &Shown<'_>, view: &QueueView) -> Item {
     let scene = &shown.run.scene;
-    let Some(places) = scene.layout.queue() else { return Html::default() };
+    let Some(places) = scene.layout.queue() else { return Item::default() };
     // The lines and the arrowheads of idle routes, and of those whose message is being processed.
     let mut paths: [[String; 2]; 2] = Default::default();
     let mut route = |from: (NodeId, NodeName), to: (NodeId, NodeName), is_open: bool, is_busy| {
@@ -34,8 +37,12 @@ pub(in crate::labs::brokers) fn backdrop(shown: &Shown<'_>, view: &QueueView) ->
         });
         if (is_open || is_busy || is_used) && !scene.view.cuts.contains(&(from.1, to.1)) {
             let lane = scene.layout.link(from.0.index(), to.0.index());
-            let (line, head) =
-                arrow([lane.from, lane.via.unwrap_or(lane.from), lane.to], (8.0, 4.5));
+            let (line, head) = match places.brokers {
+                count @ 2.. if scene.layout.form == Form::Narrow && from.0.index() < count => {
+                    round_lines(lane, scene.layout.card(count - 1).bottom() + 7.0)
+                }
+                _ => arrow([lane.from, lane.via.unwrap_or(lane.from), lane.to], HEAD),
+            };
             let [lines, heads] = &mut paths[usize::from(is_busy)];
             lines.push_str(&line);
             heads.push_str(&head);
@@ -57,45 +64,46 @@ pub(in crate::labs::brokers) fn backdrop(shown: &Shown<'_>, view: &QueueView) ->
         }
     }
     let [[idle, idle_heads], [busy, busy_heads]] = paths;
-    html! {
-        <g class="queue-lines">
-            <path class="queue-route" d={idle} />
-            <path class="queue-route-head" d={idle_heads} />
-            <path class="queue-route is-busy" d={busy} />
-            <path class="queue-route-head is-busy" d={busy_heads} />
-            if let Some(area) = places.key {
-                { key(shown.language, area) }
-            }
-        </g>
-    }
+    group(
+        "queue-lines",
+        [
+            path("queue-route", idle),
+            path("queue-route-head", idle_heads),
+            path("queue-route is-busy", busy),
+            path("queue-route-head is-busy", busy_heads),
+            places.key.map(|area| key(shown.language, area)).into(),
+        ],
+    )
+}
+
+/// Returns an arrow that runs down the right gutter, and `below` all lines to a consumer.
+fn round_lines(Lane { from, to, .. }: Lane, below: f64) -> (String, String) {
+    let bend = Point::new(to.x, below);
+    let (end, head) = arrow([bend.shifted(8.0, 0.0), bend, to], HEAD);
+    let [x, y, out, down, back] =
+        [from.x, from.y, GUTTER / 2.0 - 8.0, below - 8.0, to.x + 8.0].map(tenths);
+    (format!("M{x} {y}h{out}q8 0 8 8V{down}q0 8-8 8H{back}{end}"), head)
 }
 
 /// Explains a waiting envelope, a ghost and its stopwatch.
-fn key(language: Language, area: Area) -> Html {
+fn key(language: Language, area: Area) -> Item {
     let entries = [
         (Some(Look::Waiting), tr!(language, "waiting")),
         (Some(Look::Ghost), tr!(language, "delivered, not acknowledged")),
         (None, tr!(language, "time left to ack")),
     ];
     let mut left = area.left;
-    let entry = |(look, text): (Option<Look>, &'static str)| {
-        let (at, width) = (Point::new(left + 13.0, area.centre().y), text_width(text));
-        let place = Area::new(left + SAMPLE - 11.0, area.top + 2.0, width, area.height);
-        left += SAMPLE + width;
-        (left <= area.left + area.width + KEY_OVERHANG).then(|| {
-            html! {
-                <g key={text}>
-                    if let Some(look) = look {
-                        <g class={classes!("envelope", look.class())} transform={translate(at)}>
-                            { envelope("", (25.0, 17.0), false) }
-                        </g>
-                    } else {
-                        { stopwatch(Point::new(at.x + 4.0, at.y), 0.35) }
-                    }
-                    { words("", place, text) }
-                </g>
+    let entry = |(look, meaning): (Option<Look>, &str)| {
+        let at = Point::new(left + 13.0, area.centre().y);
+        left += SAMPLE + Font::PLAIN.width(meaning);
+        let sample = match look {
+            Some(look) => {
+                envelope("", (25.0, 17.0), false).class(classes!("envelope", look.class()))
             }
-        })
+            None => stopwatch(Point::new(4.0, 0.0), 0.35),
+        };
+        let meaning = text("", Point::new(18.0, 0.0), Font::PLAIN.start(), meaning);
+        (left <= area.right() + KEY_OVERHANG).then(|| list([sample, meaning]).at(at))
     };
-    html! { <g aria-hidden="true">{ for entries.into_iter().filter_map(entry) }</g> }
+    list(entries.into_iter().filter_map(entry)).unspoken()
 }

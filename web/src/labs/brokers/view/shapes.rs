@@ -1,14 +1,12 @@
-//! The shapes of the queue's pictures: envelopes, their timers, and labels that fit their room.
+//! The shapes of the queue's pictures: envelopes and their timers.
 
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::labs::brokers::view::MessageState;
-use yew::prelude::*;
+use yew::classes;
 
-use crate::labs::figure::rounded;
-use crate::player::stage::message::translate;
+use crate::player::stage::message::emblem;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::ui::icons::message_shape;
-use crate::shared::words::is_wide;
+use crate::shared::picture::{Font, Item, Role, disc, fitted, group, list, path, rect, text};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, tr};
 
@@ -58,104 +56,60 @@ impl Look {
 /// The width of the sheets that stick out behind a stack.
 const SHEETS: f64 = 6.0;
 
-/// Estimates the width of a text in the smallest type.
-pub(crate) fn text_width(text: &str) -> f64 {
-    let letter = |letter: char| match letter {
-        _ if is_wide(letter) => 12.5,
-        'm' | 'w' | '×' | '+' | '✓' => 10.5,
-        _ if " .,:-fijlrt".contains(letter) => 4.6,
-        _ => 7.7,
-    };
-    text.chars().map(letter).sum()
+/// Returns the least width of an envelope, or of a stack, with this label.
+pub(super) fn least_width(label: &str, is_stack: bool) -> f64 {
+    Font::BOLD.width(label) + 7.0 + if is_stack { SHEETS } else { 0.0 }
 }
 
-/// Draws a text that is squeezed into `room` if it is wider. It is never cut.
-pub(crate) fn label(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    let length = (text_width(text) > room).then(|| tenths(room));
-    html! {
-        <text
-            {class}
-            x={tenths(at.x)}
-            y={tenths(at.y)}
-            lengthAdjust={length.is_some().then_some("spacingAndGlyphs")}
-            textLength={length}
-        >
-            { format!("{text} ") }
-        </text>
-    }
-}
-
-fn flap(area: Area) -> Html {
+fn flap(area: Area) -> Item {
     let depth = if area.height < 26.0 { 3.5 } else { 0.3 * area.height };
     let [x, y, half, depth] =
         [area.left + 2.0, area.top + 2.0, area.width / 2.0 - 2.0, depth].map(tenths);
-    html! { <path class="flap" d={format!("M{x} {y}l{half} {depth} {half}-{depth}")} /> }
+    path("flap", format!("M{x} {y}l{half} {depth} {half}-{depth}"))
 }
 
 /// Draws an envelope around the origin, or a stack of them. Its parent has the class `envelope`
 /// and that of a [`Look`].
-pub(crate) fn envelope(text: &str, size: (f64, f64), is_stack: bool) -> Html {
-    let whole = Area::around(Point::new(0.0, 0.0), size);
+pub(crate) fn envelope(label: &str, size: (f64, f64), is_stack: bool) -> Item {
+    let whole = Area::around(Point::ORIGIN, size);
     let sheets = if is_stack { SHEETS } else { 0.0 };
     let front = Area { left: whole.left + sheets, width: whole.width - sheets, ..whole };
-    let sheet = |left: f64| rounded("paper", Area { left, ..front }, 4.0);
-    let room = front.width - 5.0;
-    let class = match text_width(text) / room {
-        share if size.1 >= 36.0 && share < 0.64 => "number is-large",
-        share if size.1 >= 26.0 && share < 0.78 => "number is-medium",
-        _ => "number",
-    };
-    let baseline = whole.bottom() - (0.25 * size.1 - 3.0).max(3.5);
-    html! {
-        <>
-            if is_stack {
-                { sheet(whole.left) }
-                { sheet(whole.left + SHEETS / 2.0) }
-            }
-            { sheet(front.left) }
-            { flap(front) }
-            { label(class, Point::new(front.middle(), baseline), text, room) }
-        </>
-    }
+    let sheet = |left: f64| rect("paper", Area { left, ..front }, 4.0).role(Role::Sign);
+    let font = Font::BOLD.sized((0.5 * size.1).clamp(12.0, 17.0)).shrunk(label, front.width - 9.0);
+    let at = Point::new(front.middle(), size.1 * if size.1 < 26.0 { 0.08 } else { 0.17 });
+    // The short form leaves out the number of the delivery.
+    let forms = [label, label.split(' ').next().unwrap_or(label)];
+    list([
+        is_stack.then(|| list([whole.left, whole.left + SHEETS / 2.0].map(sheet))).into(),
+        sheet(front.left),
+        flap(front),
+        (!label.is_empty()).then(|| fitted("number", at, font, &forms, front.width)).into(),
+    ])
 }
 
 /// Draws a put or a delivery in flight as an envelope. The plain shape below it shows if the
 /// envelope finds no free place.
-pub(crate) fn flying(kind: MessageKind, says: &str, width: f64) -> Html {
+pub(crate) fn flying(kind: MessageKind, says: &str, width: f64) -> Item {
     let look = if kind == MessageKind::Delivery { Look::Held } else { Look::Waiting };
-    let area = Area::around(Point::new(0.0, 0.0), (width, 30.0));
-    html! {
-        <g class={classes!("envelope", look.class())}>
-            { message_shape(kind, 0) }
-            { rounded("pill-body paper", area, 4.0) }
-            { flap(area) }
-            { label("says number is-medium", Point::new(0.0, 11.0), says, width) }
-        </g>
-    }
+    let area = Area::around(Point::ORIGIN, (width, 28.0));
+    let number = text("says number", Point::new(0.0, 5.0), Font::BOLD.sized(13.0), says);
+    let paper = list([rect("pill-body paper", area, 4.0), flap(area), number]);
+    group(classes!("envelope", look.class()), [emblem(kind, 0), paper.role(Role::Label)])
 }
 
 /// Draws a stopwatch, of which the share `left` is filled.
-pub(crate) fn stopwatch(at: Point, left: f64) -> Html {
-    let filled = format!("{} 100", tenths(100.0 * left));
-    html! {
-        <g class="stopwatch" transform={translate(at)}>
-            <path d="M-2.5-9.5h5" />
-            <circle r="7" />
-            <g transform="rotate(-90)">
-                <circle class="time-left" r="3.5" pathLength="100" stroke-dasharray={filled} />
-            </g>
-        </g>
-    }
+pub(crate) fn stopwatch(at: Point, left: f64) -> Item {
+    let filled = disc("time-left", Point::ORIGIN, 3.5)
+        .with("transform", "rotate(-90)")
+        .with("pathLength", "100")
+        .with("stroke-dasharray", format!("{} 100", tenths(100.0 * left)));
+    let face = disc("", Point::ORIGIN, 7.0).role(Role::Sign);
+    group("stopwatch", [path("", "M-2.5-9.5h5"), face, filled]).at(at)
 }
 
 /// Draws a bar around `(0, y)`, of which the share `left` is filled.
-pub(crate) fn drain(y: f64, width: f64, left: f64) -> Html {
+pub(crate) fn drain(y: f64, width: f64, left: f64) -> Item {
     let line =
         |share: f64| format!("M{} {}h{}", tenths(-width / 2.0), tenths(y), tenths(width * share));
-    html! {
-        <>
-            <path class="drain is-empty" d={line(1.0)} />
-            <path class="drain" d={line(left)} />
-        </>
-    }
+    list([path("drain is-empty", line(1.0)), path("drain", line(left))])
 }

@@ -6,7 +6,7 @@ use lockstep_core::sim::transaction::Transaction;
 use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::app::view::rendered::Rendered;
-use crate::labs::brokers::view::items::{Item, Row, Stock};
+use crate::labs::brokers::view::items::{Letter, Row, Stock};
 use crate::labs::brokers::view::line::Line;
 use crate::labs::brokers::view::shapes::Look;
 use crate::labs::brokers::{named, own};
@@ -44,9 +44,38 @@ fn a_delivered_message_stays_as_a_ghost_whose_timeout_drains() {
     assert_eq!(read(&working, "[data-line=n1] .is-ghost"), "1 c1: 155 ms");
     assert_eq!(read(&working, "[data-tray=c1] .is-held"), "1");
     assert_eq!(read(&crashed, "[data-line=n1] .is-ghost"), "1 c1: 55 ms");
-    assert_eq!(read(&crashed, "[data-node=c1]"), "consumer crashed  had 1 c1");
+    assert_eq!(read(&crashed, "[data-node=c1]"), "c1 consumer down  had 1");
     assert_eq!(read(&expired, "[data-line=n1] .is-overdue"), "1 timed out");
     assert_eq!(read(&story("queue-bug-timers-lost", 600), ".is-overdue"), "1 no timer");
+}
+
+#[test]
+fn a_ghost_counts_a_second_delivery() {
+    let ghost =
+        |time_ms| read(&story("queue-bug-silence-frees-credit", time_ms), ".is-ghost .number");
+    assert_eq!([150, 350].map(ghost), ["1", "1 ×2"]);
+}
+
+#[test]
+fn a_consumer_waits_for_the_ledger_until_its_ack_leaves() {
+    let text = r#"{ "lockstep": 1, "lab": "queue", "until": "1s",
+        "config": { "brokers": 1, "consumers": 1, "ledger": true, "work": "100ms",
+            "network": { "delay": ["20ms", "20ms"] } },
+        "choices": [ { "at": "200ms", "client": "p1", "put": "pay" } ] }"#;
+    let status = |ms: u64| read(&Rendered::of(&opened(text, ms * 1_000)), "[data-node=c1]");
+    let waits = "c1 consumer waits for the ledger 1 processed";
+    let has_sent = "c1 consumer ack 1: no reply yet 1 processed";
+    assert_eq!([355, 375, 395].map(status), [waits, waits, has_sent]);
+}
+
+#[test]
+fn a_phone_has_low_rows_in_a_picture_of_one_size() {
+    let room = Room { form: Form::Narrow, size_px: Some([360, 340]) };
+    for brokers in 1..=3 {
+        let layout = Layout::of_queue(names(brokers, 3, 1, true), room, true);
+        assert_eq!((layout.width, layout.height), room.upright());
+        assert!(layout.card(0).width > 3.0 * layout.card(0).height);
+    }
 }
 
 #[test]
@@ -113,11 +142,11 @@ fn a_thousand_messages_are_all_counted_in_few_envelopes() {
 
 /// Makes a row of `count` messages. Ghosts and lost messages have notes.
 fn row(look: Look, floats: bool, count: u64) -> Row {
-    let note = matches!(look, Look::Ghost | Look::Lost).then(String::new);
-    let item = |nth| Item {
+    let note = matches!(look, Look::Ghost | Look::Lost).then(|| "c1: 155 ms left".to_owned());
+    let item = |nth| Letter {
         floats,
         note: note.clone(),
-        ..Item::new(names(1, 0, 1, false), &format!("p1-{nth}"), look)
+        ..Letter::new(names(1, 0, 1, false), &format!("p1-{nth}"), look)
     };
     Row::new(look, (1..=count.min(20)).map(item).collect(), count)
 }
@@ -164,7 +193,7 @@ fn envelopes_and_their_words_stay_apart_within_a_full_line() {
     for (servers, room) in (1..=8).flat_map(|one| Room::samples().map(move |room| (one, room))) {
         for (ghosts, floating, lost) in [(0, 0, 0), (10, 0, 0), (10, 300, 0), (0, 300, 9)] {
             let card = Layout::of_queue(names(servers, 2, 1, false), room, true).card(0);
-            let mut line = Line::new(Area { left: 0.0, top: 0.0, ..card }, room.form == Form::Wide);
+            let mut line = Line::new(Area { left: 0.0, top: 0.0, ..card }, 88.0);
             let stock = Stock {
                 ghosts: row(Look::Ghost, false, ghosts),
                 waiting: row(Look::Waiting, false, 300),
@@ -212,7 +241,7 @@ fn tall_line(ghosts: Row, waiting: Row) -> Line {
         dead: none(Look::Dead),
         done: none(Look::Done),
     };
-    let mut line = Line::new(Area::new(0.0, 0.0, 390.0, 160.0), true);
+    let mut line = Line::new(Area::new(0.0, 0.0, 390.0, 160.0), 88.0);
     line.fill(Language::ENGLISH, stock, None);
     line
 }

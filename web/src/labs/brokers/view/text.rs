@@ -6,8 +6,9 @@ use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, HeldView};
 use crate::labs::Shown;
 use crate::labs::brokers::view::broker::lost;
 use crate::labs::brokers::view::clients::producer_status;
-use crate::labs::brokers::view::items::{Item, Row, Stock};
+use crate::labs::brokers::view::items::{Letter, Row, Stock};
 use crate::labs::brokers::view::short;
+use crate::shared::picture::signs::Outage;
 use crate::shared::words::{Language, say, tr};
 
 /// The most messages that are named in a row.
@@ -36,19 +37,15 @@ pub(in crate::labs::brokers) fn lines(shown: &Shown<'_>, view: &QueueView) -> Ve
 }
 
 fn outage(language: Language, is_up: bool, is_paused: bool) -> String {
-    match (is_up, is_paused) {
-        (false, _) => tr!(language, "crashed").to_owned(),
-        (_, true) => tr!(language, "paused").to_owned(),
-        _ => String::new(),
-    }
+    Outage::of(is_up, is_paused).map_or("", |outage| outage.word(language)).to_owned()
 }
 
 /// Describes a broker, with each kind of its messages.
 fn broker(shown: &Shown<'_>, view: &QueueView, broker: &BrokerView) -> String {
     let (language, names) = (shown.language, shown.run.session.names());
-    let stock = Stock::new(language, names, broker, view.metrics.done, lost(shown, view, broker));
+    let stock = Stock::new(language, names, broker, view, lost(shown, view, broker));
     let Stock { ghosts, waiting, floating, lost, copies, dead, done } = stock;
-    let item = |Item { text, note, .. }: Item| match note {
+    let item = |Letter { text, note, .. }: Letter| match note {
         Some(note) => language.with_aside(&text, &note),
         None => text,
     };

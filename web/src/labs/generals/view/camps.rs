@@ -2,19 +2,18 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::labs::generals::GeneralView;
-use yew::prelude::*;
+use yew::classes;
 
-use crate::labs::figure::{gliding, node};
 use crate::labs::generals::layout::Valley;
 use crate::labs::generals::view::{SIDES, large, state};
 use crate::labs::generals::{attackers, own};
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{letter_width, pressed, word};
-use crate::player::stage::message::translate;
+use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::Point;
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, Role, disc, fitted, group, list, path, text};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
-use crate::shared::words::number::tenths;
 
 const TENT: &str = "M-37 0l7-22L0-44l30 22 7 22H11L0-27-11 0z";
 const FLAG: &str = "M0-43v-15l14 4-14 4";
@@ -35,7 +34,7 @@ pub(super) fn camp(
     page: &Page<Action>,
     valley: Valley,
     general: &GeneralView,
-) -> Html {
+) -> Item {
     let (index, language, state) = (general.node.index(), shown.language, state(general));
     let card = shown.run.scene.layout.card(index);
     let [has, needs] = language.generals_known(general);
@@ -46,35 +45,41 @@ pub(super) fn camp(
     };
     let (label, value) = if state == LaneState::StayingBack { needs } else { has };
     let tent = if valley.is_wide { valley.side - 118.0 } else { 27.0 };
-    let tent = translate(Point::new(valley.inset(index, tent), valley.plateau));
+    let tent = Point::new(valley.inset(index, tent), valley.plateau);
     let top =
         if valley.is_wide { f64::midpoint(valley.plateau, card.bottom()) - 28.0 } else { card.top };
-    let at = |drop: f64| Point::new(valley.inset(index, 12.0), top + drop);
-    let room = card.width - 12.0;
-    let fact = language.with_label(label, &value);
-    let fact =
-        pressed("camp-fact", at(52.0), &fact, room, |text| text.chars().map(letter_width).sum());
-    let [x, y, width, height] = [card.left, card.top, card.width, card.height].map(tenths);
-    let content = html! {
-        <>
-            <rect class="body" {x} {y} {width} {height} rx="10" />
-            <g transform={tent + &facing(valley, index)}>
-                <circle class="hit" cy="-24" r="36" />
-                <path class="tent" d={TENT} />
-                <path class="banner" d={FLAG} />
-            </g>
-            { word("camp-name", at(16.0), &language.generals_name(general.name)) }
-            { large("camp-state", at(35.0), &status, room) }
-            { fact }
-        </>
-    };
-    let class = classes!("camp", SIDES[index], state_class(state));
-    node(shown, page, general.node, (class, Point::new(0.0, 0.0)), content)
+    let outage = Outage::of(general.up, general.paused);
+    let at = |drop: f64| Point::new(valley.inset(index, 10.0), top + drop);
+    let (room, fact) = (card.width - 8.0, language.with_label(label, &value));
+    let [plain, bold] =
+        [Font::PLAIN, Font::BOLD].map(|font| if index == 0 { font.start() } else { font.end() });
+    // On a phone, the badge of an outage stands in the line of the name.
+    let indent = if index == 1 && !valley.is_wide && outage.is_some() { -12.0 } else { 0.0 };
+    let name = language.generals_name(general.name);
+    let figure = list([
+        disc("hit", Point::new(0.0, -24.0), 36.0).role(Role::Hollow),
+        path("tent", TENT),
+        general.up.then(|| path("banner", FLAG)).into(),
+    ]);
+    let content = [
+        list([figure.with("transform", facing(valley, index))]).at(tent),
+        text("camp-name", at(11.0).shifted(indent, 0.0), bold.sized(14.0), &name),
+        large(
+            "camp-state state",
+            at(30.0),
+            bold.sized(if valley.is_wide { 15.0 } else { 14.0 }),
+            &status,
+            room,
+        ),
+        fitted("camp-fact", at(48.0), plain, &[&fact], room),
+    ];
+    let node = shown.node(page, Node::new(general.node, Outline::Card(card), outage), content);
+    node.class(classes!("camp", SIDES[index], state_class(state)))
 }
 
 /// Draws a general's army: beside his tent, or at the castle once he attacks. An army that has
 /// attacked alone is struck out.
-pub(super) fn army(shown: &Shown<'_>, valley: Valley, general: &GeneralView) -> Html {
+pub(super) fn army(shown: &Shown<'_>, valley: Valley, general: &GeneralView) -> Item {
     let index = general.node.index();
     let attacks = general.attacked == Some(true);
     let is_defeated = attacks && attackers(own(&shown.run.scene.view)) == Some(1);
@@ -83,15 +88,8 @@ pub(super) fn army(shown: &Shown<'_>, valley: Valley, general: &GeneralView) -> 
         true => valley.ground(valley.inset(index, valley.middle() - to_castle)),
         false => Point::new(valley.inset(index, valley.side - to_rim), valley.plateau),
     };
-    let content = html! {
-        <g transform={facing(valley, index)}>
-            <path class="soldiers" d={SOLDIERS} />
-            <path class="spears" d={SPEARS} />
-            if is_defeated {
-                <path class="struck" d="M-15-29 15 1M-15 1l30-30" />
-            }
-        </g>
-    };
-    let class = classes!("army", SIDES[index], is_defeated.then_some("defeated"));
-    gliding(index, class, Point::new(at.x, at.y + 1.0), content)
+    let cross = is_defeated.then(|| path("struck", "M-15-29 15 1M-15 1l30-30"));
+    let figure = list([path("soldiers", SOLDIERS), path("spears", SPEARS), cross.into()]);
+    let class = classes!("glides", "army", SIDES[index], is_defeated.then_some("defeated"));
+    group(class, [figure.with("transform", facing(valley, index))]).at(at.shifted(0.0, 1.0))
 }

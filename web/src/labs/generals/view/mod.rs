@@ -12,8 +12,9 @@ use crate::labs::generals::chain::Chain;
 use crate::labs::generals::layout::Valley;
 use crate::labs::generals::own;
 use crate::labs::{Action, Shown, timers};
-use crate::player::stage::drawn::{BOLD, facts, letter_width, pressed};
+use crate::player::stage::drawn::facts;
 use crate::shared::geometry::{Lane, Point};
+use crate::shared::picture::{Font, Item, fitted, group, list, path};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
 use crate::shared::words::number::tenths;
@@ -23,29 +24,25 @@ use crate::tools::inspect::view as inspect;
 const SIDES: [&str; 2] = ["west", "east"];
 
 /// Draws the valley, the clock and the chain.
-pub(super) fn backdrop(shown: &Shown<'_>) -> Html {
+pub(super) fn backdrop(shown: &Shown<'_>) -> Item {
     let (valley, chain) = (Valley::of(&shown.run.scene.layout), Chain::of(shown.run));
-    html! {
-        <g class="generals">
-            { scenery::land(valley) }
-            { scenery::clock(shown, valley) }
-            { links::chain(shown, valley, &chain) }
-        </g>
-    }
+    let chain = links::chain(shown, valley, &chain);
+    group("generals", [scenery::land(valley), scenery::clock(shown, valley), chain])
 }
 
 /// Draws the enemy, the camps, the armies and the messengers.
-pub(super) fn cast(shown: &Shown<'_>, page: &Page<Action>) -> Html {
+pub(super) fn cast(shown: &Shown<'_>, page: &Page<Action>) -> Item {
     let valley = Valley::of(&shown.run.scene.layout);
     let generals = || own(&shown.run.scene.view).iter();
-    html! {
-        <g class="generals">
-            { scenery::enemy(shown, valley, &Chain::of(shown.run)) }
-            <g>{ for generals().map(|general| camps::camp(shown, page, valley, general)) }</g>
-            <g>{ for generals().map(|general| camps::army(shown, valley, general)) }</g>
-            { scenery::messengers(shown, page, valley) }
-        </g>
-    }
+    group(
+        "generals",
+        [
+            scenery::enemy(shown, valley, &Chain::of(shown.run)),
+            list(generals().map(|general| camps::camp(shown, page, valley, general))),
+            list(generals().map(|general| camps::army(shown, valley, general))),
+            scenery::messengers(shown, page, valley),
+        ],
+    )
 }
 
 /// Draws a general's inspector.
@@ -72,21 +69,15 @@ const fn state(general: &GeneralView) -> LaneState {
     }
 }
 
-/// Draws a text of 15 units in bold, squeezed if it is wider than `room`.
-fn large(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, |text| 1.3 * text.chars().map(letter_width).sum::<f64>())
-}
-
-/// Draws a text of 12 units in bold, squeezed if it is wider than `room`.
-fn bold(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, |text| BOLD * text.chars().map(letter_width).sum::<f64>())
+/// Writes a line, in a smaller type if it is wider than `room`.
+fn large(class: &'static str, at: Point, font: Font, line: &str, room: f64) -> Item {
+    fitted(class, at, font.shrunk(line, room), &[line], room)
 }
 
 /// Draws an arrowhead at the end of a lane.
-fn arrowhead(lane: Lane) -> Html {
+fn arrowhead(lane: Lane) -> Item {
     let [left, right] = lane.across(1.0, -11.0, 5.5);
-    let d = format!("M{}L{}L{}z", pair(lane.to), pair(left), pair(right));
-    html! { <path class="tip" {d} /> }
+    path("tip", format!("M{}L{}L{}z", pair(lane.to), pair(left), pair(right)))
 }
 
 /// Writes a point for a path.

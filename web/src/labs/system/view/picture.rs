@@ -7,7 +7,7 @@ use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::labs::brokers::view::shapes::text_width;
+use crate::shared::picture::Font;
 use crate::labs::figure;
 use crate::labs::system::journey::Journey;
 use crate::labs::system::plan::{Plan, Shape};
@@ -125,7 +125,7 @@ pub(super) fn width(class: &str, said: &str) -> f64 {
         _ if class.contains("is-bold") => 1.03,
         _ => 0.94,
     };
-    size * (text_width(said) - 3.0 * real(said.matches('·').count() as u64))
+    size * (Font::BOLD.width(said) - 3.0 * real(said.matches('·').count() as u64))
 }
 
 /// Draws a text of two parts, of which the second has the class `tone`. A text that is wider than

@@ -5,6 +5,7 @@ use lockstep_core::labs::brokers::protocol::record::State;
 use yew::prelude::*;
 
 use crate::labs::brokers::view::shapes::{Look, drain, envelope};
+use crate::shared::picture::svg;
 use crate::labs::figure::rounded;
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
@@ -36,8 +37,8 @@ impl Picture<'_> {
             let timer = timer.map(|it| fraction(0, it.length_us, it.left_us));
             html! {
                 <g class={classes!("envelope", look.class())} transform={translate(at)}>
-                    { envelope("", size, false) }
-                    { for timer.map(|left| drain(size.1 / 2.0 - 4.5, size.0 - 10.0, left)) }
+                    { svg(envelope("", size, false)) }
+                    { for timer.map(|left| svg(drain(size.1 / 2.0 - 4.5, size.0 - 10.0, left))) }
                 </g>
             }
         };
