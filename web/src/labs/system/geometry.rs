@@ -12,7 +12,10 @@ use crate::shared::table::Own;
 use crate::shared::words::number::whole;
 
 /// The distance from one line of text to the next.
-pub(super) const LINE: f64 = 16.0;
+pub(super) const LINE: f64 = 14.0;
+/// The size of a story's pictures on a phone, relative to that in other labs. It gives a layer room
+/// for the footer, and the whole picture the same scale. In 360 × 340 pixels, text has 10.
+pub(super) const ENLARGED: f64 = 12.0 / 11.0;
 /// The length of the line that stands for a link to the store.
 const STORE_LINK: f64 = 44.0;
 
@@ -36,18 +39,19 @@ pub(super) fn whole_system(names: Names, room: Room, told: bool) -> Layout {
     }
 }
 
-/// Returns the height of the footer below a layer.
-const fn footer_height(form: Form, told: bool) -> f64 {
+/// Returns the height of the footer below a layer, except in a story on a phone.
+const fn fixed_footer(form: Form, told: bool) -> Option<f64> {
     match form {
-        Form::Wide => LINE + 6.0,
-        Form::Narrow if told => 3.0 * LINE + 7.0,
-        Form::Narrow => 2.0 * LINE,
+        Form::Wide => Some(22.0),
+        Form::Narrow if told => None,
+        Form::Narrow => Some(33.0),
     }
 }
 
 /// Returns the place of the footer, if a layer is shown alone.
 pub(super) fn footer(layout: &Layout) -> Option<Area> {
-    let height = footer_height(layout.form, layout.told);
+    let height =
+        fixed_footer(layout.form, layout.told).unwrap_or(layout.height * (1.0 - 1.0 / ENLARGED));
     let area = Area::new(2.0, layout.height - height, layout.width - 4.0, height);
     (layout.lab != Lab::System).then_some(area)
 }
@@ -62,9 +66,9 @@ pub(super) fn alone(
     shown: Option<&Layout>,
 ) -> Layout {
     let names = session.names();
-    let footer = footer_height(room.form, told);
+    let footer = fixed_footer(room.form, told);
     // A unit is about 5/4 of a pixel.
-    let footer_px = u32::try_from(whole(footer * 1.25)).unwrap_or(0);
+    let footer_px = u32::try_from(whole(footer.unwrap_or(0.0) * 1.25)).unwrap_or(0);
     let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);
     let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
     let layout = match lab {
@@ -81,7 +85,8 @@ pub(super) fn alone(
     };
     let homes = usize::from(names.homes).min(layout.bodies());
     let colocated = if lab == Lab::Cache { homes } else { layout.colocated };
-    Layout { height: layout.height + footer, colocated, ..layout }
+    let height = footer.map_or(layout.height * ENLARGED, |footer| layout.height + footer);
+    Layout { height, colocated, ..layout }
 }
 
 /// Returns the lane of a message, which joins the parts of its layer. Between two machines it is

@@ -40,7 +40,7 @@ use crate::labs;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -123,7 +123,7 @@ impl LabPage for SystemPage {
     }
 
     fn footer(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::footer::footer(shown, page))
+        view::footer::footer(shown, page)
     }
 
     fn show_layer(&self, run: &mut Run, layer: Lab) {
@@ -135,7 +135,7 @@ impl LabPage for SystemPage {
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::picture::picture(shown, page))
+        view::picture::picture(shown, page)
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

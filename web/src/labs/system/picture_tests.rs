@@ -15,6 +15,7 @@ use crate::labs::system::journey::Journey;
 use crate::labs::system::update::Sight;
 use crate::labs::system::{geometry, orders, own};
 use crate::screens::story;
+use crate::shared::geometry::Form;
 
 /// Opens a run with an order, a deadlock, a crashed worker and a crashed leader.
 fn eventful() -> Model {
@@ -109,8 +110,9 @@ fn the_picture_tells_each_event_in_words() {
         (580, "[data-node=n3] .held-locks", "c1 book c2 waits"),
         (580, "[data-node=n2] .price-tags", "S 12 book"),
         (580, "[data-node=n3] .machine-queue", "with w1"),
+        (560, ".machine-queue:has(.is-copy)", "1 copy"),
         (580, ".order-ticket", "book, 12"),
-        (2_570, "[data-node=w1]", "stopped"),
+        (2_570, "[data-node=w1]", "down"),
         (2_570, "[data-node=w2]", "delivery 2"),
         (2_600, ".order-status", "the post refused a second parcel"),
         (2_600, ".shipped-count", "2 parcels"),
@@ -118,12 +120,34 @@ fn the_picture_tells_each_event_in_words() {
         (3_930, ".failed-try", "no answer"),
         (3_930, "[data-node=n2] .log-cells", "2 of 3 agree"),
         (3_930, "[data-node=n1] .pulses .bad", "n3"),
+        (6_000, "[data-node=n3]", "n3 down"),
+        (6_000, "[data-node=n1] .pulses", "n3 failed, say 6/6 detectors"),
         (7_001, "[data-node=n3] .log-cells", "lacks"),
     ] {
         let text = text_at(&mut model, time_ms, selector);
         assert!(text.contains(expected), "{selector} at {time_ms} ms: {text}");
     }
     assert!(!text_at(&mut model, 7_900, "[data-node=n3]").contains("lacks"));
+}
+
+#[test]
+fn on_a_phone_the_picture_shows_what_a_caption_says_of_caches_and_copies() {
+    let early = "story=system-bug-home-moves-early";
+    for (story, step, selector, expected) in [
+        (early, 1, "[data-node=c1]", "lease: "),
+        (early, 1, "[data-node=n2]", "home of book"),
+        (early, 2, "[data-node=n1]", "wants 15"),
+        (early, 3, "[data-node=n1]", "home of book"),
+        (early, 3, "[data-node=c1]", "E 12 stale"),
+        ("demo", 20, ".order-footer", "pen 5"),
+    ] {
+        let mut model = page();
+        model.run.window.form = Form::Narrow;
+        act(&mut model, [Action::Open(Open::Visit(None, format!("{story}&step={step}")))]);
+        settle(&mut model);
+        let text = Rendered::of(&model).text(&format!(".stage {selector}"));
+        assert!(text.contains(expected), "{story}, step {step}: {text}");
+    }
 }
 
 #[test]

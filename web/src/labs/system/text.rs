@@ -17,11 +17,9 @@ pub(super) fn lines(shown: &Shown<'_>) -> Vec<String> {
     }));
     lines.extend(view.servers.iter().map(|server| machine(shown, server)));
     let others = system.shop.nodes.iter().skip(view.servers.len()).filter(|(_, how)| *how != "up");
-    lines.extend(
-        others.map(|(name, how)| {
-            language.with_label(&language.node_label(*name), language.outage(how))
-        }),
-    );
+    lines.extend(others.map(|(name, how)| {
+        language.with_label(&language.node_label(*name), language.node_condition(how))
+    }));
     let shipped = system.shop.shipped;
     lines.push(language.stock(system));
     lines.push(plural!(language, shipped, "{shipped} parcel shipped", "{shipped} parcels shipped"));

@@ -7,9 +7,8 @@ use crate::player::map::packing::{Group, Spot, pack};
 use crate::player::map::projection::Projection;
 use crate::player::map::regions::coordinates;
 use crate::player::map::routes;
-use crate::player::stage::drawn::width;
 use crate::shared::geometry::{
-    Area, Body, Form, LABEL_DROP, LOWEST, Layout, Point, RING_GAP, Room, Router,
+    Area, Body, Font, Form, LABEL_DROP, LOWEST, Layout, Point, RING_GAP, Room, Router,
 };
 use crate::shared::table::Own;
 use crate::shared::words::Language;
@@ -22,13 +21,15 @@ const SIDE_WIDTH: f64 = 300.0;
 /// The least width of a panel whose title and legend share a line.
 pub(super) const BROAD_PANEL_WIDTH: f64 = 700.0;
 /// The height that a map with the panel below it gets, if the room allows.
-const MAP_HEIGHT: f64 = 280.0;
+const MAP_HEIGHT: f64 = 264.0;
 /// The least height of such a map. In a lower room, the panel moves beside it.
 const MIN_MAP_HEIGHT: f64 = 215.0;
-/// The least height of the map on a phone.
+/// The least height of the laboratory's map on a phone.
 const NARROW_MAP_HEIGHT: f64 = 300.0;
 /// The height that a drawing gains when its nodes do not fit. The first step needs no scrolling.
 const GROWTH: f64 = 15.0;
+/// The type of a place's name.
+pub(super) const TITLE: Font = Font::BOLD.sized(13.0);
 /// The height of a place's name.
 const TITLE_HEIGHT: f64 = 24.0;
 /// The space that stays free round a dot.
@@ -59,7 +60,7 @@ const SIZES: [Sizes; 4] = [
 /// The width of a server's role.
 const ROLE_WIDTH: f64 = 66.0;
 /// The room for the title of nodes without a place, which translations make longer.
-const NO_PLACE_WIDTH: f64 = 82.8;
+const NO_PLACE_WIDTH: f64 = 98.0;
 
 /// The inputs of a map's layout, besides its room.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,10 +117,12 @@ impl Chart {
 
 /// Lays the nodes of `plain` out on a map. If they do not fit, the drawing grows downwards.
 pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout {
+    // On a phone, large nodes would push each other far from their cities.
+    let sizes = &SIZES[if room.form == Form::Narrow { 2 } else { 0 }..];
     let mut extra_height = 0.0;
     loop {
-        let frame = frame(room, contents.lines, extra_height);
-        if let Some(layout) = SIZES.iter().find_map(|it| attempt(plain, contents, frame, *it)) {
+        let frame = frame(room, plain.told, contents.lines, extra_height);
+        if let Some(layout) = sizes.iter().find_map(|it| attempt(plain, contents, frame, *it)) {
             return layout;
         }
         extra_height += GROWTH;
@@ -127,7 +130,7 @@ pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout
 }
 
 /// Divides a room into the map and the panel. The panel is below the map, unless the room is low.
-fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
+fn frame(room: Room, told: bool, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
     let panel_height = |legend: u64| match lines {
         0 => 0.0,
         _ => LINE_HEIGHT * real(lines as u64 + legend) + 8.0,
@@ -136,6 +139,10 @@ fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
     let below = panel_height(u64::from(room_width < BROAD_PANEL_WIDTH || room.form != Form::Wide));
     let is_low = room_height < MIN_MAP_HEIGHT + below + extra_height;
     let (width, height) = match room.form {
+        Form::Narrow if told => {
+            let (width, height) = room.upright();
+            (width, height.max(MIN_MAP_HEIGHT + below) + extra_height)
+        }
         Form::Narrow => (366.0, NARROW_MAP_HEIGHT + extra_height + below),
         Form::Wide if lines == 0 => room.filled(500.0, LOWEST + extra_height),
         Form::Wide if is_low && room_width >= BROAD_PANEL_WIDTH => {
@@ -254,8 +261,8 @@ fn groups(
     groups
 }
 
-/// Returns the point near which a group of the place at `dot` stands. Servers move away from the
-/// nearest other dot and outwards. Clients move inwards, so that their arrows pass no server.
+/// Returns the point near which a group of the place at `dot` stands. Servers move sideways from a
+/// close dot, or else outwards. Clients move inwards, so that their arrows pass no server.
 fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
     let moved = |from: Point, to: Point, by: f64| from.towards(to, by / from.distance(to).max(1.0));
     let (centre, reach) = (area.card().centre(), (area.width / 10.0).min(90.0));
@@ -264,14 +271,15 @@ fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
     }
     let others = dots.iter().filter(|other| (0.1..reach).contains(&other.distance(dot)));
     let nearest = others.min_by(|one, other| one.distance(dot).total_cmp(&other.distance(dot)));
-    moved(nearest.map_or(dot, |other| moved(dot, *other, -40.0)), centre, -0.6 * reach)
+    let aside = |other: &Point| dot.shifted(60.0_f64.copysign(dot.x - other.x), dot.y - other.y);
+    nearest.map_or_else(|| moved(dot, centre, -0.6 * reach), aside)
 }
 
 /// Returns the width of a place's name and its menu's icon. The layout is the same in every
 /// language: a translated name is about as wide as the English one.
 fn title_width(place: Option<Place>) -> f64 {
-    let name = place.map_or(NO_PLACE_WIDTH, |place| width(&Language::ENGLISH.place(place)));
-    1.16 * name + 30.0
+    let name = place.map_or(NO_PLACE_WIDTH, |place| TITLE.width(&Language::ENGLISH.place(place)));
+    name + 28.0
 }
 
 /// Returns a layout with each node in its cell. The lab still decides which nodes talk.
@@ -371,6 +379,27 @@ mod tests {
             [0, 1, 2].map(|it| known.sites[it].dot.expect("a dot"));
         assert!(known.projection.is_some() && frankfurt.y < oregon.y && oregon.y < singapore.y);
         assert_eq!(chart(["frankfurt", "singapore", "my_rack"]).projection, None);
+    }
+
+    #[test]
+    fn on_a_phone_a_server_stands_near_its_city() {
+        let names = Names { servers: 3, clients: 1, ..Names::default() };
+        let contents =
+            dealt(names, true, &["jakarta", "singapore", "virginia"].map(Place::named), 5);
+        for size_px in [[360, 340], [390, 426], [390, 600]] {
+            let room = Room { form: Form::Narrow, size_px: Some(size_px) };
+            let layout =
+                lay_out(&Layout { told: true, ..Layout::new(1, 0, room) }, &contents, room);
+            assert_eq!((layout.width, layout.height), room.upright());
+            for (place, site) in Chart::of(&layout).expect("it is a map").places() {
+                let (server, dot) = (layout.place(site.nodes[0]), site.dot.expect("it has one"));
+                assert!(server.distance(dot) < 80.0, "{place} in {size_px:?}");
+                assert!(
+                    site.nodes != [1] || (server.y - dot.y).abs() < 25.0,
+                    "Singapore's latitude"
+                );
+            }
+        }
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use crate::player::map::regions::Coordinates;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::words::number::real;
 
 /// The largest scale, in units per degree. The outline is too coarse for more.
 const MAX_SCALE: f64 = 6.0;
@@ -31,13 +32,16 @@ impl Projection {
         let (west, width) = edges.min_by(|one, other| one.1.total_cmp(&other.1))?;
         let north = coordinates().map(|(_, north)| north).fold(f64::MIN, f64::max);
         let south = coordinates().map(|(_, north)| north).fold(f64::MAX, f64::min);
-        let across = (area.width * 0.72 / width.max(1.0)).min(MAX_SCALE);
+        // Centring on the mean gives the wider margin to the side with more cities.
+        let offsets = coordinates().map(|(east, _)| (east - west).rem_euclid(360.0));
+        let mean = offsets.sum::<f64>() / real(cities.len() as u64);
+        let across = (area.width * 0.36 / mean.max(width - mean).max(1.0)).min(MAX_SCALE);
         let along = (area.height * 0.56 / (north - south).max(1.0)).min(MAX_SCALE);
         let scale = (across.min(along * MAX_STRETCH), along.min(across * MAX_STRETCH));
         let size = (area.width.min(360.0 * scale.0), area.height);
         Some(Self {
             area: Area::around(area.card().centre(), size),
-            centre: ((west + width / 2.0).rem_euclid(360.0), f64::midpoint(north, south)),
+            centre: ((west + mean).rem_euclid(360.0), f64::midpoint(north, south)),
             scale,
         })
     }

@@ -25,7 +25,7 @@ pub(super) fn bends(layout: &Layout, sites: &[Site], area: Area) -> Vec<f64> {
             let points = (1..SAMPLES).map(|it| lane.at(f64::from(it) / f64::from(SAMPLES)));
             let collides = |point: &Point| {
                 let near = Area::around(*point, (MAX_SPREAD, MAX_SPREAD));
-                !contains(area, near) || obstacles.iter().any(|it| it.overlaps(near))
+                !area.contains(near) || obstacles.iter().any(|it| it.overlaps(near))
             };
             points.filter(collides).count()
         };
@@ -35,14 +35,6 @@ pub(super) fn bends(layout: &Layout, sites: &[Site], area: Area) -> Vec<f64> {
         bends[low * count + high] = best.unwrap_or(0.0);
     }
     bends
-}
-
-/// Tells whether `inner` lies within `outer`.
-pub(super) fn contains(outer: Area, inner: Area) -> bool {
-    outer.left <= inner.left
-        && outer.top <= inner.top
-        && inner.left + inner.width <= outer.left + outer.width
-        && inner.bottom() <= outer.bottom()
 }
 
 /// Returns the link between two nodes if `beside` is 0, and the lane of this direction if it is 1.

@@ -39,7 +39,7 @@ impl Outline {
     }
 
     /// Returns the place of a badge, at the upper right.
-    fn corner(self) -> Point {
+    pub(crate) fn corner(self) -> Point {
         match self {
             Self::Disc(radius) => {
                 let side = (0.74 * radius).max(0.5 * radius + 6.0);

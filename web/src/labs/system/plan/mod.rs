@@ -41,6 +41,7 @@ pub(super) struct Machine {
     /// The card with the queue. The order leaves the machine for the store between the two.
     pub(super) back: Area,
     pub(super) ring: Area,
+    /// The line of the role. If it has a height, the term stands that far below.
     pub(super) role: Area,
     pub(super) pulses: Area,
     pub(super) log: Area,
@@ -59,7 +60,7 @@ pub(super) struct Spot {
     pub(super) zoom: f64,
     /// The point at which the order's line touches it.
     pub(super) port: Point,
-    /// The room for a line of text, whose baseline is the top. It is empty if there is none.
+    /// The room for a line of text, whose middle is the top. It is empty if there is none.
     pub(super) note: Area,
     /// The area that takes taps.
     pub(super) card: Area,
@@ -80,7 +81,7 @@ pub(super) struct Plan {
     pub(super) turns: [f64; 6],
     /// The headings of shops, machines, heartbeats, the five stages and the post.
     pub(super) headings: [Area; 9],
-    /// The room for the order's status, whose first baseline is the top.
+    /// The room for the order's status, whose top is the middle of its first line.
     pub(super) status: Area,
 }
 

@@ -112,7 +112,7 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
             base,
             zoom,
             port: Point::new(base.x, base.y + 17.0 * zoom),
-            note: Area::new(base.x - room / 2.0, base.y - height - 10.0, room, 0.0),
+            note: Area::new(base.x - room / 2.0, base.y - height - 15.0, room, 0.0),
             card: Area::new(base.x - width / 2.0, base.y - height - 2.0, width, height + 4.0),
         }
     };
@@ -134,7 +134,7 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
         base,
         zoom: 1.0,
         port: Point::new(base.x, rows.bottom() + 12.0),
-        note: Area::new(base.x + 42.0, base.y - 20.0, 250.0, 0.0),
+        note: Area::new(base.x + 42.0, base.y - 25.0, 250.0, 0.0),
         card: Area::new(base.x - 32.0, base.y - 42.0, 64.0, 43.0),
     };
     spots.extend([store, post]);
@@ -160,7 +160,7 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
             title([876.0, 974.0]),
             title([982.0, 1_067.0]),
         ],
-        status: Area::new(16.0 * stretch, rows.bottom() + 21.0, base.x - 80.0, 0.0),
+        status: Area::new(16.0 * stretch, rows.bottom() + 17.0, base.x - 80.0, 0.0),
     }
 }
 
@@ -182,7 +182,7 @@ fn machine(grid: &Grid, row: Area, stretch: f64, has_labels: bool) -> Machine {
         front: part(grid.front, row.top, row.height),
         back,
         ring: Area::new(grid.ring * stretch - ring / 2.0, ring_top, ring, ring),
-        role: part(grid.role, top + 12.0, 0.0),
+        role: part(grid.role, top + 8.0, 0.0),
         pulses: part(grid.role, top + 17.0, if has_labels { height - 1.0 } else { 15.0 }),
         log: part(grid.log, top, height),
         locks: part(grid.locks, top, height),

@@ -26,7 +26,7 @@ fn all_sizes() -> Vec<Names> {
 
 #[test]
 fn nodes_and_the_parts_of_machines_stay_apart_in_every_size_and_room() {
-    let more = [room(Form::Narrow, [390, 442]), room(Form::Narrow, [390, 600])];
+    let more = [[360, 340], [390, 442], [390, 600]].map(|size| room(Form::Narrow, size));
     let small = [room(Form::Wide, [270, 160]), room(Form::Wide, [320, 500])];
     for room in Room::samples().chain(more).chain(small) {
         for names in all_sizes() {

@@ -3,20 +3,20 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::system::timing::Stage;
-use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::figure::rounded;
 use crate::labs::system::update::Sight;
 use crate::labs::system::view::picture::Picture;
+use crate::labs::system::view::texts::{LARGE, two_tones};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, group, list, rect, title};
 use crate::shared::words::{plural, say, tr};
 
 /// The time from which a stage is marked as slow, in microseconds.
 const SLOW_US: u64 = 200_000;
 
 impl Picture<'_> {
-    pub(super) fn headings(&self) -> Html {
+    pub(super) fn headings(&self) -> Item {
         let (language, shop, is_upright) = (self.language, &self.system.shop, self.is_upright());
         let [shops, machines, beats, stages @ .., post] = self.plan.headings;
         let count = shop.under_way.len();
@@ -26,49 +26,42 @@ impl Picture<'_> {
         };
         let shipped = shop.shipped;
         let parcels = plural!(language, shipped, "{shipped} parcel", "{shipped} parcels");
-        let hears = if is_upright {
-            tr!(language, "heartbeats", context = "heading")
-        } else {
-            tr!(language, "and the heartbeats it hears")
-        };
-        let hears = self.text(
-            "at-start minor",
-            Point::new(beats.left, beats.top + 13.0),
-            hears,
-            beats.width,
-        );
-        let below_van = Point::new(post.middle(), post.top + 2.0);
+        let hears = [
+            tr!(language, "and the heartbeats it hears"),
+            tr!(language, "heartbeats", context = "heading"),
+            tr!(language, "hears", context = "heading: a machine hears heartbeats"),
+        ];
+        let hears = self.text("minor", beats.shifted(0.0, 9.0), Font::PLAIN.start(), &hears);
         let machine = self.title(machines, 0.0, tr!(language, "Machine", context = "heading"));
-        html! {
-            <>
-                { self.title(shops, 0.0, tr!(language, "Shop")) }
-                { self.subtitle(shops, 0.0, ("", "", &open)) }
-                { self.opening(Lab::Raft, machines, machine) }
-                { self.opening(Lab::Detectors, beats, hears) }
-                { for Stage::ALL.map(|stage| self.stage_heading(stage, stages[stage as usize])) }
-                <g class="shipped-count">
-                    if is_upright {
-                        { self.text("is-bold", below_van, &parcels, post.width) }
-                    } else {
-                        { self.title(post, 0.0, tr!(language, "Shipped", context = "heading")) }
-                        { self.subtitle(post, 0.0, ("", "", &parcels)) }
-                    }
-                </g>
-            </>
-        }
+        let shipped = if is_upright {
+            list([self.text("", post, Font::BOLD.end(), &[&parcels])])
+        } else {
+            let title = self.title(post, 0.0, tr!(language, "Shipped", context = "heading"));
+            list([title, self.subtitle(post, 0.0, "", &[[&parcels, ""]])])
+        };
+        list([
+            self.title(shops, 0.0, tr!(language, "Shop")),
+            self.subtitle(shops, 0.0, "", &[[&open, ""]]),
+            self.opening(Lab::Raft, machines, machine),
+            self.opening(Lab::Detectors, beats, hears),
+            list(Stage::ALL.map(|stage| self.stage_heading(stage, stages[stage as usize]))),
+            shipped.class("shipped-count"),
+        ])
     }
 
-    fn title(&self, area: Area, indent: f64, said: &str) -> Html {
-        let class = if self.is_upright() { "at-start is-bold" } else { "at-start is-large" };
-        self.text(class, Point::new(area.left + indent, area.top + 16.0), said, area.width - indent)
+    fn title(&self, area: Area, indent: f64, said: &str) -> Item {
+        let font = if self.is_upright() { Font::BOLD } else { LARGE };
+        let line = Area { width: area.width - indent, ..area.shifted(indent, 11.0) };
+        self.text("", line, font.start(), &[said])
     }
 
-    fn subtitle(&self, area: Area, indent: f64, said: (&str, &'static str, &str)) -> Html {
-        let at = Point::new(area.left + indent, area.top + 34.0);
-        self.two_tones("at-start minor", at, said, area.width - indent)
+    fn subtitle(&self, area: Area, indent: f64, tone: &'static str, forms: &[[&str; 2]]) -> Item {
+        let drop = if self.is_upright() { 27.0 } else { 30.0 };
+        let line = Area { width: area.width - indent, ..area.shifted(indent, drop) };
+        two_tones(["minor", tone], line, Font::PLAIN, forms)
     }
 
-    fn stage_heading(&self, stage: Stage, area: Area) -> Html {
+    fn stage_heading(&self, stage: Stage, area: Area) -> Item {
         let (language, is_upright) = (self.language, self.is_upright());
         let (layer, title, about) = match stage {
             Stage::Lock => (
@@ -98,19 +91,19 @@ impl Picture<'_> {
         let about = match (about, time.as_str()) {
             _ if is_upright => String::new(),
             ("", _) | (_, "") => about.to_owned(),
-            _ => format!("{about} · "),
+            _ => format!("{about} ·"),
         };
-        let tone = if time_us >= SLOW_US { "is-bold busy" } else { "plain-tone" };
+        let tone = if time_us >= SLOW_US { "busy" } else { "" };
         // In columns, the number stands beside the time, and in rows beside the title.
-        let (y, indents) = if is_upright { (30.0, (0.0, 21.0)) } else { (10.5, (24.0, 0.0)) };
+        let (x, y, indents) =
+            if is_upright { (7.0, 27.0, (0.0, 17.0)) } else { (9.5, 10.5, (24.0, 0.0)) };
         let indent = if about.is_empty() && !is_upright { indents.0 } else { indents.1 };
-        let content = html! {
-            <g class="stage-heading">
-                { self.number(stage, Point::new(area.left + 9.5, area.top + y), class) }
-                { self.title(area, indents.0, title) }
-                { self.subtitle(area, indent, (&about, tone, &time)) }
-            </g>
-        };
+        let parts = [
+            self.number(stage, Point::new(area.left + x, area.top + y), class),
+            self.title(area, indents.0, title),
+            self.subtitle(area, indent, tone, &[[&about, &time], ["", &time]]),
+        ];
+        let content = group("stage-heading", parts);
         match layer {
             Some(layer) => self.opening(layer, area, content),
             None => content,
@@ -118,22 +111,12 @@ impl Picture<'_> {
     }
 
     /// Makes a heading the button that opens a layer.
-    fn opening(&self, layer: Lab, area: Area, content: Html) -> Html {
-        let target = Area { left: area.left - 2.0, width: area.width + 4.0, ..area };
-        let (open, name) = (Action::System(Sight::Alone(layer)), self.language.lab(layer));
-        html! {
-            <g
-                class="layer-heading"
-                role="button"
-                tabindex="0"
-                data-layer={layer.name()}
-                onclick={self.page.on::<MouseEvent>(open.clone())}
-                onkeydown={self.page.on_key(open)}
-            >
-                <title>{ say!(self.language, "Open the layer: {name}") }</title>
-                { rounded("outline", target, 6.0) }
-                { content }
-            </g>
-        }
+    fn opening(&self, layer: Lab, area: Area, content: Item) -> Item {
+        let name = self.language.lab(layer);
+        let tip = title(say!(self.language, "Open the layer: {name}"));
+        let target = rect("outline", area.inset(-2.0, 0.0), 6.0).role(Role::Hollow);
+        group("layer-heading", [tip, target, content])
+            .button(self.page, Action::System(Sight::Alone(layer)))
+            .with("data-layer", layer.name())
     }
 }

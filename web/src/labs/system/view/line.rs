@@ -3,16 +3,18 @@
 use lockstep_core::labs::system::route::FailedTry;
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
-use yew::prelude::*;
 
-use crate::labs::figure::{Outage, rounded};
 use crate::labs::system::geometry::LINE;
-use crate::labs::system::journey::{Journey, path};
+use crate::labs::system::journey::{self, Journey};
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::log::LOCK_ICON;
 use crate::labs::system::view::parties::PARCEL;
-use crate::labs::system::view::picture::{Picture, baseline, disc, shape, width};
+use crate::labs::system::view::picture::{Picture, shape};
+use crate::labs::system::view::texts::two_tones;
+use crate::player::stage::node::Outline;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, Role, disc, group, list, path, rect};
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::tr;
 
@@ -26,45 +28,52 @@ const ENVELOPE_ICON: &str = "M-7-5h14v10h-14zM-7-5l7 6 7-6";
 
 impl Picture<'_> {
     /// Draws everything that belongs to orders. It lets taps through to the nodes below it.
-    pub(super) fn line(&self) -> Html {
+    pub(super) fn line(&self) -> Item {
         let has_ended = |it: &OrderView| it.route.is_lock_only && it.timing.stage.is_none();
         let followed = self.order.filter(|order| !has_ended(order)).zip(self.journey.as_ref());
         let line = |(_, journey): (_, &Journey)| {
-            let stubs: String = journey.stubs.iter().map(|(_, corners)| path(corners)).collect();
-            html! {
-                <>
-                    <path class="order-stub" d={stubs} />
-                    <path class="order-line" d={path(&journey.line)} />
-                    { disc("order-start", journey.line[0], 5.5) }
-                </>
-            }
+            let stubs: String =
+                journey.stubs.iter().map(|(_, corners)| journey::path(corners)).collect();
+            // In columns, the line runs through the machines' badges, which must stay on top.
+            let machines = self.view.servers.iter().zip(&self.plan.machines);
+            let badges = machines.filter(|_| self.is_upright()).filter_map(|(server, place)| {
+                Some(
+                    Outage::of(server.up, server.paused)?
+                        .badge(Outline::Board(place.front).corner()),
+                )
+            });
+            list([
+                path("order-stub", stubs),
+                path("order-line", journey::path(&journey.line)),
+                disc("order-start", journey.line[0], 5.5),
+                list(badges),
+            ])
         };
-        let status = self.order.map_or_else(|| self.hint(), |order| self.status(order));
+        let status = || self.order.map_or_else(|| self.hint(), |order| self.status(order));
         let marks = |(order, journey): (&OrderView, &Journey)| {
             let passed =
                 journey.passed.iter().map(|(stage, at)| self.number(*stage, *at, "is-done"));
             let failed = journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end));
-            html! { <><g>{ for passed }</g><g>{ for failed }</g>{ self.ticket(order, journey) }</> }
+            list([list(passed), list(failed), self.ticket(order, journey)])
         };
-        html! {
-            <g class="order">
-                <g>{ for followed.map(line) }</g>
-                <path class="order-dots" d={self.dots()} />
-                <g>{ for followed.map(marks) }</g>
-                <g class="order-status">{ status }</g>
-            </g>
-        }
+        let parts = [
+            followed.map(line).into(),
+            path("order-dots", self.dots()),
+            followed.map(marks).into(),
+            group("order-status", (self.plan.shape != Shape::Miniature).then(status)),
+        ];
+        group("order", parts)
     }
 
     /// Draws the number of a stage on a disc.
-    pub(super) fn number(&self, stage: Stage, at: Point, class: &'static str) -> Html {
-        let radius = if self.plan.shape == Shape::Miniature { 6.0 } else { 9.5 };
-        html! {
-            <g class={classes!("stage-number", class)}>
-                { disc("", at, radius) }
-                { self.text("is-bold", baseline(at), &(stage as usize + 1).to_string(), 12.0) }
-            </g>
-        }
+    pub(super) fn number(&self, stage: Stage, at: Point, class: &'static str) -> Item {
+        let radius = match self.plan.shape {
+            Shape::Rows => 9.5,
+            Shape::Columns => 8.5,
+            Shape::Miniature => 6.0,
+        };
+        let number = self.word("", at, Font::BOLD, &(stage as usize + 1).to_string());
+        group("stage-number", [disc("", at, radius).role(Role::Sign), number]).class(class)
     }
 
     /// Returns the path of the other orders' dots, which queue up before their stations.
@@ -95,29 +104,25 @@ impl Picture<'_> {
     }
 
     /// Marks the end of a failed try with a cross, and in rows with the reason.
-    fn failed(&self, failed: FailedTry, end: Point) -> Html {
+    fn failed(&self, failed: FailedTry, end: Point) -> Item {
         let said = self.language.setback(failed.why);
-        let room = if failed.stage == Stage::Lock { 130.0 } else { 74.0 };
         let is_on_station =
             self.order.is_some_and(|it| it.route.node(failed.stage) == Some(failed.node));
         if self.plan.shape != Shape::Rows || is_on_station && failed.stage != Stage::Lock {
-            return html! { <g class="failed-try">{ Outage::Down.badge(end, 8.0) }</g> };
+            return group("failed-try", [Outage::Down.badge(end)]);
         }
-        let width = width("is-bold", said).min(room);
-        let pill = Area::around(end, (width + 28.0, 19.0));
-        let at = baseline(Point::new(pill.left + 21.0, end.y));
-        html! {
-            <g class="failed-try">
-                { rounded("failed-pill", pill, 9.5) }
-                { Outage::Down.badge(Point::new(pill.left + 9.5, end.y), 8.5) }
-                { self.text("at-start is-bold bad", at, said, room) }
-            </g>
-        }
+        let pill = Area::around(end, (Font::BOLD.width(said) + 28.0, 19.0));
+        let parts = [
+            rect("failed-pill", pill, 9.5).role(Role::Sign),
+            Outage::Down.badge(Point::new(pill.left + 9.5, end.y)),
+            self.word("bad", Point::new(pill.left + 21.0, end.y), Font::BOLD.start(), said),
+        ];
+        group("failed-try", parts)
     }
 
     /// Draws the ticket at the end of the line. Its icon tells the stage. Only rows have room for
     /// its item and price.
-    fn ticket(&self, order: &OrderView, journey: &Journey) -> Html {
+    fn ticket(&self, order: &OrderView, journey: &Journey) -> Item {
         let (zoom, icon) = match journey.reach {
             Some(Stage::Lock) => (1.0, LOCK_ICON),
             Some(Stage::Price) => (1.0, TAG_ICON),
@@ -125,7 +130,7 @@ impl Picture<'_> {
             Some(Stage::Queue | Stage::Worker) => (1.0, ENVELOPE_ICON),
             None => (0.7, PARCEL),
         };
-        let item = order.item.as_deref().unwrap_or(&order.name);
+        let item = self.language.item(order.item.as_deref().unwrap_or(&order.name));
         let said = match order.price {
             _ if self.is_refused() => {
                 tr!(self.language, "refused", context = "a parcel, by the post").to_owned()
@@ -134,57 +139,50 @@ impl Picture<'_> {
             None => item.to_owned(),
         };
         let is_wide = self.plan.shape == Shape::Rows;
-        let width = if is_wide { width("is-bold", &said).min(MAX_TICKET) + 36.0 } else { 23.0 };
+        let room = if is_wide { Font::BOLD.width(&said).min(MAX_TICKET) } else { 0.0 };
+        let width = if is_wide { room + 36.0 } else { 20.0 };
         let end = journey.end();
         let x = end.x.max(width / 2.0).min(self.plan.size.0 - width / 2.0);
         let pill = Area::around(
             Point::new(x, end.y),
-            (width, if self.plan.has_labels { 23.0 } else { 20.0 }),
+            (width, if is_wide && self.plan.has_labels { 23.0 } else { 20.0 }),
         );
         let is_bad = self.is_refused() || self.language.order_state(order).0 == "bad";
         let icon_at = Point::new(if is_wide { pill.left + 15.0 } else { x }, end.y);
-        let said_at = baseline(Point::new(pill.left + 27.0, end.y));
-        let room = if is_wide { MAX_TICKET } else { 0.0 };
-        html! {
-            <g class={classes!("order-ticket", is_bad.then_some("is-bad"))}>
-                { rounded("", pill, pill.height / 2.0) }
-                { shape("ticket-icon", icon_at, zoom, icon) }
-                { self.text("at-start is-bold on-dark", said_at, &said, room) }
-            </g>
-        }
+        let line = Area::new(pill.left + 27.0, end.y, room, 0.0);
+        let parts = [
+            rect("", pill, pill.height / 2.0).role(Role::Sign),
+            shape("ticket-icon", icon_at, zoom, icon),
+            self.text("on-dark", line, Font::BOLD.start(), &[&said, item]),
+        ];
+        group("order-ticket", parts).class(is_bad.then_some("is-bad"))
     }
 
     /// Invites the laboratory's user to place the first order.
-    fn hint(&self) -> Html {
-        let Area { left, top, width, .. } = self.plan.status;
-        let room = if self.shown.run.scene.layout.told { 0.0 } else { width };
+    fn hint(&self) -> Item {
         let hint = tr!(self.language, "Place an order to see where its time goes.");
-        self.text("at-start minor", Point::new(left, top), hint, room)
+        let hint = || self.text("minor", self.plan.status, Font::PLAIN.start(), &[hint]);
+        (!self.shown.run.scene.layout.told).then(hint).into()
     }
 
     /// Says what the order waits for, and why. On a phone the reason has a line of its own, which
     /// otherwise names the last failed try.
-    fn status(&self, order: &OrderView) -> Html {
+    fn status(&self, order: &OrderView) -> Item {
         let (language, area) = (self.language, self.plan.status);
-        let title = format!("{} · ", language.order_title(order));
+        let [title, name] = [&language.order_title(order), &order.name].map(|it| format!("{it} ·"));
         let ((tone, state), cause) = language.order_status(self.view, order);
-        let at = Point::new(area.left, area.top);
+        let first =
+            |said: &str| two_tones(["", tone], area, Font::BOLD, &[[&title, said], [&name, said]]);
         if !self.is_upright() {
             let said = cause.map(|cause| language.with_label(&state, &cause)).unwrap_or(state);
-            return self.two_tones("at-start is-bold", at, (&title, tone, &said), area.width);
+            return first(&said);
         }
         let failed = order.route.failed.last().map(|failed| {
             let name = self.system.shop.nodes[failed.node.index()].0;
             ("bad", language.with_label(&name, language.setback(failed.why)))
         });
         let (below_tone, below) = cause.map(|cause| (tone, cause)).or(failed).unwrap_or_default();
-        let room = area.width - self.plan.headings[8].width - 4.0;
-        let second = Point::new(at.x, at.y + LINE - 1.0);
-        html! {
-            <>
-                { self.two_tones("at-start is-bold", at, (&title, tone, &state), room) }
-                { self.text(&format!("at-start {below_tone}"), second, &below, room) }
-            </>
-        }
+        let second = Area { width: self.plan.headings[8].left - 4.0, ..area.shifted(0.0, LINE) };
+        list([first(&state), self.text(below_tone, second, Font::PLAIN.start(), &[&below])])
     }
 }

@@ -1,13 +1,12 @@
 //! The end of each machine's log, and the band through the entry of the order's lock.
 
 use lockstep_core::lab::view::{EntryView, RoleView, ServerView};
-use yew::prelude::*;
 
-use crate::labs::figure::rounded;
 use crate::labs::system::plan::Shape;
-use crate::labs::system::view::picture::{Picture, baseline, shape};
+use crate::labs::system::view::picture::{Picture, shape};
 use crate::player::stage::server::term_class;
 use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, Item, Role, group, list, rect, signs};
 use crate::shared::words::{plural, say, tr};
 
 /// The most log entries that are shown.
@@ -26,7 +25,7 @@ impl Picture<'_> {
         let first = (self.view.last_index + 1).saturating_sub(count.into()).max(1);
         let cell = move |nth: u8| {
             let column = log.column(nth, count);
-            Area::around(column.centre(), (column.width - 2.0, log.height.min(26.0)))
+            Area::around(column.centre(), (column.width - 3.0, log.height.min(26.0)))
         };
         (first..).zip((0..count).map(cell))
     }
@@ -49,28 +48,25 @@ impl Picture<'_> {
     }
 
     /// Draws a machine's last entries, and says what it lacks or how many machines agree.
-    pub(super) fn log(&self, server: &ServerView, area: Area) -> Html {
+    pub(super) fn log(&self, server: &ServerView, area: Area) -> Item {
         let (language, lock) = (self.language, self.lock_entry().map(|it| (it.index, it.term)));
         let cell = |(index, cell): (u64, Area)| {
             let entry = server.log.iter().find(|entry| entry.index == index);
-            let (class, content) = match entry {
-                Some(entry) if lock == Some((index, entry.term)) => {
-                    (classes!("is-lock"), shape("lock-icon", cell.centre(), 1.0, LOCK_ICON))
-                }
-                Some(EntryView { term, .. }) => {
-                    let at = baseline(cell.centre());
-                    (term_class(*term), self.text("", at, &term.to_string(), cell.width - 2.0))
-                }
-                None if index < server.first_index => (classes!("is-compacted"), Html::default()),
-                None if index <= self.view.last_index => (classes!("is-missing"), Html::default()),
-                None => (classes!("is-unused"), Html::default()),
+            let Some(entry) = entry else {
+                let class = match index {
+                    _ if index < server.first_index => "is-compacted",
+                    _ if index <= self.view.last_index => "is-missing",
+                    _ => "is-unused",
+                };
+                return rect("log-gap", cell, 4.0).class(class);
             };
-            let is_committed = entry.is_some_and(|entry| entry.committed || !server.up);
-            html! {
-                <g class={classes!("log-cell", class, is_committed.then_some("is-committed"))}>
-                    { rounded("", cell, 4.0) }{ content }
-                </g>
-            }
+            let (class, content) = if lock == Some((index, entry.term)) {
+                ("is-lock".into(), shape("lock-icon", cell.centre(), 1.0, LOCK_ICON))
+            } else {
+                let term = self.word("", cell.centre(), Font::PLAIN, &entry.term.to_string());
+                (term_class(entry.term), term)
+            };
+            signs::entry(cell, entry.committed, content).class(class)
         };
         let behind = self.view.servers.iter().map(|it| it.commit_index).max().unwrap_or(0);
         let behind = behind.saturating_sub(server.last_index);
@@ -82,30 +78,29 @@ impl Picture<'_> {
                 && (!server.up || behind >= ENTRIES.into() || server.leader.is_none()) =>
             {
                 (
-                    "is-bold busy",
+                    "busy",
                     plural!(language, behind, "lacks {behind} entry", "lacks {behind} entries"),
                 )
             }
             _ if !server.up => ("minor", tr!(language, "log on disk").to_owned()),
             RoleView::Leader if stored > 0 => {
-                let tone = if 2 * stored > all { "is-bold good" } else { "is-bold busy" };
+                let tone = if 2 * stored > all { "good" } else { "busy" };
                 (
                     tone,
                     say!(language, "{stored} of {all} agree", context = "machines, on a log entry"),
                 )
             }
-            RoleView::Candidate | RoleView::PreCandidate => {
-                ("is-bold busy", language.votes(server.votes))
-            }
+            RoleView::Candidate | RoleView::PreCandidate => ("busy", language.votes(server.votes)),
             _ => ("", String::new()),
         };
-        let label = if area.width > 60.0 { self.label(tone, area, &said) } else { Html::default() };
-        html! { <g class="log-cells"><g>{ for self.cells(area).map(cell) }</g>{ label }</g> }
+        let font = if tone == "minor" { Font::PLAIN } else { Font::BOLD };
+        let label = (area.width > 80.0).then(|| self.label(tone, area, font, &said));
+        group("log-cells", [list(self.cells(area).map(cell)), label.into()])
     }
 
     /// Draws the band that joins the copies of the entry with the order's lock request. In columns
     /// they do not stand in line, and only their padlocks mark them.
-    pub(super) fn band(&self) -> Html {
+    pub(super) fn band(&self) -> Item {
         let index = self.lock_entry().map(|entry| entry.index);
         let cell = |server: &ServerView| {
             let mut cells = self.cells(self.plan.machines[server.node.index()].log);
@@ -113,8 +108,6 @@ impl Picture<'_> {
         };
         let band = self.agreeing().filter_map(cell).reduce(Area::union);
         let band = band.filter(|_| self.plan.shape == Shape::Rows);
-        let grown =
-            |band: Area| Area::around(band.centre(), (band.width + 2.0, band.height + 10.0));
-        html! { <g>{ for band.map(|band| rounded("lock-band", grown(band), 6.0)) }</g> }
+        band.map(|band| rect("lock-band", band.inset(-2.0, -3.0), 6.0).role(Role::Hollow)).into()
     }
 }

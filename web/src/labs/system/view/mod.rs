@@ -9,8 +9,10 @@ pub(super) mod order;
 pub(super) mod panel;
 mod parties;
 pub(super) mod picture;
+mod prices;
 mod queue;
 mod shelves;
+mod texts;
 
 use lockstep_core::lab::Lab;
 use yew::prelude::*;

@@ -5,19 +5,18 @@ use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::view::OrderView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::brokers::view::shapes::text_width;
-use crate::labs::figure;
 use crate::labs::system::journey::Journey;
 use crate::labs::system::plan::{Plan, Shape};
 use crate::labs::system::{geometry, orders, own};
 use crate::labs::{Action, Shown};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Area, Point};
+use crate::player::stage::node::{Node, Outline};
+use crate::shared::geometry::Point;
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Item, group, list, path, translate};
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
-use crate::shared::words::number::{fraction, real, tenths};
+use crate::shared::words::number::{fraction, tenths};
 
 /// The time in which the ticket travels to its next station, in microseconds. A message takes about
 /// as long.
@@ -39,9 +38,9 @@ pub(super) struct Picture<'a> {
 }
 
 /// Draws the whole picture.
-pub(crate) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Html {
+pub(crate) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Item {
     let scene = &shown.run.scene;
-    let Some(plan) = geometry::plan(&scene.layout) else { return Html::default() };
+    let Some(plan) = geometry::plan(&scene.layout) else { return Item::default() };
     let (view, system, order) = (&*scene.view, own(&scene.view), orders::featured(shown));
     let journey = order.and_then(|order| {
         let since_us = order.timing.since_us;
@@ -58,125 +57,33 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Html {
 }
 
 impl Picture<'_> {
-    fn draw(&self) -> Html {
+    fn draw(&self) -> Item {
         let node = |(node, &(name, how)): (NodeId, &(NodeName, &'static str))| {
-            let content = match self.plan.spot(node.index()) {
-                Some(spot) => self.party(node, (name, how), spot),
-                None => self.machine(node.index(), how),
+            let (outline, content) = match self.plan.spot(node.index()) {
+                Some(spot) => (Outline::Card(spot.card), vec![self.party(node, (name, how), spot)]),
+                None => (
+                    Outline::Board(self.plan.machines[node.index()].front),
+                    self.machine(node.index(), how),
+                ),
             };
-            let condition = match how {
-                "down" => "is-down",
-                "paused" => "is-paused",
-                "cut off" => "is-cut-off",
-                _ => "",
-            };
-            let place = (classes!("unit", condition), Point::new(0.0, 0.0));
-            figure::node(self.shown, self.page, node, place, content)
+            let class =
+                if matches!(outline, Outline::Board(_)) { "unit is-machine" } else { "unit" };
+            let outage = Outage::of(how != "down", how == "paused");
+            self.shown.node(self.page, Node::new(node, outline, outage), content).class(class)
         };
-        let is_miniature = self.plan.shape == Shape::Miniature;
-        html! {
-            <g class={classes!("system", is_miniature.then_some("is-miniature"))}>
-                <pattern id="system-hatch" width="9" height="9" patternUnits="userSpaceOnUse">
-                    <path class="hatch" d="M-1 10L10-1" />
-                </pattern>
-                <g>{ for (!is_miniature).then(|| self.headings()) }</g>
-                <g>{ for (0..).map(NodeId).zip(&self.system.shop.nodes).map(node) }</g>
-                { self.band() }
-                { self.line() }
-            </g>
-        }
+        let headings = (self.plan.shape != Shape::Miniature).then(|| self.headings());
+        let nodes = list((0..).map(NodeId).zip(&self.system.shop.nodes).map(node));
+        group("system", [headings.into(), nodes, self.band(), self.line()])
     }
 
     pub(super) fn is_upright(&self) -> bool {
         self.plan.shape == Shape::Columns
     }
-
-    /// Draws a text, unless the picture is a miniature or there is no room.
-    pub(super) fn text(&self, class: &str, at: Point, said: &str, room: f64) -> Html {
-        self.two_tones(class, at, (said, "", ""), room)
-    }
-
-    /// Draws a text like [`Self::text`]. Its second part has a class of its own.
-    pub(super) fn two_tones(
-        &self,
-        class: &str,
-        at: Point,
-        said: (&str, &'static str, &str),
-        room: f64,
-    ) -> Html {
-        let is_empty = said.0.is_empty() && said.2.is_empty();
-        if self.plan.shape == Shape::Miniature || room <= 0.0 || is_empty {
-            return Html::default();
-        }
-        text(class, at, said, room)
-    }
-
-    /// Draws the label below a machine's part, if there is room for labels.
-    pub(super) fn label(&self, class: &str, part: Area, said: &str) -> Html {
-        let room = if self.plan.has_labels { part.width } else { 0.0 };
-        self.text(class, Point::new(part.middle(), part.bottom() + 13.0), said, room)
-    }
-}
-
-/// Estimates the width of a text in the type of its class.
-pub(super) fn width(class: &str, said: &str) -> f64 {
-    let size = match class {
-        _ if class.contains("is-large") => 1.3,
-        _ if class.contains("is-bold") => 1.03,
-        _ => 0.94,
-    };
-    size * (text_width(said) - 3.0 * real(said.matches('·').count() as u64))
-}
-
-/// Draws a text of two parts, of which the second has the class `tone`. A text that is wider than
-/// `room` is squeezed. A trailing space keeps words apart for screen readers.
-pub(super) fn text(
-    class: &str,
-    at: Point,
-    (first, tone, second): (&str, &'static str, &str),
-    room: f64,
-) -> Html {
-    let widths = [width(class, first), width(tone, second)];
-    let squeeze = room / (widths[0] + widths[1]);
-    let draw = |class: String, x: f64, width: f64, content: Html| {
-        let length = (squeeze < 1.0).then(|| tenths(width * squeeze));
-        let adjust = length.is_some().then_some("spacingAndGlyphs");
-        html! {
-            <text {class} x={tenths(x)} y={tenths(at.y)} lengthAdjust={adjust} textLength={length}>
-                { content }
-            </text>
-        }
-    };
-    let rest = format!("{second} ");
-    if second.is_empty() {
-        draw(class.to_owned(), at.x, widths[0], format!("{first} ").into())
-    } else if squeeze < 1.0 {
-        // Browsers differ in how they squeeze a text with a `tspan`.
-        let x = at.x + widths[0] * squeeze + 3.0;
-        let second = draw(format!("at-start {tone}"), x, widths[1] - 3.0, rest.into());
-        html! { <>{ draw(class.to_owned(), at.x, widths[0], first.into()) }{ second }</> }
-    } else {
-        draw(
-            class.to_owned(),
-            at.x,
-            0.0,
-            html! { <>{ first }<tspan class={tone}>{ rest }</tspan></> },
-        )
-    }
-}
-
-pub(super) fn disc(class: &'static str, at: Point, radius: f64) -> Html {
-    html! { <circle {class} cx={tenths(at.x)} cy={tenths(at.y)} r={tenths(radius)} /> }
 }
 
 /// Draws a path whose coordinates are relative to `at`.
-pub(super) fn shape(class: &'static str, at: Point, zoom: f64, path: &'static str) -> Html {
+pub(super) fn shape(class: &'static str, at: Point, zoom: f64, data: &'static str) -> Item {
     // Two factors give the zoom two decimals.
-    let transform = format!("{}scale(.1)scale({})", translate(at), tenths(10.0 * zoom));
-    html! { <path {class} {transform} d={path} /> }
-}
-
-/// Returns the point on the baseline of a text that is centred on `middle`.
-pub(super) fn baseline(middle: Point) -> Point {
-    Point::new(middle.x, middle.y + 4.3)
+    let scale = format!("scale(.1)scale({})", tenths(10.0 * zoom));
+    path(class, data).with("transform", translate(at) + &scale)
 }

@@ -135,7 +135,9 @@ impl Language {
         let key = match layer {
             Lab::Cache => {
                 let items = system.shop.stock.iter().take(3);
-                let lines: Vec<_> = items.map(|it| format!("{} {}", it.line, it.name)).collect();
+                let line =
+                    |it: &ItemView| format!("{} {} {}", it.line, self.item(&it.name), it.price);
+                let lines: Vec<_> = items.map(line).collect();
                 let (lines, homes) = (self.enumerated(&lines), system.cache.homes.len());
                 let Metrics { hits, accesses, .. } = system.cache.metrics;
                 if accesses >= MANY_ACCESSES {

@@ -7,14 +7,6 @@ use crate::labs::system::words::{Toned, listed};
 use crate::shared::words::{Language, say, sentences, tr};
 
 impl Language {
-    /// Names the condition of a node that is not up, as a label in the picture.
-    pub(crate) fn outage(self, how: &str) -> &str {
-        match how {
-            "down" => tr!(self, "stopped", context = "condition of a node"),
-            _ => self.node_condition(how),
-        }
-    }
-
     /// Says briefly why a try has failed.
     pub(crate) fn setback(self, why: Setback) -> &'static str {
         match why {

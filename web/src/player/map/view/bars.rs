@@ -5,9 +5,9 @@ use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
 use crate::player::map::layout::{BROAD_PANEL_WIDTH, LINE_HEIGHT};
-use crate::player::map::view::{Drawn, rectangle};
-use crate::player::stage::drawn::{fitted, width, word};
+use crate::player::map::view::Drawn;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, fitted, group, list, rect, text};
 use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{Language, tr};
 
@@ -17,8 +17,6 @@ const PARTS: [&str; 3] = ["to-leader", "to-majority", "other-delays"];
 const NAME_WIDTH: f64 = 96.0;
 /// The width of the total after a bar.
 const TOTAL_WIDTH: f64 = 58.0;
-/// The distance from the top of a line to the base of its text.
-const BASE: f64 = 14.5;
 
 /// A line of the panel with a bar.
 struct Row {
@@ -29,9 +27,9 @@ struct Row {
 }
 
 /// Draws the panel, if the map has one. With `hides_costs`, only the present leader's cost shows.
-pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
+pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Item {
     let Drawn { run, map, chart, page } = drawn;
-    let (Some(area), language) = (chart.panel, page.language) else { return Html::default() };
+    let (Some(area), language) = (chart.panel, page.language) else { return Item::default() };
     let lab = run.scene.lab;
     let latest = (!run.scene.view.clients.is_empty()).then(|| Row {
         class: classes!("write-bar", "latest"),
@@ -73,28 +71,37 @@ pub(super) fn panel(drawn: &Drawn<'_>, hides_costs: bool) -> Html {
             text = language.with_aside(&text, tr!(language, "no faults"));
         }
         let line = line(title_index);
-        fitted("bars-title", Point::new(line.left, line.top + BASE), &text, line.width)
+        let font = if Font::BOLD.fits(&text, line.width) { Font::BOLD } else { Font::PLAIN };
+        fitted(
+            "bars-title",
+            Point::new(line.left, line.centre().y),
+            font.start(),
+            &[&text],
+            line.width,
+        )
     });
     let legend_line = line(if is_broad { title_index } else { lines - 1 });
     let bar = |(index, row): (usize, &Row)| bar(language, lab, row, line(index), longest_us);
-    html! {
-        <g class="write-bars">
-            { rectangle("bars-ground", area, 0.0) }
-            <g>{ for latest.iter().enumerate().map(bar) }</g>
-            <g>{ for title }</g>
-            <g>{ for (title_index + 1..).zip(&costs).map(bar) }</g>
-            { legend(language, lab, legend_line) }
-        </g>
-    }
+    let parts = [
+        rect("bars-ground", area, 0.0).role(Role::Icon),
+        list(latest.iter().enumerate().map(bar)),
+        title.into(),
+        list((title_index + 1..).zip(&costs).map(bar)),
+        legend(language, lab, legend_line),
+    ];
+    group("write-bars", parts)
 }
 
-fn bar(language: Language, lab: Lab, row: &Row, line: Area, longest_us: u64) -> Html {
-    let at = |x: f64| Point::new(x, line.top + BASE);
-    let name = fitted("bar-name", at(line.left), &row.name, NAME_WIDTH - 6.0);
+fn bar(language: Language, lab: Lab, row: &Row, line: Area, longest_us: u64) -> Item {
+    let at = |x: f64| Point::new(x, line.centre().y);
+    let font = Font { is_bold: row.class.contains("leads"), ..Font::PLAIN.start().sized(13.0) };
+    let name = fitted("bar-name", at(line.left), font, &[&row.name], NAME_WIDTH - 4.0);
     let (mut left, class) = (line.left + NAME_WIDTH, row.class.clone());
     let write = match row.write {
         Ok(write) => write,
-        Err(text) => return html! { <g {class}>{ name }{ word("bar-note", at(left), text) }</g> },
+        Err(note) => {
+            return group(class, [name, text("bar-note", at(left), Font::PLAIN.start(), note)]);
+        }
     };
     let times_us = [write.client_to_leader_us, write.leader_to_majority_us, write.other_us];
     let total = language.duration(write.total_us());
@@ -105,40 +112,27 @@ fn bar(language: Language, lab: Lab, row: &Row, line: Area, longest_us: u64) -> 
         let time = language.duration(time_us);
         let texts = [language.with_label(&meaning, &time), time];
         spoken = language.with_clause(&spoken, &texts[0]);
-        let text = texts.iter().find(|text| width(text) + 6.0 <= length);
+        let said = texts.iter().find(|said| Font::BOLD.fits(said, length - 6.0));
         let area = Area::new(left, line.top + 2.0, length, LINE_HEIGHT - 4.0);
-        parts.push(html! {
-            <g {class}>
-                { rectangle("bar-part", area, 0.0) }
-                { for text.map(|text| word("bar-text", at(area.middle()), text)) }
-            </g>
-        });
+        let said = said.map(|said| text("bar-text", area.centre(), Font::BOLD, said));
+        parts.push(group(class, [rect("bar-part", area, 0.0), said.into()]));
         left += length;
     }
-    html! {
-        <g {class} role="img" aria-label={spoken}>
-            { name }
-            <g>{ for parts }</g>
-            { word("bar-total", at(left + 5.0), &total) }
-        </g>
-    }
+    let total = text("bar-total", at(left + 5.0), Font { is_bold: true, ..font }, &total);
+    group(class, [name, list(parts), total]).with("role", "img").named(spoken)
 }
 
 /// Draws the meaning of the colours at the right end of a line.
-fn legend(language: Language, lab: Lab, line: Area) -> Html {
+fn legend(language: Language, lab: Lab, line: Area) -> Item {
     let is_broad = line.width >= 900.0;
     let names = if is_broad { language.write_parts(lab) } else { language.short_write_parts(lab) };
-    let item_width = |name: &str| 0.92 * width(name) + 24.0;
+    let item_width = |name: &str| Font::PLAIN.width(name) + 24.0;
     let mut left = line.left + line.width - names.into_iter().map(item_width).sum::<f64>();
     let item = |(class, name): (&'static str, &str)| {
         let swatch = Area::new(left, line.top + 5.0, 10.0, 10.0);
         left += item_width(name);
-        html! {
-            <g {class}>
-                { rectangle("bar-part", swatch, 2.0) }
-                { word("bar-note", Point::new(swatch.left + 14.0, line.top + BASE), name) }
-            </g>
-        }
+        let name = text("bar-note", swatch.centre().shifted(9.0, 0.0), Font::PLAIN.start(), name);
+        group(class, [rect("bar-part", swatch, 2.0), name])
     };
-    html! { <g aria-hidden="true">{ for PARTS.into_iter().zip(names).map(item) }</g> }
+    list(PARTS.into_iter().zip(names).map(item)).unspoken()
 }

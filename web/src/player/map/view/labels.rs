@@ -1,7 +1,6 @@
 //! Free spots for the map's labels, so that none covers a node, a name or another label.
 
 use crate::player::map::layout::Chart;
-use crate::player::map::routes::contains;
 use crate::shared::geometry::{Area, Lane, Point};
 
 /// The distances from the preferred point of a lane that are tried, as shares of the lane.
@@ -20,7 +19,7 @@ impl Labels {
 
     /// Takes an area, unless it leaves the map or overlaps a taken one other than `own`.
     pub(super) fn take(&mut self, area: Area, own: Option<Area>) -> bool {
-        let is_free = contains(self.area, area)
+        let is_free = self.area.contains(area)
             && self.taken.iter().all(|taken| Some(*taken) == own || !taken.overlaps(area));
         if is_free {
             self.taken.push(area);

@@ -22,11 +22,9 @@ use crate::player::map::update::has_places;
 use crate::player::map::view::labels::Labels;
 use crate::player::map::{Action, Map};
 use crate::player::stage::view::Details;
-use crate::shared::geometry::Area;
-use crate::shared::picture::raw;
+use crate::shared::picture::group;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
 
 /// The inputs of the map's views.
 struct Drawn<'a> {
@@ -50,21 +48,19 @@ pub(crate) fn add_to(
     let mut labels = Labels::new(chart);
     nodes::shorten_roles(&drawn, &mut details.labels, &mut labels);
     if let Some(fences) = places::fences(&drawn, &mut labels) {
-        (details.partition, details.border, details.divide) =
-            (raw(fences), Default::default(), None);
+        (details.partition, details.border, details.divide) = (fences, Default::default(), None);
     }
     let write = write::path(&drawn, &mut labels);
-    details.backdrop = Some(raw(html! {
-        <g class="map">
-            { places::land(chart) }
-            { places::links(&drawn, &mut labels) }
-            { places::sites(&drawn) }
-            { write }
-            { places::names(&drawn) }
-            { bars::panel(&drawn, hides_costs) }
-        </g>
-    }));
-    details.cast = raw(nodes::cards(&drawn, interventions));
+    let parts = [
+        places::land(chart),
+        places::links(&drawn, &mut labels),
+        places::sites(&drawn),
+        write,
+        places::names(&drawn),
+        bars::panel(&drawn, hides_costs),
+    ];
+    details.backdrop = Some(group("map", parts));
+    details.cast = nodes::cards(&drawn, interventions);
 }
 
 /// Draws the button that switches between the map and the lab's own picture, if the run has places.
@@ -81,10 +77,4 @@ pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Option<Html> {
             </button>
         }
     })
-}
-
-fn rectangle(class: &'static str, area: Area, radius: f64) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width, area.height, radius].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
 }

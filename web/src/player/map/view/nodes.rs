@@ -4,17 +4,16 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 use crate::player::interventions::{Interventions, condition};
+use crate::player::map::view::Drawn;
 use crate::player::map::view::labels::Labels;
-use crate::player::map::view::{Drawn, rectangle};
 use crate::player::stage::client;
-use crate::player::stage::drawn::{fitted, width};
-use crate::player::stage::message::translate;
+use crate::player::stage::node::{Node, Outline};
 use crate::player::stage::server::{self, Label};
 use crate::shared::geometry::{Area, LABEL_DROP, Point};
-use crate::shared::run::{self, Selection};
+use crate::shared::picture::signs::{Lead, Outage};
+use crate::shared::picture::{Font, Item, fitted, list};
 use crate::shared::ui::icons::state_class;
 use crate::shared::words::words;
 
@@ -26,7 +25,7 @@ pub(super) fn shorten_roles(drawn: &Drawn<'_>, roles: &mut [Label], labels: &mut
         let at = scene.layout.place(node);
         let middle = Point::new(at.x, at.y + scene.layout.radius + LABEL_DROP - 4.0);
         let alone = drawn.chart.sites.iter().find(|site| site.nodes == [node]);
-        let area = Area::around(middle, (width(&role.text), 14.0));
+        let area = Area::around(middle, (Font::BOLD.width(&role.text), 14.0));
         if !labels.take(area, alone.map(|site| site.area)) {
             language.lane_state(server::state(server)).clone_into(&mut role.text);
         }
@@ -34,42 +33,29 @@ pub(super) fn shorten_roles(drawn: &Drawn<'_>, roles: &mut [Label], labels: &mut
 }
 
 /// Draws the cards.
-pub(super) fn cards(drawn: &Drawn<'_>, interventions: &Interventions) -> Html {
+pub(super) fn cards(drawn: &Drawn<'_>, interventions: &Interventions) -> Item {
     let Drawn { run, page, .. } = drawn;
     let (layout, lanes) = (&run.scene.layout, run.session.lanes(run.aspect()));
     let size = (layout.card_width, layout.card_height);
     let card = |(node, name): (NodeId, NodeName)| {
         let (state, status) = status(drawn, node, &lanes[node.index()]);
-        let selected = run.selection == Some(Selection::Node(node));
-        let flags = classes!(
-            (state == LaneState::Down).then_some("down"),
-            selected.then_some("selected"),
-            interventions.concerns(run, node).then_some("armed"),
-        );
-        let line =
-            |class, y, text| fitted(class, Point::new(7.0 - size.0 / 2.0, y), text, size.0 - 14.0);
-        let (name, touch) = (name.to_string(), run::Action::Touch(node));
-        html! {
-            <g
-                key={node.0}
-                class={classes!("client", "node-card", flags)}
-                transform={translate(layout.place(node.index()))}
-                role="button"
-                tabindex="0"
-                aria-pressed={selected.to_string()}
-                data-node={name.clone()}
-                onclick={page.act::<MouseEvent>(touch)}
-                onkeydown={page.act_on_key(touch)}
-            >
-                <g class={classes!("toned", state_class(state))}>
-                    { rectangle("body", Area::around(Point::new(0.0, 0.0), size), 8.0) }
-                    { line("name", -3.0, &name) }
-                </g>
-                { line("status", 12.0, &status) }
-            </g>
-        }
+        let outage = Outage::of(state != LaneState::Down, state == LaneState::Paused);
+        let outline = Outline::Card(Area::around(Point::ORIGIN, size));
+        let lead = (state == LaneState::Leader).then_some(Lead::Current);
+        let line = |class, y, font, said: &str| {
+            fitted(class, Point::new(0.0, y), font, &[said], size.0 - 4.0)
+        };
+        let lines = [
+            line("name", -8.0, Font::BOLD, &name.to_string()),
+            line("state", 8.0, Font::PLAIN, &status),
+        ];
+        Node { id: node, outline, outage, lead }
+            .draw(run, interventions, page, lines)
+            .class("map-card")
+            .class((state != LaneState::Client).then(|| state_class(state)))
+            .at(layout.place(node.index()))
     };
-    html! { <g>{ for run.session.names().nodes().skip(layout.server_count()).map(card) }</g> }
+    list(run.session.names().nodes().skip(layout.server_count()).map(card))
 }
 
 /// Returns a node's state, and a few words about it.
@@ -83,7 +69,7 @@ fn status(drawn: &Drawn<'_>, node: NodeId, lane: &Lane<'_>) -> (LaneState, Strin
         (_, _, Some(client)) => {
             let [operation, answer] = client::lines(language, client);
             let text = format!("{operation} {answer}");
-            let fits = width(&text) <= 1.1 * scene.layout.card_width;
+            let fits = Font::PLAIN.fits(&text, scene.layout.card_width - 4.0);
             return (LaneState::Client, if fits { text } else { answer });
         }
         (_, Some(declared), _) => {

@@ -6,13 +6,15 @@ use yew::prelude::*;
 
 use crate::player::map::Action;
 use crate::player::map::land::{PATH, UNITS_PER_DEGREE};
-use crate::player::map::layout::{Chart, DOT_SIZE, Site};
+use crate::player::map::layout::{Chart, DOT_SIZE, Site, TITLE};
 use crate::player::map::view::labels::Labels;
 use crate::player::map::view::menu::TOUCHED_PLACE;
-use crate::player::map::view::{Drawn, rectangle, write};
-use crate::player::stage::drawn::{fitted, width, word};
-use crate::player::stage::links::line;
+use crate::player::map::view::{Drawn, write};
 use crate::shared::geometry::{Area, Body, Form, Lane, Point, RING_GAP};
+use crate::shared::picture::{
+    Font, Item, Role, disc, fitted, group, hit, left_out, line, list, path, raw, rect, svg, text,
+    title,
+};
 use crate::shared::run::Selection;
 use crate::shared::words::number::tenths;
 
@@ -22,20 +24,20 @@ const MAX_MESHED: usize = 4;
 const TOUCH_HEIGHT: f64 = 44.0;
 
 /// Draws the land, if every place has coordinates.
-pub(super) fn land(chart: &Chart) -> Html {
-    let Some(projection) = chart.projection else { return Html::default() };
+pub(super) fn land(chart: &Chart) -> Item {
+    let Some(projection) = chart.projection else { return Item::default() };
     let numbers = |area: Area| [area.left, area.top, area.width, area.height];
     let [x, y, width, height] = numbers(projection.area).map(tenths);
     let shown = numbers(projection.window()).map(|it| tenths(it * UNITS_PER_DEGREE)).join(" ");
-    html! {
+    raw(html! {
         <svg {x} {y} {width} {height} viewBox={shown} preserveAspectRatio="none">
             <path class="land" d={AttrValue::Static(PATH.as_str())} />
         </svg>
-    }
+    })
 }
 
 /// Draws the links between places, each with its round trip where that has room.
-pub(super) fn links(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
+pub(super) fn links(drawn: &Drawn<'_>, labels: &mut Labels) -> Item {
     let (run, language) = (drawn.run, drawn.page.language);
     let places: Vec<(Place, &Site)> = drawn.chart.places().collect();
     let hub = hub(drawn).filter(|_| places.len() > MAX_MESHED);
@@ -49,20 +51,15 @@ pub(super) fn links(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
             let lane = run.scene.layout.link(from.nodes[0], to.nodes[0]);
             let time = language.duration(time_us);
             let offsets = [(0.0, 0.0), (0.0, -12.0), (0.0, 12.0), (-24.0, 0.0), (24.0, 0.0)];
-            let at = labels.near(lane, 0.5, (width(&time) + 2.0, 15.0), &offsets);
+            let at = labels.near(lane, 0.5, (Font::PLAIN.width(&time) + 2.0, 15.0), &offsets);
             let label = language.round_trip_between([*other, *one], time_us);
-            links.push(html! {
-                <g key={format!("{one} {other}")} role="img" aria-label={label.clone()}>
-                    <title>{ label }</title>
-                    { line("place-link", lane, "line".to_owned()) }
-                    if let Some(at) = at {
-                        { word("round-trip", Point::new(at.x, at.y + 4.0), &time) }
-                    }
-                </g>
-            });
+            let time =
+                at.map_or_else(|| left_out(&time), |at| text("round-trip", at, Font::PLAIN, &time));
+            let link = list([title(&label), line("place-link", lane), time]);
+            links.push(link.key(format!("{one} {other}")).with("role", "img").named(label));
         }
     }
-    html! { <g>{ for links }</g> }
+    list(links)
 }
 
 /// Returns the place whose links matter most: the one that the user looks at, or the leader's.
@@ -81,7 +78,7 @@ fn hub(drawn: &Drawn<'_>) -> Option<Place> {
 }
 
 /// Draws each site's dot, the line to its nodes, and a frame round them if they are several.
-pub(super) fn sites(drawn: &Drawn<'_>) -> Html {
+pub(super) fn sites(drawn: &Drawn<'_>) -> Item {
     let layout = &drawn.run.scene.layout;
     let site = |site: &Site| {
         let is_framed = site.nodes.len() > 1;
@@ -93,30 +90,26 @@ pub(super) fn sites(drawn: &Drawn<'_>) -> Html {
         let class = classes!("place-dot", drawn.chart.projection.is_none().then_some("hollow"));
         // A drag from a dot looks like moving the place, so it must not draw a partition.
         let onpointerdown = |event: PointerEvent| event.stop_propagation();
-        html! {
-            <g key={site.nodes[0]}>
-                if is_framed {
-                    { rectangle("site", site.area, 12.0) }
-                }
-                if let Some(dot) = site.dot {
-                    { line("to-dot", Lane::straight(body.edge(dot), dot), "line".to_owned()) }
-                    <circle {class} cx={tenths(dot.x)} cy={tenths(dot.y)} r="4" />
-                    <g {onpointerdown}>
-                        { rectangle("dot-guard", Area::around(dot, DOT_SIZE), 11.0) }
-                    </g>
-                }
-            </g>
-        }
+        let dot = site.dot.map(|dot| {
+            let guard = svg(rect("dot-guard", Area::around(dot, DOT_SIZE), 11.0));
+            list([
+                line("to-dot", Lane::straight(body.edge(dot), dot)),
+                disc(class, dot, 4.0).role(Role::Icon),
+                raw(html! { <g {onpointerdown}>{ guard }</g> }),
+            ])
+        });
+        list([is_framed.then(|| rect("site", site.area, 12.0)).into(), dot.into()])
+            .key(site.nodes[0])
     };
-    html! { <g>{ for drawn.chart.sites.iter().map(site) }</g> }
+    list(drawn.chart.sites.iter().map(site))
 }
 
 /// Draws a fence round the sites of each place that is cut off. Returns `None` if no place is.
-pub(super) fn fences(drawn: &Drawn<'_>, labels: &mut Labels) -> Option<Html> {
+pub(super) fn fences(drawn: &Drawn<'_>, labels: &mut Labels) -> Option<Item> {
     let is_cut_off = |site: &&Site| site.place.is_some_and(|it| drawn.run.session.is_cut_off(it));
-    let text = drawn.page.language.cut_off();
+    let said = drawn.page.language.cut_off();
     let fence = |site: &Site| {
-        let (area, size) = (site.area, (1.1 * width(text), 16.0));
+        let (area, size) = (site.area, (TITLE.width(said), 16.0));
         let beside = f64::midpoint(area.width, size.0) + 3.0;
         let spots = [
             Point::new(area.middle(), area.top - 9.0),
@@ -124,54 +117,50 @@ pub(super) fn fences(drawn: &Drawn<'_>, labels: &mut Labels) -> Option<Html> {
             Point::new(area.middle() + beside, area.top + 12.0),
             Point::new(area.middle() - beside, area.top + 12.0),
         ];
-        let is_free =
-            |at: &Point| site.title.is_some() && labels.take(Area::around(*at, size), None);
-        let at = spots.into_iter().find(is_free);
-        html! {
-            <g key={site.nodes[0]}>
-                { rectangle("divide-line", area, 12.0) }
-                { for at.map(|at| word("beside-mark bad", Point::new(at.x, at.y + 4.5), text)) }
-            </g>
-        }
+        let label = site.title.map(|_| {
+            let at = spots.into_iter().find(|at| labels.take(Area::around(*at, size), None));
+            at.map_or_else(|| left_out(said), |at| text("beside-mark bad", at, TITLE, said))
+        });
+        list([rect("divide-line", area, 12.0).role(Role::Hollow), label.into()]).key(site.nodes[0])
     };
-    let fences: Vec<Html> = drawn.chart.sites.iter().filter(is_cut_off).map(fence).collect();
-    (!fences.is_empty()).then(|| html! { <g>{ for fences }</g> })
+    let fences: Vec<Item> = drawn.chart.sites.iter().filter(is_cut_off).map(fence).collect();
+    (!fences.is_empty()).then(|| list(fences))
 }
 
 /// Draws the name of each place, as the button of its menu if it has one.
-pub(super) fn names(drawn: &Drawn<'_>) -> Html {
+pub(super) fn names(drawn: &Drawn<'_>) -> Item {
     let Drawn { run, map, page, chart } = drawn;
     let name = |site: &Site| {
         let (area, text) = (site.title?, page.language.place_title(site.place));
         let is_cut_off = site.place.is_some_and(|place| run.session.is_cut_off(place));
         let class = classes!("place", is_cut_off.then_some("cut-off"));
-        let (key, base) = (site.nodes[0], area.top + 17.0);
+        let name = |room: Area| {
+            fitted(
+                "place-name",
+                room.centre(),
+                TITLE.shrunk(&text, room.width),
+                &[&text],
+                room.width,
+            )
+        };
         let Some(place) = site.place.filter(|_| map.has_menus && !run.window.prints) else {
-            let name = fitted("place-name", Point::new(area.middle(), base), &text, area.width);
-            return Some(html! { <g {key} {class}>{ name }</g> });
+            return Some(group(class, [name(area)]).key(site.nodes[0]));
         };
         let is_touched = map.touched == Some(place);
         let height = if run.scene.layout.form == Form::Narrow { TOUCH_HEIGHT } else { 26.0 };
         let target = Area { top: area.bottom() - height, height, ..area };
-        let [x, y] = [area.left + area.width - 14.0, area.top + 10.0].map(tenths);
-        Some(html! {
-            <g
-                {key}
-                {class}
-                id={is_touched.then_some(TOUCHED_PLACE)}
-                role="button"
-                tabindex="0"
-                aria-expanded={(is_touched && map.is_menu_open).to_string()}
-                data-place={place.to_string()}
-                onclick={page.on::<MouseEvent>(Action::OpenMenu(place))}
-                onkeydown={page.on_key(Action::OpenMenu(place))}
-            >
-                { rectangle("hit", target, 0.0) }
-                { rectangle("plate", Area { top: area.top + 1.0, height: 22.0, ..area }, 11.0) }
-                { word("place-name", Point::new(area.middle() - 5.0, base), &text) }
-                <path class="chevron" d={format!("M{x} {y}l4 4 4-4")} />
-            </g>
-        })
+        let parts = [
+            hit(target),
+            rect("plate", area.inset(0.0, 1.0), 11.0).role(Role::Sign),
+            name(area.inset(9.0, 0.0).shifted(-6.0, 0.0)),
+            path("chevron", "M0 0l4 4 4-4").at(Point::new(area.right() - 15.0, area.top + 10.0)),
+        ];
+        let button = group(class, parts)
+            .button(page, Action::OpenMenu(place))
+            .with_some("id", is_touched.then_some(TOUCHED_PLACE))
+            .with("aria-expanded", (is_touched && map.is_menu_open).to_string())
+            .with("data-place", place.to_string());
+        Some(button.key(site.nodes[0]))
     };
-    html! { <g>{ for chart.sites.iter().filter_map(name) }</g> }
+    list(chart.sites.iter().filter_map(name))
 }

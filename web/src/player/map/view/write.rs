@@ -1,13 +1,13 @@
 //! The path of the latest write: a numbered arrow for each message that its client waited for.
 
 use lockstep_core::analysis::write_path::{Leg, LegKind};
-use yew::prelude::*;
 
 use crate::player::map::layout::Site;
+use crate::player::map::view::Drawn;
 use crate::player::map::view::labels::Labels;
-use crate::player::map::view::{Drawn, rectangle};
-use crate::player::stage::drawn::{arrow, width, word};
+use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::picture::{self, Font, Item, Role, group, left_out, list, rect, text};
 
 /// The height of an arrow's label.
 const PILL_HEIGHT: f64 = 20.0;
@@ -50,14 +50,14 @@ pub(super) fn connects(drawn: &Drawn<'_>, one: &Site, other: &Site) -> bool {
 }
 
 /// Draws the arrows, and beside them the time of each round trip. The panel says the same in words.
-pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
+pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Item {
     let (language, arrows) = (drawn.page.language, arrows(drawn));
     let line = |it: &Arrow| {
         let Lane { from, to, via } = it.lane;
         let (line, head) = arrow([from, via.unwrap_or(from), to], (11.0, 5.5));
-        html! { <g class={CLASSES[it.part]}><path class="leg" d={line} /><path d={head} /></g> }
+        group(CLASSES[it.part], [picture::path("leg", line), picture::path("", head)])
     };
-    let pills: Vec<Html> = (1..).zip(&arrows).filter_map(|(it, of)| pill(it, of, labels)).collect();
+    let pills = list((1..).zip(&arrows).map(|(number, arrow)| pill(number, arrow, labels)));
     arrows.iter().for_each(|arrow| labels.take_lane(arrow.lane));
     let parts = drawn.map.write.as_ref().map(|write| write.breakdown()).unwrap_or_default();
     let time = |(part, time_us): (usize, u64)| {
@@ -73,46 +73,34 @@ pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Html {
                 .concat()
         };
         let is_long = lane.from.distance(lane.to) >= 2.0 * MIN_NAMED_LENGTH;
-        let size = (width(meaning), 34.0);
+        let size = (Font::PLAIN.width(meaning), 34.0);
         let explained =
             is_long.then(|| labels.near(lane, 0.5, size, &beside(90.0, 30.0))).flatten();
-        let size = (1.35 * width(&time), 18.0);
-        let at = match explained {
-            Some(at) => Point::new(at.x, at.y - 8.0),
-            None => labels.near(lane, 0.5, size, &beside(size.0 / 2.0 + 14.0, 22.0))?,
-        };
-        Some(html! {
-            <g class={CLASSES[part]}>
-                { word("leg-time", Point::new(at.x, at.y + 6.0), &time) }
-                if explained.is_some() {
-                    { word("leg-meaning", Point::new(at.x, at.y + 21.0), meaning) }
-                }
-            </g>
-        })
+        let font = Font::BOLD.sized(if is_long { 16.0 } else { 13.0 });
+        let size = (font.width(&time) + 2.0, font.size + 2.0);
+        let at = explained
+            .map(|at| Point::new(at.x, at.y - 8.0))
+            .or_else(|| labels.near(lane, 0.5, size, &beside(size.0 / 2.0 + 14.0, 22.0)));
+        let time = at.map_or_else(|| left_out(&time), |at| text("leg-time", at, font, &time));
+        let meaning =
+            explained.map(|at| text("leg-meaning", at.shifted(0.0, 9.0), Font::PLAIN, meaning));
+        Some(group(CLASSES[part], [time, meaning.into()]))
     };
     let times = [(0, parts.client_to_leader_us), (1, parts.leader_to_majority_us)].map(time);
-    html! {
-        <g class="write-path" aria-hidden="true">
-            <g>{ for arrows.iter().map(line) }</g>
-            <g>{ for pills }</g>
-            <g>{ for times.into_iter().flatten() }</g>
-        </g>
-    }
+    group("write-path", [list(arrows.iter().map(line)), pills, list(times.map(Item::from))])
+        .unspoken()
 }
 
 /// Draws an arrow's number, with its name if that has room.
-fn pill(number: u32, arrow: &Arrow, labels: &mut Labels) -> Option<Html> {
+fn pill(number: u32, arrow: &Arrow, labels: &mut Labels) -> Item {
     let is_long = arrow.lane.from.distance(arrow.lane.to) >= MIN_NAMED_LENGTH;
     let named = is_long.then(|| format!("{number}. {}", arrow.name));
     let offsets = [0.0, 9.0, -9.0, 16.0, -16.0].map(|by| [(0.0, by), (by, 0.0)]).concat();
-    named.into_iter().chain([number.to_string()]).find_map(|text| {
-        let size = (width(&text) + 13.0, PILL_HEIGHT);
+    let pill = named.into_iter().chain([number.to_string()]).find_map(|said| {
+        let size = (Font::BOLD.width(&said) + 12.0, PILL_HEIGHT);
         let at = labels.near(arrow.lane, if is_long { 0.25 } else { 0.42 }, size, &offsets)?;
-        Some(html! {
-            <g class={CLASSES[arrow.part]}>
-                { rectangle("leg-pill", Area::around(at, size), PILL_HEIGHT / 2.0) }
-                { word("leg-name", Point::new(at.x, at.y + 4.3), &text) }
-            </g>
-        })
-    })
+        let face = rect("leg-pill", Area::around(at, size), PILL_HEIGHT / 2.0).role(Role::Sign);
+        Some(group(CLASSES[arrow.part], [face, text("leg-name", at, Font::BOLD, &said)]))
+    });
+    pill.unwrap_or_else(|| left_out(&number.to_string()))
 }

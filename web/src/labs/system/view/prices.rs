@@ -1,0 +1,141 @@
+//! The price tags of machines and shops, which are their caches' copies.
+
+use lockstep_core::lab::NodeName;
+use lockstep_core::labs::cache::view::CopyView;
+use lockstep_core::labs::system::timing::Stage;
+
+use crate::labs::system::geometry::LINE;
+use crate::labs::system::pictures;
+use crate::labs::system::view::picture::Picture;
+use crate::labs::system::view::shelves::{COUNT, MAX_SHOWN};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, disc, group, list, path};
+use crate::shared::words::number::{real, tenths};
+use crate::shared::words::{say, tr};
+
+impl Picture<'_> {
+    /// Returns a node's copy of an item's price, unless it is invalid.
+    pub(super) fn copy(&self, node: usize, item: usize) -> Option<&CopyView> {
+        let mut copies = self.system.cache.caches.get(node).filter(|it| it.up)?.copies.iter();
+        copies.find(|copy| usize::from(copy.line) == item && !copy.state.starts_with('I'))
+    }
+
+    /// Draws a price tag in the colour of its MESI state, with the price if there is room.
+    pub(super) fn tag(&self, copy: Option<&CopyView>, area: Area) -> Item {
+        let (class, letter) = match copy.and_then(|copy| copy.state.get(..1)) {
+            Some("M") => ("st-m", "M"),
+            Some("E") => ("st-e", "E"),
+            Some("S") => ("st-s", "S"),
+            _ => ("is-invalid", "I"),
+        };
+        let price = copy.and_then(|copy| copy.words.first()).map(ToString::to_string);
+        let price = price.filter(|price| Font::BOLD.fits(price, area.width));
+        let cut = 0.24 * area.height.min(area.width);
+        let [x, y, side, top, cut] =
+            [area.left, area.bottom(), area.height - cut, area.width - 2.0 * cut, cut].map(tenths);
+        let outline = format!("M{x} {y}v-{side}l{cut}-{cut}h{top}l{cut} {cut}v{side}z");
+        let has_hole = area.height > 35.0;
+        let at = area.centre().shifted(0.0, if has_hole { 4.0 } else { 0.5 });
+        let lift = if price.is_some() { 6.0 } else { 0.0 };
+        let parts = [
+            path("", outline).filling(area).role(Role::Sign),
+            has_hole.then(|| disc("tag-hole", Point::new(at.x, area.top + 5.5), 1.8)).into(),
+            self.word("", at.shifted(0.0, -lift), Font::PLAIN, letter),
+            price.map(|price| self.word("", at.shifted(0.0, lift), Font::BOLD, &price)).into(),
+        ];
+        group("price-tag", parts).class(class)
+    }
+
+    /// Tells whether the picture stands in for the cache's own, and so shows homes and leases.
+    fn is_about_cache(&self) -> bool {
+        pictures::replaces_cache(self.shown.run)
+    }
+
+    /// Says that a shop's copy is stale, or for how long its lease lets the shop use it.
+    pub(super) fn validity(&self, node: usize, copy: &CopyView, line: Area) -> Option<Item> {
+        let (language, cache, font) = (self.language, &self.system.cache, Font::PLAIN.start());
+        if copy.stale.contains(&true) {
+            return Some(self.text("bad", line, font, &[tr!(language, "stale")]));
+        }
+        let home = cache.lines.get(self.item)?.home.filter(|_| self.is_about_cache())?;
+        let lease =
+            cache.caches[node].leases.iter().find(|it| it.home == home && it.left_us > 0)?;
+        let left = language.duration(lease.left_us);
+        Some(self.text(
+            "minor",
+            line,
+            font,
+            &[&say!(language, "lease: {left} left"), tr!(language, "lease")],
+        ))
+    }
+
+    /// Draws the machine's copies of the first prices and of the order's.
+    pub(super) fn tags(&self, index: usize, area: Area) -> Item {
+        if !self.view.servers[index].up {
+            return self.lost_cache(index, area);
+        }
+        let stock = &self.system.shop.stock;
+        let count = stock.len().min(MAX_SHOWN);
+        let item = |nth: usize| if nth + 1 == count { nth.max(self.item) } else { nth };
+        let is_hidden = |other: &usize| (0..count).all(|nth| item(nth) != *other);
+        let hidden = (0..stock.len()).filter(is_hidden).filter_map(|it| self.copy(index, it));
+        let has_count = stock.len() > count && area.width > 100.0;
+        let pitch = (area.width - if has_count { COUNT } else { 0.0 }) / real(count.max(2) as u64);
+        let copies = || (0..count).map(|nth| self.copy(index, item(nth)));
+        let has_others = copies().flatten().any(|copy| usize::from(copy.line) != self.item);
+        let remark = self.remark(index, area).filter(|_| !has_others && area.width > 80.0);
+        let tag = |(nth, copy): (u8, Option<&CopyView>)| {
+            let place = Area { left: area.left + pitch * f64::from(nth), width: pitch, ..area };
+            let named = copy.filter(|_| remark.is_none() && pitch >= 26.0);
+            let name = named.map_or("", |it| self.language.item(&stock[usize::from(it.line)].name));
+            // Names are wider than narrow tags, and spread to the right.
+            let below = place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0);
+            let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
+            list([self.tag(copy, shape), self.label("", below, Font::PLAIN, name)])
+        };
+        let more = self.more(area, area.left + pitch * real(count as u64), hidden.count());
+        let tags = list((0..).zip(copies()).map(tag));
+        group("price-tags", [tags, remark.into(), more])
+    }
+
+    /// Says which price a machine is trying to set, or that it is the home of the order's price.
+    fn remark(&self, index: usize, area: Area) -> Option<Item> {
+        let (language, cache) = (self.language, &self.system.cache.caches[index]);
+        let write = cache.operation.as_ref().and_then(|it| it.operation.strip_prefix("write "));
+        if let Some((_, price)) = write.and_then(|it| it.split_once(' '))
+            && self.is_about_cache()
+        {
+            return Some(self.label("busy", area, Font::BOLD, &say!(language, "wants {price}")));
+        }
+        let has_served = self.copy(index, self.item).is_none()
+            && self.order.is_some_and(|it| it.route.node(Stage::Price) == Some(cache.node));
+        let item = language.item(&self.system.shop.stock[self.item].name);
+        (self.is_home(index, self.item) && (has_served || self.is_about_cache()))
+            .then(|| self.label("minor", area, Font::PLAIN, &say!(language, "home of {item}")))
+    }
+
+    fn is_home(&self, index: usize, item: usize) -> bool {
+        let home = NodeName::Home(self.view.servers[index].node.0 + 1);
+        self.system.cache.lines.get(item).is_some_and(|line| line.home == Some(home))
+    }
+
+    /// Names a price that only a stopped machine had, and one whose home is still there.
+    fn lost_cache(&self, index: usize, area: Area) -> Item {
+        let (cache, name) = (&self.system.cache, self.view.servers[index].name);
+        let losses = || cache.homes.iter().flat_map(|home| &home.losses);
+        let items = || self.system.shop.stock.iter().zip(&cache.lines).enumerate();
+        let lost = items().find(|(_, (_, line))| {
+            line.owner == Some(name) || losses().any(|it| it.node == name && it.line == line.name)
+        });
+        let homed = items().find(|(item, _)| self.is_home(index, *item));
+        let [lost, homed] =
+            [lost, homed].map(|it| it.map(|(_, (item, _))| self.language.item(&item.name)));
+        let lost = lost.map(|item| ("bad", say!(self.language, "{item}: lost?")));
+        let homed = homed.map(|item| ("minor", say!(self.language, "home of {item}")));
+        let line = |(nth, (tone, said)): (u8, (&'static str, String))| {
+            let line = area.inset(-3.0, 0.0).shifted(0.0, 9.0 + LINE * f64::from(nth));
+            self.text(tone, line, Font::PLAIN, &[&said])
+        };
+        list((0..).zip(lost.into_iter().chain(homed)).filter(|_| area.width > 80.0).map(line))
+    }
+}
