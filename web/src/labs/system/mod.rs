@@ -95,6 +95,10 @@ impl LabStage for SystemPage {
         layers::stage(layout, view);
     }
 
+    fn names_faults(&self) -> bool {
+        true
+    }
+
     fn way(&self, layout: &Layout, message: &MessageView) -> Option<Lane> {
         geometry::way(layout, message)
     }

@@ -110,7 +110,7 @@ fn the_picture_tells_each_event_in_words() {
         (580, "[data-node=n3] .held-locks", "c1 book c2 waits"),
         (580, "[data-node=n2] .price-tags", "S 12 book"),
         (580, "[data-node=n3] .machine-queue", "with w1"),
-        (560, ".machine-queue:has(.is-copy)", "1 copy"),
+        (580, ".machine-queue:has(.is-copy)", "1 copy"),
         (580, ".order-ticket", "book, 12"),
         (2_570, "[data-node=w1]", "down"),
         (2_570, "[data-node=w2]", "delivery 2"),

@@ -53,6 +53,12 @@ pub trait LabStage: Debug + Sync {
         false
     }
 
+    /// Tells whether the picture's nodes say what is wrong with their links, so that the marks of
+    /// those links need no labels.
+    fn names_faults(&self) -> bool {
+        false
+    }
+
     /// Returns a message's lane, if it depends on more than its two nodes.
     fn way(&self, _: &Layout, _: &MessageView) -> Option<Lane> {
         None

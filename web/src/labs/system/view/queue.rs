@@ -8,7 +8,7 @@ use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
 use crate::labs::system::view::shelves::{COUNT, MAX_SHOWN, fitting};
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Font, Item, group, list, rect};
+use crate::shared::picture::{Font, Item, group, list, raw, rect};
 use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{plural, say};
 
@@ -33,7 +33,9 @@ impl Picture<'_> {
             };
             let timer = timer.map(|it| fraction(0, it.length_us, it.left_us));
             let timer = timer.map(|left| drain(size.1 / 2.0 - 4.5, size.0 - 10.0, left));
-            group("envelope", [envelope("", size, false), timer.into()]).class(look.class()).at(at)
+            group("envelope", [raw(envelope("", size, false)), timer.map(raw).into()])
+                .class(look.class())
+                .at(at)
         };
         let worker = line().find_map(|message| match &message.wait {
             Some(Wait::Ack { consumer, .. }) => *consumer,

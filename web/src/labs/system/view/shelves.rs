@@ -1,7 +1,6 @@
 //! A machine's padlocks, and the count of things that have no room.
 
 use lockstep_core::labs::system::view::HeldLock;
-use yew::prelude::*;
 
 use crate::labs::locks::view::shapes::padlock;
 use crate::labs::system::view::picture::{Picture, shape};
@@ -53,7 +52,13 @@ impl Picture<'_> {
             let height = 0.62 * area.height.min(40.0);
             Area::new(left + 3.0, area.bottom() - height, pitch - 6.0, height)
         };
-        let draw = |class, left| padlock(class, body(left), 0.36 * area.height.min(40.0));
+        let draw = |class: &'static str, left| {
+            crate::shared::picture::raw(padlock(
+                class.into(),
+                body(left),
+                0.36 * area.height.min(40.0),
+            ))
+        };
         let mut spare =
             area.width - pitch * real(count as u64) - if hidden > 0 { COUNT } else { 0.0 };
         let (mut left, mut parts) = (area.left, Vec::new());
@@ -65,7 +70,7 @@ impl Picture<'_> {
             };
             let case = body(left);
             parts.push(list([
-                draw(classes!(lock.is_shared.then_some("shared")), left),
+                draw(if lock.is_shared { "shared" } else { "" }, left),
                 self.word("on-dark", case.centre(), Font::BOLD, &lock.holder.to_string()),
                 self.label("", case, Font::PLAIN, name),
             ]));
@@ -76,7 +81,7 @@ impl Picture<'_> {
             }
         }
         if held.is_empty() {
-            parts.push(draw(classes!("free"), left));
+            parts.push(draw("free", left));
         }
         group("held-locks", [list(parts), self.more(area, left, hidden)])
             .class((!leads).then_some("is-replica"))
