@@ -25,6 +25,12 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         crate::player::map::update::close_menu(&mut model.run);
     }
     let interventions = &mut model.per_run.interventions;
+    // An entry that only a node's menu has ends the selection, unless the side panel may show that
+    // node. A command keeps it, because the next key may be meant for the same node.
+    let is_entry = matches!(action, Action::Call(_) | Action::CutOff(_) | Action::Set(..));
+    if is_entry && interventions.node_menu.is_some() && !model.shows_details {
+        model.run.selection = None;
+    }
     let asked = interventions::update::update(interventions, &mut model.run, own, action);
     carry_out_all(model, asked)
 }

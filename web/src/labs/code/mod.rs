@@ -15,7 +15,7 @@ mod tests;
 use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, NodeName, Session};
-use lockstep_core::labs::code::{Challenge, ClientPicture, LINE_FIELD, Picture, message_kinds};
+use lockstep_core::labs::code::{Challenge, LINE_FIELD, Picture, message_kinds};
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -25,34 +25,33 @@ pub use crate::labs::code::sentences::CodeSentences;
 
 use crate::labs::code::geometry::Places;
 use crate::labs::code::sentences::plain;
+use crate::labs::declared::shapes::clipped;
 use crate::labs::declared::{Cards, Drawing};
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::shortened;
-use crate::player::stage::links::line;
 use crate::shared::geometry::{Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Font, Item, line, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::{Language, columns, words};
+use crate::shared::words::{Language, words};
 
-/// The most letters of a message's text in a list.
-const LISTED_LETTERS: usize = 48;
+/// The greatest width of a message's text in a list.
+const LISTED_WIDTH: f64 = 320.0;
 
-/// The most letters of a label on the stage, by the number of messages in flight. With more
+/// The greatest width of a label on the stage, by the number of messages in flight. With more
 /// messages, one of each type has a label, without fields.
-const LABEL_LETTERS: [usize; 5] = [0, 32, 26, 20, 20];
+const LABEL_WIDTHS: [f64; 5] = [0.0, 215.0, 175.0, 135.0, 135.0];
 
 /// The picture of a run of the user's code.
 #[derive(Debug)]
 pub struct CodeDrawing;
 
-/// Returns a message's type, followed by as many of its fields as fit into `room` letters.
-fn message_text(message: &MessageView, room: usize) -> AttrValue {
-    let mut text = shortened(message.kind_name, room.max(16));
+/// Returns a message's type, followed by as many of its fields as fit the width `room`.
+fn message_text(message: &MessageView, room: f64) -> AttrValue {
+    let mut text = clipped(message.kind_name, room.max(120.0));
     let Some(OwnMessageView::Fields(fields)) = &message.own else { return text.into() };
     for (name, value) in fields.iter().filter(|(name, _)| *name != LINE_FIELD) {
         let field = format!(" {name}:{}", plain(value));
-        if columns(&text) + columns(&field) <= room {
+        if Font::PLAIN.width(&text) + Font::PLAIN.width(&field) <= room {
             text.push_str(&field);
         }
     }
@@ -75,60 +74,48 @@ impl Drawing for CodeDrawing {
 
     /// Draws a line from each client to the server that it has asked last.
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        raw({
-            let scene = &shown.run.scene;
-            let clients = scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.clients);
-            let target = |ClientPicture { node, target }: &ClientPicture| {
-                line("target", scene.layout.link(node.index(), target.index()), node.0.to_string())
-            };
-            html! { <g>{ for clients.map(target) }</g> }
-        })
+        let scene = &shown.run.scene;
+        let clients = scene.view.picture::<Picture>().into_iter().flat_map(|it| &it.clients);
+        list(
+            clients.map(|it| line("target", scene.layout.link(it.node.index(), it.target.index()))),
+        )
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        let draw = || {
-            let scene = &shown.run.scene;
-            let places = scene.layout.own.as_ref().and_then(|own| own.get::<Places>());
-            let Some((picture, places)) = scene.view.picture::<Picture>().zip(places) else {
-                return Html::default();
-            };
-            let node = |node: &NodeView| {
-                if node.node.0 < shown.run.session.names().servers {
-                    nodes::server(shown, page, (picture, places), node)
-                } else {
-                    nodes::client(shown, page, node)
-                }
-            };
-            html! {
-                <>
-                    <g>{ for scene.view.declared_nodes().iter().map(node) }</g>
-                    if let Some(latest) = picture.latest() {
-                        { callout::callout(shown, places.callout, latest) }
-                    }
-                </>
+        let scene = &shown.run.scene;
+        let places = scene.layout.own.as_ref().and_then(|own| own.get::<Places>());
+        let Some((picture, places)) = scene.view.picture::<Picture>().zip(places) else {
+            return Item::default();
+        };
+        let node = |node: &NodeView| {
+            if node.node.0 < shown.run.session.names().servers {
+                nodes::server(shown, page, (picture, places), node)
+            } else {
+                nodes::client(shown, page, node)
             }
         };
-        raw(draw())
+        let callout = picture.latest().map(|it| callout::callout(shown, places.callout, it));
+        list([list(scene.view.declared_nodes().iter().map(node)), callout.into()])
     }
 
     fn text(&self, _: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        Some(message_text(message, LISTED_LETTERS))
+        Some(message_text(message, LISTED_WIDTH))
     }
 
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let all = &shown.run.scene.view.messages;
-        if let Some(room) = LABEL_LETTERS.get(all.len()) {
+        if let Some(room) = LABEL_WIDTHS.get(all.len()) {
             // The labels of messages that leave together would cover each other.
             let batch = |it: &MessageView| (it.from, it.kind_name, it.sent_us);
             let first = all.iter().find(|other| batch(other) == batch(message))?;
             // A client's card shows its request, and a long label would cover the card.
             let is_request = matches!(message.from, NodeName::Client(_));
-            let room = if is_request { 0 } else { *room };
+            let room = if is_request { 0.0 } else { *room };
             return (first.id == message.id).then(|| message_text(message, room));
         }
         // Types that share a shape share a label, so that a flood of types has few.
         let first = all.iter().find(|other| other.kind == message.kind)?;
-        (first.id == message.id).then(|| message_text(message, 0))
+        (first.id == message.id).then(|| message_text(message, 0.0))
     }
 
     fn message_kinds(&self, run: &Run) -> Vec<&'static Label<Shape>> {

@@ -8,17 +8,18 @@ use yew::prelude::*;
 
 use crate::labs::code::geometry::{HALO, LINE, LINES, Places};
 use crate::labs::code::sentences::plain;
-use crate::labs::declared::shapes::rounded;
-use crate::labs::declared::{selectable, state};
+use crate::labs::declared::node::{card_of, clear_of_badge, tone};
+use crate::labs::declared::shapes::{centred, strip, write};
+use crate::labs::declared::state;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, letters, word};
-use crate::player::stage::server::{Share, ring, term_class};
-use crate::shared::geometry::{Area, Point};
-use crate::shared::run::{self, Selection};
+use crate::player::stage::node::{Node, Outline};
+use crate::player::stage::server::term_class;
+use crate::shared::geometry::{Area, Point, RING_GAP};
+use crate::shared::picture::signs::{self, Lead};
+use crate::shared::picture::{Font, Item, Role, disc, group, list, rect, text};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{fraction, real, tenths};
-use crate::shared::words::{Language, columns, say, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The distance from one cell of a log to the next, for terms of one digit and of two.
 const PITCHES: [f64; 2] = [17.0, 23.0];
@@ -54,7 +55,7 @@ fn delivered(server: &ServerPicture, width: f64) -> Option<String> {
     let mut values = server.delivered.iter().rev().map(|value| value.trim_matches('"'));
     let mut text = values.next()?.to_owned();
     for value in values {
-        if columns(&text) + columns(value) + 5 > letters(width) {
+        if !Font::PLAIN.fits(&format!("✓ … {value} {text}"), width) {
             return Some(format!("✓ … {text}"));
         }
         text = format!("{value} {text}");
@@ -63,7 +64,7 @@ fn delivered(server: &ServerPicture, width: f64) -> Option<String> {
 }
 
 /// Draws the end of a server's log, up to the index `last` that the longest log has.
-fn log(picture: &Picture, server: &ServerPicture, last: usize, top: f64, width: f64) -> Html {
+fn log(picture: &Picture, server: &ServerPicture, last: usize, top: f64, width: f64) -> Item {
     let mut entries = picture.servers.iter().flat_map(|it| &it.log);
     let pitch = PITCHES[usize::from(entries.any(|(_, entry)| entry.term >= 10))];
     let room = (1..).take_while(|count| real(*count) * pitch <= width).count();
@@ -72,18 +73,17 @@ fn log(picture: &Picture, server: &ServerPicture, last: usize, top: f64, width: 
     let cell = |(place, index): (u64, usize)| {
         let area = Area::new(left + real(place) * pitch + 1.0, top, pitch - 2.0, LINE - 1.0);
         let Some((_, entry)) = server.log.iter().find(|(own, _)| *own == index) else {
-            return html! { <g key={place}>{ rounded("entry missing", area, 3.0) }</g> };
+            return rect("entry missing", area, 3.0).role(Role::Hollow);
         };
-        let class = if index <= server.commit { "entry committed" } else { "entry stored" };
-        let at = Point::new(area.middle(), top + 12.0);
-        html! {
-            <g key={place} class={term_class(entry.term)}>
-                { rounded(class, area, 3.0) }
-                { word("cell-term", at, &(entry.term % 100).to_string()) }
-            </g>
-        }
+        let term = text("", area.centre(), Font::PLAIN, &(entry.term % 100).to_string());
+        signs::entry(area, index <= server.commit, term).class(term_class(entry.term))
     };
-    html! { <g>{ for (0..).zip(indexes).map(cell) }</g> }
+    list((0..).zip(indexes).map(cell))
+}
+
+/// Returns the term that a server shows, if that is a number.
+fn term_of(node: &NodeView) -> Option<u64> {
+    if let Some(Value::Number(term)) = node.fields.get("term") { Some(*term) } else { None }
 }
 
 pub(super) fn server(
@@ -91,84 +91,65 @@ pub(super) fn server(
     page: &Page<Action>,
     (picture, places): (&Picture, &Places),
     node: &NodeView,
-) -> Html {
+) -> Item {
     let (run, language, width) = (shown.run, page.language, places.server_width);
     let (at, radius) = (run.scene.layout.place(node.node.index()), run.scene.layout.radius);
     let own = picture.servers.iter().find(|server| server.node == node.node);
     let last = picture.servers.iter().filter_map(|it| Some(it.log.last()?.0)).max();
     let delivered = own.and_then(|server| delivered(server, width));
 
-    let role = role(language, node, own).map(|role| ("role", role));
-    let fields = fields(node, last.is_some()).map(|field| ("variable", field));
+    let role = role(language, node, own).map(|role| ("state", role));
+    let fields = fields(node, last.is_some()).map(|field| ("quiet", field));
     let room = usize::from(LINES) - usize::from(last.is_some()) - usize::from(delivered.is_some());
     // The cells are only the end of the longest log, so each server's own numbers stand above them.
     let lengths = own.filter(|_| last.is_some()).map(|server| {
         let length = format!("log {}", server.log.last().map_or(0, |(index, _)| *index));
         let commit = node.fields.get("commit").map(|it| format!(", commit {}", plain(it)));
-        ("variable", length + &commit.unwrap_or_default())
+        ("quiet", length + &commit.unwrap_or_default())
     });
     let lines = role.into_iter().chain(lengths).chain(fields).take(room);
     let lines: Vec<_> = lines.chain(delivered.map(|text| ("delivered", text))).collect();
     let top = |line: usize| radius + HALO + LINE * real(line as u64);
-    let line = |(index, (class, text)): (usize, &(&'static str, String))| {
-        let at = Point::new(0.0, top(index) + 11.0);
-        html! { <g key={index}>{ fitted(class, at, text, width) }</g> }
+    let row = |(index, (class, words)): (usize, &(&'static str, String))| {
+        let font = if *class == "state" { Font::BOLD.sized(13.0) } else { Font::PLAIN };
+        write(class, Area::new(-width / 2.0, top(index) - 1.0, width, LINE), font, &[words])
     };
 
     let name = node.name.to_string();
-    let term = node.fields.get("term").filter(|term| matches!(term, Value::Number(_)));
-    let term = term.map(|term| format!("term {}", plain(term)));
+    let term = term_of(node).map(|term| format!("term {term}"));
     let spoken = [&name].into_iter().chain(&term).chain(lines.iter().map(|(_, text)| text));
     let spoken = spoken.map(String::as_str).collect::<Vec<_>>().join(" ");
 
     let timers = run.session.timers(node.node).into_iter().map(|(_, countdown)| countdown);
     let next = timers.min_by_key(|countdown| countdown.due_us);
     let left = next.map(|it| 1.0 - fraction(it.set_us, it.due_us, run.scene.view.time_us));
-    let look = match state(language, Lab::Code, node).0 {
-        LaneState::Idle => "roleless",
-        look => state_class(look),
-    };
-    let selected = run.selection == Some(Selection::Node(node.node));
-    let flags = classes!(
-        picture.latest().is_some_and(|it| it.node == node.node).then_some("latest"),
-        selected.then_some("selected"),
-        shown.interventions.concerns(run, node.node).then_some("armed"),
-    );
-    let touch = run::Action::Touch(node.node);
-    html! {
-        <g
-            key={name.clone()}
-            class={classes!("server", "coded", look, flags)}
-            transform={format!("translate({} {})", tenths(at.x), tenths(at.y))}
-            role="button"
-            tabindex="0"
-            aria-label={spoken}
-            aria-pressed={selected.to_string()}
-            data-node={name.clone()}
-            onclick={page.act::<MouseEvent>(touch)}
-            onkeydown={page.act_on_key(touch)}
-        >
-            <circle class="hit" r={tenths(radius + HALO)} />
-            <circle class="halo" r={tenths(radius + HALO - 1.0)} />
-            <circle class="disc" r={tenths(radius)} />
-            { ring(radius, left.map(Share::of)) }
-            <g class={if radius >= 30.0 { "large" } else { "medium" }}>
-                { word("name", Point::new(0.0, if term.is_some() { -2.0 } else { 5.0 }), &name) }
-                if let Some(term) = &term {
-                    { fitted("term", Point::new(0.0, 13.0), term, 1.8 * radius) }
-                }
-            </g>
-            <g>{ for lines.iter().enumerate().map(line) }</g>
-            if let Some((own, last)) = own.zip(last) {
-                { log(picture, own, last, top(lines.len()), width) }
-            }
-        </g>
-    }
+    let look = |node| state(language, Lab::Code, node).0;
+    let is_later = |other| look(other) == LaneState::Leader && term_of(other) > term_of(node);
+    let is_stale = run.scene.view.declared_nodes().iter().any(is_later);
+    let lead = (look(node) == LaneState::Leader).then_some(if is_stale {
+        Lead::Stale
+    } else {
+        Lead::Current
+    });
+    let figure = Node { outline: Outline::Disc(radius), lead, ..card_of(shown, node.node).0 };
+    let is_latest = picture.latest().is_some_and(|it| it.node == node.node);
+    let across = |y| Area::around(Point::new(0.0, y), (2.0 * radius, 0.0));
+    let font = Font::BOLD.sized(if radius >= 30.0 { 17.0 } else { 14.0 });
+    let content = [
+        disc("hit", Point::ORIGIN, radius + HALO - 1.0).role(Role::Hollow),
+        left.map(|left| ring(radius + RING_GAP, left)).into(),
+        centred("on-body", across(if term.is_some() { -8.0 } else { 0.0 }), font, &name),
+        term.map(|term| centred("on-body", across(8.5), Font::PLAIN, &term)).into(),
+        group("variables", lines.iter().enumerate().map(row)),
+        own.zip(last).map(|(own, last)| log(picture, own, last, top(lines.len()), width)).into(),
+    ];
+    let class = classes!("coded", tone(look(node)), is_latest.then_some("latest"));
+    shown.node(page, figure, content).class(class).named(spoken).at(at)
 }
 
 /// Draws a client with its latest request, and the answer to it.
-pub(super) fn client(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Html {
-    let area = shown.run.scene.layout.card(node.node.index());
+pub(super) fn client(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Item {
+    let (card, area) = card_of(shown, node.node);
     let (look, label) = state(page.language, Lab::Code, node);
     let field = |name| node.fields.get(name).and_then(|it| it.text(Default::default()));
     let asked = format!("{} {}", node.name, field("request").unwrap_or_default());
@@ -177,13 +158,18 @@ pub(super) fn client(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) ->
         None if look == LaneState::Idle => String::new(),
         _ => label.to_owned(),
     };
-    let line = |class, y, text: &str| fitted(class, Point::new(8.0, y), text, area.width - 16.0);
-    let content = html! {
-        <g class={classes!("toned", state_class(look))}>
-            { rounded("body", Area { left: 0.0, top: 0.0, ..area }, 9.0) }
-            { line("name", 17.0, &asked) }
-            { line("status", 34.0, &outcome) }
-        </g>
-    };
-    selectable(shown, page, node, content)
+    let row = |down| strip(area.inset(8.0, 0.0), down);
+    let asked =
+        write("", clear_of_badge(card, row(13.0)), Font::BOLD.sized(13.0).start(), &[&asked]);
+    let outcome = write("state", row(30.0), Font::PLAIN.start(), &[&outcome]);
+    shown.node(page, card, [asked, outcome]).class(tone(look))
+}
+
+/// Draws the fraction of a timer that is left, as an arc round the origin.
+fn ring(radius: f64, left: f64) -> Item {
+    disc("timer", Point::ORIGIN, radius)
+        .role(Role::Hollow)
+        .with("pathLength", "100")
+        .with("transform", "rotate(-90)")
+        .with("stroke-dasharray", format!("{} 100", tenths(100.0 * left)))
 }

@@ -53,7 +53,7 @@ fn the_users_names_and_values_are_never_translated() {
     }
     let latest = model.run.scene.view.picture::<Picture>().and_then(Picture::latest).unwrap();
     let lines: Vec<_> =
-        callout::lines(Language::ENGLISH, latest, 30).into_iter().map(|it| it.1).collect();
+        callout::lines(Language::ENGLISH, latest, 200.0).into_iter().map(|it| it.1).collect();
     assert_eq!(lines, ["waiting stopped → {node}", "on disk: k 1"]);
 }
 

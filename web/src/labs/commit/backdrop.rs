@@ -1,19 +1,13 @@
 //! Draws the backdrop: the coordinator's links, explanations, and the money.
 
-use yew::prelude::*;
-
 use crate::labs::commit::geometry::places;
 use crate::labs::commit::situation::{Explanation, Situation};
-use crate::labs::declared::shapes::wrapped;
-use crate::player::stage::drawn::{fitted, letters, pressed, width, word};
-use crate::player::stage::links::line;
-use crate::shared::geometry::{Area, Form, Layout, Point};
-
-/// The distance between the lines of an explanation.
-const LINE: f64 = 14.5;
+use crate::labs::declared::shapes::{strip, write};
+use crate::shared::geometry::{Area, Form, Layout};
+use crate::shared::picture::{Font, Item, group, line, list};
 
 /// Draws the backdrop. Returns `None` for a layout of another lab.
-pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
+pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Item> {
     let (places, scene) = (places(layout)?, situation.scene);
     let coordinator = situation.node(scene.coordinator.node);
     let class = if coordinator.up { "spoke" } else { "spoke dead" };
@@ -21,14 +15,10 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
     let nodes = scene.participants.iter().map(|view| situation.node(view.node));
     let is_wired =
         |node| places.wiring.as_ref().is_none_or(|it| it.has_wires && it.involved.contains(node));
-    let spokes =
-        nodes.filter(|node| is_wired(node.node)).filter(|node| is_whole(node.name)).map(|node| {
-            line(
-                class,
-                layout.link(coordinator.node.index(), node.node.index()),
-                node.name.to_string(),
-            )
-        });
+    let spokes = nodes
+        .filter(|node| is_wired(node.node))
+        .filter(|node| is_whole(node.name))
+        .map(|node| line(class, layout.link(coordinator.node.index(), node.node.index())));
     let first = situation.node(scene.participants.first()?.node).name;
     let is_aside = !is_whole(first) && !places.notes_aside.is_empty();
     let areas = if is_aside { &places.notes_aside } else { &places.notes };
@@ -38,34 +28,31 @@ pub(super) fn draw(situation: Situation<'_>, layout: &Layout) -> Option<Html> {
     let notes = situation.explanations().into_iter().zip(areas).filter(|_| !is_crossed);
     let choice = places.choice.map(|area| {
         let (is_chosen, text) = situation.choice();
-        let class = if is_chosen { "small strong" } else { "small quiet" };
-        word(class, Point::new(area.left + 4.0, area.top + 11.0), &text)
+        let font = Font { is_bold: is_chosen, ..Font::PLAIN.start() };
+        write(
+            if is_chosen { "" } else { "quiet" },
+            strip(area.inset(4.0, 0.0), 7.0),
+            font,
+            &[&text],
+        )
     });
-    let money = if scene.money.adds_up() { "small middle" } else { "small strong bad middle" };
-    let corner = Point::new(places.money.left, places.money.bottom() - 4.0);
-    let middle = Point::new(places.money.middle(), corner.y);
+    let (class, font) =
+        if scene.money.adds_up() { ("money", Font::PLAIN) } else { ("money bad", Font::BOLD) };
+    let sum = situation.money();
+    let money = write(class, places.money, font, &[&sum, &sum.replace(" + ", "+")]);
     let is_story = layout.told && places.wiring.is_none();
     let has_room = layout.form == Form::Wide && is_story && scene.participants.len() <= 3;
-    Some(html! {
-        <g class="accounts">
-            <g>{ for spokes }</g>
-            <g class="explanations">{ for notes.map(explanation) }</g>
-            <g>{ for choice }</g>
-            <g class="money">{ fitted(money, middle, &situation.money(), places.money.width) }</g>
-            <g>{ for has_room.then(|| word("small quiet", corner, situation.protocol())) }</g>
-        </g>
-    })
+    let protocol = has_room
+        .then(|| write("quiet", places.money, Font::PLAIN.start(), &[situation.protocol()]));
+    let notes = group("explanations", notes.map(explanation));
+    Some(list([list(spokes), notes, choice.into(), money, protocol.into()]))
 }
 
-fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Html {
-    let at = |row: u8| Point::new(area.middle(), area.top + 16.0 + LINE * f64::from(row));
-    let head = Point::new(area.middle(), area.top + 14.0);
-    let lines = wrapped(&answer, letters(area.width), usize::MAX);
-    let text = |(text, row): (&String, u8)| word("small quiet middle", at(row), text);
-    html! {
-        <g key={question.clone()}>
-            { pressed("medium middle", head, &question, area.width - 6.0, |it| 1.25 * width(it)) }
-            <g>{ for lines.iter().zip(1..).map(text) }</g>
-        </g>
-    }
+fn explanation((Explanation { question, answer }, area): (Explanation, &Area)) -> Item {
+    let (area, font) = (area.inset(3.0, 0.0), Font::PLAIN);
+    let row = |(words, row): (String, u8)| {
+        write("quiet", strip(area, 12.0 + font.line_height() * f64::from(row)), font, &[&words])
+    };
+    let rows = font.fit(&[&answer], area.width, usize::MAX).into_iter().zip(1..).map(row);
+    list([write("", strip(area, 10.0), Font::BOLD.sized(13.0), &[&question]), list(rows)])
 }

@@ -8,128 +8,97 @@ use lockstep_core::labs::commit::protocol::{Answer, Outcome, Variant};
 use lockstep_core::labs::commit::{State, ballot_text};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{by_hand, decision, participant, term};
-use crate::labs::declared::selectable;
+use crate::labs::declared::node::{card_of, clear_of_badge, tone};
+use crate::labs::declared::shapes::{SMALL, centred, heading, strip, write};
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, width, word};
-use crate::shared::geometry::{Area, Point};
+use crate::player::stage::node::Node;
+use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, Item, list, paragraph};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::state_class;
-use crate::shared::words::number::tenths;
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{say, tr};
 
 /// The distance from a card's edge to its text.
 pub(super) const INSET: f64 = 7.0;
 /// The distance between the lines of a card.
 const LINE: f64 = 14.5;
-/// The least width of a card in the upper row that has its long texts.
-const WORDY_CARD: f64 = 90.0;
+
+/// The texts and signs on a card, and the state that gives it its colour.
+type Face = (Option<State>, Item);
 
 /// Draws every node.
-pub(super) fn all(shown: &Shown<'_>, page: &Page<Action>, situation: Situation<'_>) -> Vec<Html> {
-    let (language, scene) = (situation.language, situation.scene);
-    let node = |id: NodeId, content: &dyn Fn(&NodeView, Area) -> Html| {
-        let (node, area) = (situation.node(id), shown.run.scene.layout.card(id.index()));
-        selectable(shown, page, node, content(node, area))
+pub(super) fn all(shown: &Shown<'_>, page: &Page<Action>, situation: Situation<'_>) -> Vec<Item> {
+    let scene = situation.scene;
+    let node = |id: NodeId, draw: &dyn Fn(Node, Area) -> Face| {
+        let (card, area) = card_of(shown, id);
+        let (state, face) = draw(card, area);
+        let state = state.filter(|_| situation.node(id).up);
+        let look = state.map_or(LaneState::Down, |state| state.row().look.lane_state());
+        shown.node(page, card, [face]).class(tone(look))
     };
     let mut all = Vec::new();
     for view in &scene.clients {
-        all.push(node(view.node, &|node, area| client(language, node, view, area)));
+        all.push(node(view.node, &|card, area| client(situation, card, view, area)));
     }
     let wiring = by_hand::wiring(&shown.run.scene.layout);
-    all.push(node(scene.coordinator.node, &|node, area| {
-        coordinator(situation, node, area, wiring.map_or(area.width, |it| it.coordinator_face))
+    all.push(node(scene.coordinator.node, &|card, area| {
+        let width = wiring.map_or(area.width, |it| it.coordinator_face);
+        coordinator(situation, situation.node(card.id), Area { width, ..area })
     }));
     for view in &scene.acceptors {
-        all.push(node(view.node, &|node, area| acceptor(language, node, view, area)));
+        all.push(node(view.node, &|card, area| acceptor(situation, card, view, area)));
     }
     for view in &scene.participants {
-        all.push(node(view.node, &|node, area| match wiring {
-            Some(wiring) => by_hand::card(situation, wiring, (node, view), area),
-            None => participant::card(situation, node, view, area),
+        all.push(node(view.node, &|card, area| match wiring {
+            Some(wiring) => (view.memory, by_hand::card(situation, wiring, (card, view), area)),
+            None => (view.memory, participant::card(situation, card, view, area)),
         }));
     }
     all
 }
 
-/// Draws a card around `content`, in the colour of a state. `None` is for a node that is down.
-pub(super) fn frame(state: Option<State>, area: Area, content: Html) -> Html {
-    let look = state.map_or(LaneState::Down, |state| state.row().look.lane_state());
-    html! {
-        <g class={classes!("toned", state_class(look))}>
-            <rect class="body" width={tenths(area.width)} height={tenths(area.height)} rx="9" />
-            { content }
-        </g>
-    }
-}
-
-/// Draws a small text, and presses it into its room only if it is clearly too wide.
-pub(super) fn snug(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    if width(text) * 0.9 <= room { word(class, at, text) } else { fitted(class, at, text, room) }
-}
-
-/// Returns a node's name, with a sign if it is down or paused.
-pub(super) fn title(node: &NodeView) -> String {
-    let sign = match (node.up, node.paused) {
-        (false, _) => " ✕",
-        (_, true) => " ‖",
-        _ => "",
-    };
-    format!("{}{sign}", node.name)
-}
-
 /// Draws a client: its oldest open request and its latest answers, as far as they have room.
-fn client(language: Language, node: &NodeView, view: &ClientView, area: Area) -> Html {
-    let is_wordy = area.width >= WORDY_CARD;
-    let line = |id, (class, sign, text): (&'static str, &str, &str)| {
-        (id, class, format!("{id} {}", if is_wordy { text } else { sign }))
-    };
-    let open = view.waiting.iter().map(|id| line(*id, ("small", "…", term(language, "waiting"))));
+fn client(situation: Situation<'_>, card: Node, view: &ClientView, area: Area) -> Face {
+    let language = situation.language;
+    let entry =
+        |id, class, word, sign| (id, class, [format!("{id} {word}"), format!("{id} {sign}")]);
+    let open = view.waiting.iter().map(|id| entry(*id, "", term(language, "waiting"), "…"));
     let answered = view.answers.iter().rev().map(|(transaction, answer)| {
         let (id, state) = (transaction.id, |outcome| term(language, State::from(outcome).name()));
         match *answer {
-            Answer::Transfer(it @ Outcome::Committed) => line(id, ("small good", "✓", state(it))),
-            Answer::Transfer(it @ Outcome::Aborted) => line(id, ("small bad", "✕", state(it))),
-            Answer::Locked => line(id, ("small bad", "✕", term(language, "locked"))),
-            Answer::Balance(balance) => (id, "small", format!("{id} = {balance}")),
+            Answer::Transfer(it @ Outcome::Committed) => entry(id, "good", state(it), "✓"),
+            Answer::Transfer(it @ Outcome::Aborted) => entry(id, "aborted", state(it), "✕"),
+            Answer::Locked => entry(id, "aborted", term(language, "locked"), "✕"),
+            Answer::Balance(sum) => (id, "", [format!("{id} = {sum}"), format!("={sum}")]),
         }
     });
-    let rows = (1..).map(|row| 13.0 + f64::from(row) * LINE);
-    let rows: Vec<f64> = rows.take_while(|y| *y < area.height).collect();
+    let inner = Area { left: area.left + INSET, width: area.width - INSET - 2.0, ..area };
+    let rows = (1..).map(|row| strip(inner, 9.5 + f64::from(row) * LINE));
+    let rows: Vec<_> = rows.take_while(|row| row.top + 5.0 < area.bottom()).collect();
     let mut lines: Vec<_> = open.chain(answered).take(rows.len()).collect();
     arrange(&mut lines, |(id, ..)| (id.0.into(), 0));
-    let texts = lines.iter().zip(rows).map(|((_, class, text), y)| {
-        snug(class, Point::new(INSET, y), text, area.width - INSET - 2.0)
+    let texts = lines.iter().zip(rows).map(|((_, class, [long, short]), row)| {
+        write(class, row, Font::PLAIN.start(), &[long, short])
     });
-    let name = title(node);
-    let name = if is_wordy { say!(language, "{name} · client") } else { name };
-    let content = html! {
-        <>
-            { word("small strong", Point::new(INSET, 13.5), &name) }
-            <g>{ for texts }</g>
-        </>
-    };
-    frame(node.up.then_some(State::Idle), area, content)
+    let name = situation.node(card.id).name.to_string();
+    let role = card.outage.map_or(tr!(language, "client"), |it| it.word(language));
+    let title = heading(clear_of_badge(card, strip(inner, 9.5)), SMALL, &name, &[role, ""]);
+    (Some(State::Idle), list([title, list(texts)]))
 }
 
-/// Draws the coordinator: its phase or decision, the replies that it has, and its disk. The
-/// texts take the width `face` at its left.
-fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area, face: f64) -> Html {
+/// Draws the coordinator: its phase or decision, the replies that it has, and its disk.
+fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Face {
     let (state, [status, replies, disk]) = coordinator_texts(situation, node);
-    let class = if node.up { "large tone middle" } else { "large bad middle" };
-    let (at, room) = (|y| Point::new(face / 2.0, y), face - 8.0);
-    let content = html! {
-        <>
-            { word("small strong middle", at(13.5), &situation.language.node_label(node.name)) }
-            { word(class, at(30.5), &status) }
-            { snug("small middle", at(45.0), &replies, room) }
-            { snug("small quiet middle", at(59.0), &disk, room) }
-        </>
-    };
-    frame(state, area, content)
+    let row = |fraction: f64| strip(area, fraction * area.height);
+    let texts = [
+        centred("", row(0.15), Font::BOLD, &situation.language.node_label(node.name)),
+        centred("state", row(0.39), Font::BOLD.sized(16.0), &status),
+        centred("", row(0.63), Font::PLAIN, &replies),
+        centred("quiet", row(0.85), Font::PLAIN, &disk),
+    ];
+    (state, list(texts))
 }
 
 /// Returns the coordinator's state, and the texts on its phase, its replies and its disk.
@@ -140,7 +109,7 @@ pub(super) fn coordinator_texts(
     let Situation { language, scene, .. } = situation;
     let view = scene.coordinator;
     let (state, status) = match (view.memory, view.round) {
-        _ if !node.up => (None, tr!(language, "✕ crashed")),
+        _ if !node.up => (None, tr!(language, "down")),
         _ if node.paused => (Some(State::Idle), tr!(language, "paused")),
         (Some(outcome), _) => (Some(outcome.into()), decision(language, outcome)),
         (_, Some((Phase::PreCommitting, _))) => (Some(State::Waiting), tr!(language, "pre-commit")),
@@ -173,26 +142,25 @@ pub(super) fn coordinator_texts(
 }
 
 /// Draws an acceptor: its vote, and the ballot of that vote or of a later promise.
-fn acceptor(language: Language, node: &NodeView, view: &AcceptorView, area: Area) -> Html {
+fn acceptor(situation: Situation<'_>, card: Node, view: &AcceptorView, area: Area) -> Face {
+    let (language, name) = (situation.language, situation.node(card.id).name.to_string());
     let (vote, promised) = (view.disk.vote, view.disk.promised);
     let ballot = promised.map(|ballot| {
         let is_voted = vote.is_some_and(|vote| vote.ballot == ballot);
         let kind = if is_voted { tr!(language, "ballot") } else { term(language, "promise") };
-        format!("{kind} {}", ballot_text(ballot))
+        let (number, top) = (ballot_text(ballot), area.top + 2.0 * LINE + 2.0);
+        let rest = Area { top, height: area.bottom() - top, ..area.inset(2.0, 0.0) };
+        paragraph("quiet", rest, Font::PLAIN, &[&format!("{kind} {number}"), &number])
     });
     let value = vote
         .map_or(tr!(language, "no vote", context = "an acceptor has not voted"), |vote| {
             decision(language, vote.value)
         });
-    let at = |row: f64| Point::new(area.width / 2.0, 13.0 + row * LINE);
-    let (name, is_wordy) = (title(node), area.width >= WORDY_CARD + 10.0);
-    let name = if is_wordy { say!(language, "{name} · acceptor") } else { name };
-    let content = html! {
-        <>
-            { snug("small strong middle", at(0.0), &name, area.width - 4.0) }
-            { word("medium tone middle", at(1.05), value) }
-            { snug("small quiet middle", at(2.0), &ballot.unwrap_or_default(), area.width - 4.0) }
-        </>
+    let first = clear_of_badge(card, strip(area.inset(3.0, 0.0), 9.0));
+    let title = match card.outage {
+        Some(outage) => heading(first.inset(3.0, 0.0), SMALL, &name, &[outage.word(language), ""]),
+        None => write("", first, Font::BOLD, &[&say!(language, "{name} · acceptor"), &name]),
     };
-    frame(node.up.then(|| vote.map_or(State::Idle, |vote| vote.value.into())), area, content)
+    let value = centred("tone", strip(area, 9.0 + LINE), Font::BOLD.sized(13.0), value);
+    (Some(vote.map_or(State::Idle, |vote| vote.value.into())), list([title, value, ballot.into()]))
 }

@@ -16,7 +16,7 @@ pub(super) const CARD_HEIGHT: f64 = 102.0;
 /// The height of the row of refused transactions below a participant.
 pub(super) const REFUSED_HEIGHT: f64 = 23.0;
 /// The least width of a card that has its long texts.
-pub(super) const WIDE_CARD: f64 = 208.0;
+pub(super) const WIDE_CARD: f64 = 224.0;
 const LEAST_CARD_WIDTH: f64 = 116.0;
 pub(super) const TOP_HEIGHT: f64 = 65.0;
 /// The height of the line with the money, and of the one above the acceptors.
@@ -78,6 +78,12 @@ pub(super) fn places(layout: &Layout) -> Option<&Places> {
 pub(super) fn layout(names: Names, room: Room) -> Layout {
     let frame = Layout::frame(names.servers, room.form);
     let is_wide = room.form == Form::Wide;
+    let has_aisle = !is_wide && names.servers > MAX_IN_NARROW_ROW;
+    // A phone's acceptors need a second line for their ballots, and have one wide explanation.
+    let (top_height, note_count, note_height) = match names.acceptors {
+        1.. if !is_wide => (TOP_HEIGHT + 14.0, 1, 36.0),
+        _ => (TOP_HEIGHT, 2, 50.0),
+    };
     let (width, card_height, band) = if is_wide {
         let is_low = room.size_px.is_some_and(|[_, height]| height < HIGH_ROOM_PX);
         let (least_height, card_height) =
@@ -86,12 +92,16 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         let (width, height) = room.filled_by_few(least_width, least_height);
         let band = height - MARGIN - TOP_HEIGHT - card_height - REFUSED_HEIGHT - LINE;
         (width, card_height, band.min(130.0))
+    } else if has_aisle {
+        (room.upright().0, CARD_HEIGHT, 72.0)
     } else {
-        (frame.width, CARD_HEIGHT, 72.0)
+        let (width, height) = room.upright();
+        let free = height - MARGIN - top_height - REFUSED_HEIGHT - LINE - 2.0 - note_height;
+        let card_height = (0.55 * free).min(140.0).round();
+        (width, card_height, free - card_height)
     };
-    let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, TOP_HEIGHT);
+    let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, top_height);
     let first_row = Area { top: top.bottom() + band, height: card_height, ..top };
-    let has_aisle = !is_wide && names.servers > MAX_IN_NARROW_ROW;
     let place = if has_aisle { in_two_columns } else { in_a_row };
     let mut cards = place(names.servers, first_row);
     let end = cards.last().map_or(0.0, |card| card.bottom()) + REFUSED_HEIGHT;
@@ -100,9 +110,8 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let notes = if is_wide {
         beside_coordinator(names, top, &upper)
     } else {
-        let (count, height) = if choice.is_some() { (1, 35.0) } else { (2, 50.0) };
-        let row = Area { top: money.bottom() + 2.0, height, ..top };
-        (0..count).map(|index| row.column(index, count)).collect()
+        let row = Area { top: money.bottom() + 2.0, height: note_height, ..top };
+        (0..note_count).map(|index| row.column(index, note_count)).collect()
     };
     let left = upper.iter().map(|card| card.left + card.width).fold(0.0, f64::max) + 6.0;
     let aside = [0, 1].map(|index| Area { left, width: width - left, ..top }.column(index, 2));
@@ -151,9 +160,11 @@ fn in_two_columns(count: u8, row: Area) -> Vec<Area> {
 /// Places the clients, the coordinator and the acceptors, and the line above the acceptors.
 fn upper_row(names: Names, row: Area, is_wide: bool) -> (Vec<Area>, Option<Area>) {
     let (client_width, coordinator_width, acceptor_width, gap) = match (is_wide, names.acceptors) {
-        (true, _) => (112.0, (row.width / 4.5).min(160.0), (row.width / 7.5).min(104.0), 10.0),
-        (false, 0) => (106.0, 132.0, 0.0, 0.0),
-        (false, _) => (48.0, 102.0, 66.0, 3.0),
+        (true, _) => {
+            (112.0, (row.width / 4.5).clamp(146.0, 160.0), (row.width / 7.5).min(104.0), 10.0)
+        }
+        (false, 0) => (101.0, 146.0, 0.0, 0.0),
+        (false, _) => (52.0, 118.0, (row.width - 186.0) / 3.0, 4.0),
     };
     let height = (row.height + 3.0) / f64::from(names.clients) - 3.0;
     let client = |index: u8| {

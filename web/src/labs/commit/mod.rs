@@ -44,8 +44,8 @@ use crate::player::stage::drawn::facts;
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::{Counted, Stepper};
-use crate::shared::geometry::{Form, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::geometry::{Form, Lane, Layout, Point, Room};
+use crate::shared::picture::{Item, group};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, say, tr, words};
@@ -95,18 +95,11 @@ impl Drawing for Accounts {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        raw({
-            let scene = &shown.run.scene;
-            let situation = Situation::new(shown.language, &scene.view);
-            html! {
-                <>
-                    { situation.and_then(|it| backdrop::draw(it, &scene.layout)).unwrap_or_default() }
-                    if let Some(wiring) = by_hand::wiring(&scene.layout) {
-                        { by_hand::backdrop(shown, wiring) }
-                    }
-                </>
-            }
-        })
+        let scene = &shown.run.scene;
+        let situation = Situation::new(shown.language, &scene.view);
+        let shared = situation.and_then(|it| backdrop::draw(it, &scene.layout));
+        let manual = by_hand::wiring(&scene.layout).map(|it| by_hand::backdrop(shown, it));
+        group("accounts", [shared.into(), manual.into()])
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -128,13 +121,8 @@ impl Drawing for Accounts {
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        let draw = || {
-            let Some(situation) = Situation::new(shown.language, &shown.run.scene.view) else {
-                return Html::default();
-            };
-            html! { <g class="accounts">{ for cards::all(shown, page, situation) }</g> }
-        };
-        raw(draw())
+        let situation = Situation::new(shown.language, &shown.run.scene.view);
+        situation.map(|it| group("accounts", cards::all(shown, page, it))).into()
     }
 
     fn label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
@@ -176,13 +164,9 @@ impl Drawing for Accounts {
         })
     }
 
-    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
-        let icon = html! {
-            <svg class="mark accounts" viewBox="-12 -12 24 24" aria-hidden="true">
-                { participant::padlock(true) }
-            </svg>
-        };
-        vec![(icon, tr!(language, "locked"))]
+    fn legend(&self, language: Language) -> Vec<(Item, &'static str)> {
+        let icon = participant::padlock(true, Point::new(7.5, 7.5), 0.62);
+        vec![(group("accounts", [icon]), tr!(language, "locked"))]
     }
 
     fn signs(&self, language: Language) -> &'static str {

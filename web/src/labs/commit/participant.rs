@@ -4,104 +4,107 @@ use lockstep_core::lab::declared::NodeView;
 use lockstep_core::labs::commit::picture::{DoubtView, ParticipantView};
 use lockstep_core::labs::commit::protocol::termination::Step;
 use lockstep_core::labs::commit::{State, ballot_text};
-use yew::prelude::*;
 
-use crate::labs::commit::cards::{INSET, frame, snug};
+use crate::labs::commit::cards::INSET;
 use crate::labs::commit::geometry::{CARD_HEIGHT, WIDE_CARD};
 use crate::labs::commit::situation::Situation;
 use crate::labs::commit::{decision, term};
-use crate::player::stage::drawn::{fitted, letters, width, word};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Area, Point};
+use crate::labs::declared::node::clear_of_badge;
+use crate::labs::declared::shapes::{centred, heading, plate, write};
+use crate::player::stage::node::Node;
+use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::picture::{Font, Item, Role, group, line, list, path, rect, text};
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say, tr};
 
 /// The height of the coloured head of a card.
 const HEAD: f64 = 26.0;
-/// The letters that a refused transaction takes besides its name: its cross and its padding.
-const CHIP_LETTERS: usize = 4;
+/// The face of a clock, round the origin.
+const DIAL: &str = "M0-6.5a6.5 6.5 0 1 0 .01 0M0-3.5V0l2.5 2";
 
-/// Draws a padlock around the origin, 24 units high.
-pub(super) fn padlock(is_locked: bool) -> Html {
+/// Draws a padlock round a point. At the scale 1, it is 24 units high.
+pub(super) fn padlock(is_locked: bool, at: Point, scale: f64) -> Item {
     let shackle =
         if is_locked { "M-5-2v-3.5a5 5 0 0 1 10 0v3.5" } else { "M-5-2v-5a5 5 0 0 1 10-1" };
-    html! {
-        <g class={classes!("padlock", is_locked.then_some("shut"))}>
-            <path class="shackle" d={shackle} />
-            <rect x="-9" y="-2" width="18" height="14" rx="2.5" />
-            <path class="keyhole" d="M0 3v4" />
-        </g>
-    }
-}
-
-/// Draws the face of a clock.
-fn dial(middle: Point) -> Html {
-    let path = "M0-6.5a6.5 6.5 0 1 0 .01 0M0-3.5V0l2.5 2";
-    html! { <path class="dial" d={path} transform={translate(middle)} /> }
+    let bounds = Area::around(Point::ORIGIN, (18.0 * scale, 24.0 * scale));
+    let parts = [
+        path("shackle", shackle).filling(bounds).role(Role::Sign),
+        rect("", Area::new(-9.0, -2.0, 18.0, 14.0), 2.5),
+        path("keyhole", "M0 3v4"),
+    ];
+    let scaled = list(parts).with("transform", format!("scale({scale})"));
+    group("padlock", [scaled]).class(is_locked.then_some("shut")).at(at)
 }
 
 /// Draws the contents of a participant's card.
 pub(super) fn card(
     situation: Situation<'_>,
-    node: &NodeView,
+    card: Node,
     account: &ParticipantView,
     area: Area,
-) -> Html {
-    let (language, is_wide) = (situation.language, area.width >= WIDE_CARD);
-    let at = |x: f64, y: f64| Point::new(x, y * area.height / CARD_HEIGHT);
-    let (right, room) = (area.width - INSET, area.width - 2.0 * INSET);
-    let state = state(language, node, account);
-    let doubt = account.doubt.as_ref();
+) -> Item {
+    let (language, node) = (situation.language, situation.node(card.id));
+    let (is_wide, doubt) = (area.width >= WIDE_CARD, account.doubt.as_ref());
+    let at = |x: f64, y: f64| Point::new(area.left + x, area.top + y * area.height / CARD_HEIGHT);
+    let margin = if is_wide { INSET } else { 4.0 };
+    let row = |x: f64, y: f64| Area::new(area.left + x, at(x, y).y, area.width - x - margin, 0.0);
+    let (name, state) = (node.name.to_string(), state(language, node, account));
     let clock = doubt.map(|doubt| situation.time_in_doubt(doubt)).unwrap_or_default();
-    let balance = format!("{} {}", term(language, "balance"), account.balance);
+    let sum = account.balance.to_string();
+    let balance = [&*format!("{} {sum}", term(language, "balance")), &sum];
     let change = change(language, account, is_wide);
-    let [memory, disk] =
-        stores(language, account).map(|(name, state)| language.with_label(&name, &state));
-    let texts = if is_wide {
+    let [memory, disk] = stores(language, account);
+    let [memory, short, disk] =
+        [memory, ("RAM", memory.1), disk].map(|(name, it)| language.with_label(&name, &it));
+    let (first, plain) = (clear_of_badge(card, row(INSET, 13.5)), Font::PLAIN.start());
+    let (rule, parts) = if is_wide {
         let step = doubt.map(|doubt| step(situation, doubt)).unwrap_or_default();
-        vec![
-            word("large", at(INSET, 18.5), &node.name.to_string()),
-            word("large tone", at(INSET + 29.0, 18.5), state),
-            word("large tone end", at(right, 18.5), &clock),
-            doubt.map(|_| dial(at(right - width(&clock) * 1.25 - 11.0, 13.0))).unwrap_or_default(),
-            word("large", at(54.0, 45.0), &balance),
-            snug("small", at(54.0, 60.0), &change, right - 54.0),
-            snug("small tone", at(54.0, 74.0), &step, right - 54.0),
-            fitted("small quiet", at(INSET, 95.5), &memory, room * 0.53),
-            fitted("small quiet end", at(right, 95.5), &disk, room * 0.43),
-        ]
+        let (large, last) = (Font::BOLD.sized(16.0), row(INSET, 91.5));
+        let title = Area { width: first.width - large.width(&clock) - 22.0, ..first };
+        let dial =
+            doubt.map(|_| path("dial", DIAL).at(Point::new(title.right() + 11.0, first.top)));
+        let beside_disk = Area { width: last.width - plain.width(&disk) - 5.0, ..last };
+        (
+            81.0,
+            list([
+                heading(title, large.size, &name, &[state]),
+                write("tone", first, large.end(), &[&clock]),
+                dial.into(),
+                padlock(doubt.is_some(), at(28.0, 53.0), 1.6),
+                write("", row(54.0, 40.0), large.start(), &balance),
+                write("", row(54.0, 56.0), plain, &[&change]),
+                write("tone", row(54.0, 70.0), plain, &[&step]),
+                write("quiet", beside_disk, plain, &[&memory, &short]),
+                write("quiet", last, plain.end(), &[&disk]),
+            ]),
+        )
     } else {
-        vec![
-            word("medium", at(INSET, 18.0), &node.name.to_string()),
-            word("medium tone", at(INSET + 22.0, 18.0), state),
-            word("small strong", at(INSET + 19.0, 44.0), &balance),
-            word("small", at(INSET, 61.0), &change),
-            word("small strong tone end", at(right, 61.0), &clock),
-            fitted("small quiet", at(INSET, 81.0), &memory, room),
-            fitted("small quiet", at(INSET, 95.5), &disk, room),
-        ]
+        (
+            67.0,
+            list([
+                heading(first, 13.0, &name, &[state]),
+                padlock(doubt.is_some(), at(INSET + 7.0, 39.0), 0.7),
+                write("", row(INSET + 18.0, 40.0), Font::BOLD.start(), &balance),
+                write("", row(INSET, 57.0), plain, &[&change]),
+                write("tone", row(INSET, 57.0).inset(2.0, 0.0), Font::BOLD.end(), &[&clock]),
+                write("quiet", row(INSET, 77.0), plain, &[&short]),
+                write("quiet", row(INSET, 91.5), plain, &[&disk]),
+            ]),
+        )
     };
-    let (lock, scale, rule) =
-        if is_wide { (at(28.0, 53.0), 1.6, 81.0) } else { (at(INSET + 7.0, 39.0), 0.7, 67.0) };
-    let [inner, rule] = [area.width - 18.0, at(0.0, rule).y].map(tenths);
-    let content = html! {
-        <>
-            { head(area.width, at(0.0, HEAD).y) }
-            <path class="rule" d={format!("M9 {rule}h{inner}")} />
-            <g transform={format!("{}scale({scale})", translate(lock))}>
-                { padlock(doubt.is_some()) }
-            </g>
-            <g>{ for texts }</g>
-            <g>{ for doubt.map(|doubt| refused(language, doubt, area)) }</g>
-        </>
-    };
-    frame(account.memory, area, content)
+    list([
+        head(card, Area { height: at(0.0, HEAD).y - area.top, ..area }),
+        line("rule", Lane::straight(at(INSET, rule), at(area.width - INSET, rule))),
+        parts,
+        doubt.map(|doubt| refused(language, doubt, area)).into(),
+    ])
 }
 
-/// Draws the coloured head of a card.
-pub(super) fn head(width: f64, height: f64) -> Html {
-    let [inner, side] = [width - 18.0, height - 9.0].map(tenths);
-    html! { <path class="head" d={format!("M0 9q0-9 9-9h{inner}q9 0 9 9v{side}H0z")} /> }
+/// Draws the coloured head of a running node's card.
+pub(super) fn head(card: Node, area: Area) -> Item {
+    let [inner, side] = [area.width - 16.0, area.height - 8.0].map(tenths);
+    let head = path("head", format!("M0 8q0-8 8-8h{inner}q8 0 8 8v{side}H0z"));
+    card.outage.is_none().then(|| head.at(Point::new(area.left, area.top))).into()
 }
 
 /// Names the state of a participant, for the head of its card.
@@ -111,7 +114,7 @@ pub(super) fn state(
     account: &ParticipantView,
 ) -> &'static str {
     match account.memory {
-        None => tr!(language, "✕ down"),
+        None => tr!(language, "down"),
         Some(_) if node.paused => tr!(language, "paused"),
         Some(State::Prepared) => tr!(language, "in doubt"),
         Some(state) => short_name(language, state),
@@ -175,34 +178,25 @@ pub(super) fn step(situation: Situation<'_>, doubt: &DoubtView) -> String {
 }
 
 /// Draws the latest refused transactions below a card, and counts those that have no room.
-fn refused(language: Language, doubt: &DoubtView, card: Area) -> Html {
-    let (all, y) = (&doubt.refused, card.height + 16.5);
-    let Some(last) = all.last.back() else { return Html::default() };
-    let label = tr!(language, "refused:");
-    let label = &if card.width >= WIDE_CARD { format!("{label} ") } else { String::new() };
-    let chip_letters = last.to_string().len() + CHIP_LETTERS;
-    let fitting = letters(card.width - width(label) - width("+99")) / chip_letters;
-    let shown = all.last.len().min(fitting);
-    let pitch = width(" ") * real(chip_letters as u64);
-    let left = |index: usize| width(label) + pitch * real(index as u64);
+fn refused(language: Language, doubt: &DoubtView, card: Area) -> Item {
+    let (all, font) = (&doubt.refused, Font::BOLD.start());
+    let Some(last) = all.last.back() else { return Item::default() };
+    let label = if card.width >= WIDE_CARD { tr!(language, "refused:") } else { "" };
+    let start = card.left + if label.is_empty() { 0.0 } else { font.width(label) + 6.0 };
+    let pitch = font.width(&format!("✕ {last}")) + 11.0;
+    let place = |index: usize| {
+        Area::new(start + pitch * real(index as u64), card.bottom() + 4.0, pitch - 3.0, 17.0)
+    };
+    let fits = |index: &usize| place(*index).right() + font.width("+99") <= card.right();
+    let shown = (0..all.last.len()).take_while(fits).count();
     let chip = |(index, id)| {
-        let (x, width) = (tenths(left(index)), tenths(pitch - 3.0));
-        html! {
-            <g key={index}>
-                <rect {x} y={tenths(y - 12.5)} {width} height="17" rx="4" />
-                { word("small", Point::new(left(index) + 4.0, y), &format!("✕ {id}")) }
-            </g>
-        }
+        plate("", place(index), 4.0, centred("", place(index), Font::BOLD, &format!("✕ {id}")))
     };
     let hidden = all.count - shown as u64;
-    let more = if hidden > 0 { format!("+{hidden}") } else { String::new() };
-    html! {
-        <g class="turned-away">
-            { word("small", Point::new(2.0, y), label) }
-            <g>{ for all.last.iter().skip(all.last.len() - shown).enumerate().map(chip) }</g>
-            { word("small", Point::new(left(shown), y), &more) }
-        </g>
-    }
+    let more = (hidden > 0).then(|| write("", place(shown), font, &[&format!("+{hidden}")]));
+    let label = text("", Point::new(card.left + 2.0, place(0).centre().y), font, label);
+    let chips = list(all.last.iter().skip(all.last.len() - shown).enumerate().map(chip));
+    group("turned-away", [label, chips, more.into()])
 }
 
 /// Lists the inspector's facts about a participant.

@@ -3,21 +3,18 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::{Manifest, NodeView};
-use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::declared::geometry::{LINE, MAX_FIELDS, TITLE};
+use crate::labs::declared::node::{card_of, clear_of_badge, tone};
+use crate::labs::declared::shapes::{heading, strip, write};
 use crate::labs::{Action, Shown, timers};
-use crate::player::stage::drawn::shortened;
-use crate::shared::run::{self, Selection};
+use crate::shared::picture::{Font, Item, list};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::{message_icon, state_class, state_icon};
-use crate::shared::words::number::{tenths, whole};
+use crate::shared::ui::icons::{message_icon, state_icon};
 use crate::shared::words::{Language, say, tr, words};
 use crate::tools::inspect::view as inspect;
 
-/// The average width of a letter on a card.
-const LETTER: f64 = 6.4;
 /// The distance from a card's edge to its text.
 const INSET: f64 = 10.0;
 /// The most nodes that the summary names for one state. More are counted.
@@ -59,76 +56,18 @@ pub(super) fn states_in_words(language: Language, lab: Lab, nodes: &[NodeView]) 
     groups.into_iter().map(group).collect::<Vec<_>>().join(" · ")
 }
 
-/// Shortens a text to the width of a card. The trailing space keeps texts apart for screen readers.
-fn fitted(text: &str, card_width: f64) -> String {
-    let room = usize::try_from(whole((card_width - 2.0 * INSET) / LETTER)).unwrap_or(usize::MAX);
-    format!("{} ", shortened(text, room))
-}
-
-/// Makes `content` a node that can be selected, by pointer and by keyboard. Its origin is the upper
-/// left corner of the node's card in the layout. A shape of class `body` in it shows the selection.
-pub(crate) fn selectable(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    node: &NodeView,
-    content: Html,
-) -> Html {
-    selectable_node(shown, page, node.node, node.up, content)
-}
-
-/// Works like [`selectable`] for any node, such as a client of the store.
-pub(crate) fn selectable_node(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    node: NodeId,
-    is_up: bool,
-    content: Html,
-) -> Html {
-    let area = shown.run.scene.layout.card(node.index());
-    let name = shown.run.session.names().name(node).to_string();
-    let selected = shown.run.selection == Some(Selection::Node(node));
-    let armed = shown.interventions.concerns(shown.run, node);
-    let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
-    let touch = run::Action::Touch(node);
-    html! {
-        <g
-            key={name.clone()}
-            class={classes!("client", "node-card", (!is_up).then_some("down"), flags)}
-            transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}
-            role="button"
-            tabindex="0"
-            aria-pressed={selected.to_string()}
-            data-node={name}
-            onclick={page.act::<MouseEvent>(touch)}
-            onkeydown={page.act_on_key(touch)}
-        >
-            { content }
-        </g>
-    }
-}
-
 /// Draws a node on the stage: its name, its state and its first fields.
-pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Html {
-    let area = shown.run.scene.layout.card(node.node.index());
+pub(super) fn card(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) -> Item {
+    let (card, area) = card_of(shown, node.node);
     let (look, label) = state(page.language, shown.run.scene.lab, node);
-    let (width, height, x) = (tenths(area.width), tenths(area.height), tenths(INSET));
-    let line = |(index, (name, value)): (u8, (&'static str, String))| {
-        let y = tenths(TITLE + LINE * (f64::from(index) + 0.7));
-        let text = fitted(&page.language.with_label(&name, &value), area.width);
-        html! { <text key={index} class="status" x={x.clone()} {y}>{ text }</text> }
+    let row = |down| strip(area.inset(INSET, 0.0), down);
+    let field = |(index, (name, value)): (u8, (&'static str, String))| {
+        let row = row(TITLE + LINE * (f64::from(index) + 0.45));
+        write("", row, Font::PLAIN.start(), &[&page.language.with_label(&name, &value)])
     };
-    let content = html! {
-        <>
-            <g class={classes!("toned", state_class(look))}>
-                <rect class="body" {width} {height} rx="9" />
-                <text class="name" x={x.clone()} y="19">
-                    { fitted(&format!("{} · {label}", node.name), area.width) }
-                </text>
-            </g>
-            <g>{ for (0..MAX_FIELDS).zip(fields(shown, node)).map(line) }</g>
-        </>
-    };
-    selectable(shown, page, node, content)
+    let title = heading(clear_of_badge(card, row(16.0)), 13.0, &node.name.to_string(), &[label]);
+    let fields = list((0..MAX_FIELDS).zip(fields(shown, node)).map(field));
+    shown.node(page, card, [title, fields]).class(tone(look))
 }
 
 /// Draws a node in the inspector: all its fields, the lab's `details`, and its timers.

@@ -15,7 +15,7 @@ use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Item, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::is_routine;
@@ -60,12 +60,9 @@ pub trait Drawing: Debug + Sync {
         Item::default()
     }
 
-    /// Draws the nodes, each inside a `selectable`.
+    /// Draws the nodes, each with `Shown::node`.
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw({
-            let nodes = shown.run.scene.view.declared_nodes().iter();
-            html! { <>{ for nodes.map(|node| cards::card(shown, page, node)) }</> }
-        })
+        list(shown.run.scene.view.declared_nodes().iter().map(|it| cards::card(shown, page, it)))
     }
 
     /// Describes the picture for a screen reader. By default, each node has a line with its fields.
@@ -115,8 +112,8 @@ pub trait Drawing: Debug + Sync {
         None
     }
 
-    /// Lists the icons and labels that the legend shows after the states and messages.
-    fn legend(&self, _: Language) -> Vec<(Html, &'static str)> {
+    /// Lists the icons, of 15 × 15 units, and the labels that end the legend.
+    fn legend(&self, _: Language) -> Vec<(Item, &'static str)> {
         Vec::new()
     }
 

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Names;
 
 use crate::shared::geometry::rows::{in_a_row, rows};
-use crate::shared::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, Room};
+use crate::shared::geometry::{Area, Form, LOWEST, Layout, Point, Room};
 
 /// The height of a card's title.
 pub(super) const TITLE: f64 = 27.0;
@@ -24,7 +24,7 @@ pub(super) fn layout(names: Names, fields: usize, room: Room) -> Layout {
     let card_height = TITLE + LINE * f64::from(lines) + 5.0;
     let (size, cards) = match room.form {
         Form::Wide => side_by_side(names, card_height, room),
-        Form::Narrow => above_each_other(names, card_height),
+        Form::Narrow => above_each_other(names, card_height, room),
     };
     Layout {
         width: size.0,
@@ -63,13 +63,13 @@ fn side_by_side(names: Names, card_height: f64, room: Room) -> ((f64, f64), Vec<
 }
 
 /// Places the servers clockwise in two columns, with an odd one on top, and the other nodes below.
-fn above_each_other(names: Names, card_height: f64) -> ((f64, f64), Vec<Area>) {
-    let (width, card) = (Layout::frame(names.servers, Form::Narrow).width, (134.0, card_height));
+fn above_each_other(names: Names, card_height: f64, room: Room) -> ((f64, f64), Vec<Area>) {
+    let ((width, height), card) = (room.upright(), (134.0, card_height));
     let (on_top, in_column) = (names.servers % 2, names.servers / 2);
     let others = names.count() - names.servers;
     let lines = f64::from(on_top + in_column + others.div_ceil(2));
-    let gap = if lines > 4.0 { 22.0 } else { 44.0 };
-    let height = (lines * (card_height + gap) - gap + 2.0 * MARGIN).max(LOWEST_NARROW);
+    let gap = 22.0;
+    let height = (lines * (card_height + gap) - gap + 2.0 * MARGIN).max(height);
     let pitch = (height - 2.0 * MARGIN - card_height) / (lines - 1.0).max(1.0);
     let (left, right) = (MARGIN + card.0 / 2.0, width - MARGIN - card.0 / 2.0);
     let server = |index: u8| match index.checked_sub(on_top) {
@@ -97,7 +97,8 @@ mod tests {
     #[test]
     fn on_a_phone_the_first_server_comes_first_in_reading_order() {
         for servers in 2..=9 {
-            let (_, cards) = above_each_other(Names { servers, ..Names::default() }, TITLE);
+            let (_, cards) =
+                above_each_other(Names { servers, ..Names::default() }, TITLE, Room::default());
             let place = |card: &Area| (card.top, card.left);
             assert!(cards[1..].iter().all(|card| place(&cards[0]) < place(card)), "{servers}");
         }

@@ -9,6 +9,7 @@ pub mod dictionary;
 mod drawing;
 pub(super) mod form;
 mod geometry;
+pub(crate) mod node;
 mod request;
 pub(crate) mod shapes;
 pub(crate) mod steppers;
@@ -23,7 +24,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
-pub(crate) use crate::labs::declared::cards::{selectable, selectable_node, state};
+pub(crate) use crate::labs::declared::cards::state;
 pub use crate::labs::declared::dictionary::Dictionary;
 pub(crate) use crate::labs::declared::drawing::fact_figures;
 pub use crate::labs::declared::drawing::{Cards, Drawing};
@@ -35,8 +36,8 @@ use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_nod
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
-use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::Item;
+use crate::shared::geometry::{Form, LabStage, Lane, Layout, Room};
+use crate::shared::picture::{Item, svg};
 use crate::shared::run::{Reason, Run, Scene};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -60,6 +61,8 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
+        // On a phone, the laboratory's room follows its picture.
+        let room = if room.form == Form::Narrow { room.form.into() } else { room };
         Layout { lab: self.0, ..self.1.layout(session, room, false) }
     }
 
@@ -87,8 +90,18 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn legend(&self, run: &Run, page: &Page<Action>) -> Html {
         let kind = |it: &Label<Shape>| (message_icon(it.look.kind(), 0), it.name);
+        let own = |(icon, label)| {
+            let icon = html! {
+                <svg class="mark" viewBox="0 0 15 15" aria-hidden="true">{ svg(icon) }</svg>
+            };
+            (icon, label)
+        };
         let kinds = self.1.message_kinds(run).into_iter().map(kind);
-        cards::legend(page, manifest(self.0), kinds.chain(self.1.legend(page.language)).collect())
+        cards::legend(
+            page,
+            manifest(self.0),
+            kinds.chain(self.1.legend(page.language).into_iter().map(own)).collect(),
+        )
     }
 
     fn signs(&self, language: Language) -> &'static str {
@@ -108,11 +121,11 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        self.1.backdrop(shown, page)
+        self.1.backdrop(shown, page).class("declared")
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        self.1.nodes(shown, page)
+        self.1.nodes(shown, page).class("declared")
     }
 
     fn steppers(&self, shown: &Shown<'_>) -> Vec<Stepper> {

@@ -2,44 +2,62 @@
 
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::Classes;
 
-use crate::player::stage::drawn::{BOLD, fitted, width};
-use crate::shared::geometry::{Area, Point};
-use crate::shared::words::number::tenths;
-use crate::shared::words::{columns, is_wide};
+use crate::shared::geometry::font::Anchor;
+use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::picture::{Font, Item, Role, group, left_out, line, list, rect, text};
 
 /// The smallest font size on the stage.
-pub(crate) const SMALL: f64 = 12.0;
+pub(crate) const SMALL: f64 = Font::PLAIN.size;
 
-/// Draws a text whose vertical middle is `at`. It has font size `size`, or less if its `room` is
-/// too narrow for that.
-pub(crate) fn text(class: &'static str, at: Point, text: &str, size: f64, room: f64) -> Html {
-    let size = size.min(SMALL * room / (BOLD * width(text)).max(1.0)).max(SMALL);
-    let base = Point::new(at.x, at.y + 0.35 * size);
-    let text = fitted(class, base, text, room * SMALL / size);
-    html! { <g font-size={tenths(size)}>{ text }</g> }
+/// Writes a line across an area. A line that is too wide gets a smaller size, then a shorter one
+/// of its `forms`, and then a lighter weight, before it is cut.
+pub(crate) fn write(class: &'static str, area: Area, font: Font, forms: &[&str]) -> Item {
+    let font = font.sized(font.size.max(SMALL)).shrunk(forms[0], area.width);
+    let is_bold = font.is_bold && forms.iter().any(|form| font.fits(form, area.width));
+    let font = Font { is_bold, ..font };
+    let x = match font.anchor {
+        Anchor::Start => area.left,
+        Anchor::Middle => area.middle(),
+        Anchor::End => area.right(),
+    };
+    let words = font.fit(forms, area.width, 1).pop();
+    words.map(|words| text(class, Point::new(x, area.centre().y), font, &words)).into()
 }
 
-/// Draws a text in the middle of an area.
-pub(crate) fn centred(class: &'static str, area: Area, words: &str, size: f64) -> Html {
-    text(class, centre(area), words, size, area.width - 4.0)
+/// Writes a line in the middle of a box.
+pub(crate) fn centred(class: &'static str, area: Area, font: Font, words: &str) -> Item {
+    write(class, area.inset(2.0, 0.0), font, &[words])
 }
 
-/// Draws a box with rounded corners.
-pub(crate) fn rounded(class: &'static str, area: Area, radius: f64) -> Html {
-    let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} rx={tenths(radius)} /> }
+/// Returns the place of a line whose middle lies `down` below the top of an area.
+pub(crate) const fn strip(area: Area, down: f64) -> Area {
+    Area { top: area.top + down, height: 0.0, ..area }
 }
 
-/// Returns the middle of an area.
-pub(crate) fn centre(area: Area) -> Point {
-    Point::new(area.middle(), area.top + area.height / 2.0)
+/// Writes a node's name, followed by one of the `forms` of its state.
+pub(crate) fn heading(area: Area, size: f64, name: &str, forms: &[&str]) -> Item {
+    let font = Font::BOLD.sized(size.max(SMALL)).start();
+    let indent = font.width(name) + 0.4 * font.size;
+    let rest = Area { left: area.left + indent, width: area.width - indent, ..area };
+    list([write("", area, font, &[name]), write("state", rest, font, forms)])
 }
 
-/// Returns an area without a margin of `x` at its sides and `y` above and below.
-pub(crate) fn inset(area: Area, x: f64, y: f64) -> Area {
-    Area::new(area.left + x, area.top + y, area.width - 2.0 * x, area.height - 2.0 * y)
+/// Draws a small box with its `content`. Messages keep off it.
+pub(crate) fn plate(class: impl Into<Classes>, area: Area, radius: f64, content: Item) -> Item {
+    group(class, [rect("cell", area, radius).role(Role::Sign), content])
+}
+
+/// Cuts a user's key or value to a width, so that it can be part of a longer text.
+pub(crate) fn clipped(value: &str, room: f64) -> String {
+    Font::PLAIN.fit(&[value], room, 1).concat()
+}
+
+/// Draws the links between the servers.
+pub(crate) fn arcs(layout: &Layout, servers: usize) -> Item {
+    let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
+    list(pairs.map(|(from, to)| line("arc", layout.link(from, to))))
 }
 
 /// Joins the areas of a set of servers in a row: one area for each group of neighbours.
@@ -57,78 +75,17 @@ pub(crate) fn outlines(servers: NodeSet, area: impl Fn(NodeId) -> Area) -> Vec<A
     parts
 }
 
-/// Draws a title in an area. A second line, with its class, stands below it if there is room.
-pub(crate) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Html {
-    let size = (0.33 * area.height).clamp(13.0, 18.0);
-    if below.is_empty() || area.height < 30.0 || width(below) > 1.05 * area.width {
-        return centred("strong", area, title, size);
+/// Writes a title in an area. A second line, with its class, stands below it if there is room.
+pub(crate) fn two_lines(area: Area, title: &str, (class, below): (&'static str, &str)) -> Item {
+    let font = Font::BOLD.sized((0.33 * area.height).clamp(13.0, 18.0));
+    if below.is_empty() {
+        return centred("", area, font, title);
     }
-    let line = |down: f64| Area { top: area.top + down, ..area };
-    html! {
-        <g>
-            { centred("strong", line(-7.5), title, size) }
-            { centred(class, line(0.56 * size), below, SMALL) }
-        </g>
+    if area.height < 30.0 || !Font::PLAIN.fits(below, area.width - 4.0) {
+        return list([centred("", area, font, title), left_out(below)]);
     }
-}
-
-/// Breaks a text into at most `most` lines of `room` columns, at spaces and beside wide characters.
-/// The last line takes the rest.
-pub(crate) fn wrapped(text: &str, room: usize, most: usize) -> Vec<String> {
-    let pieces = text.split_whitespace().flat_map(|word| {
-        let gaps = [" "].into_iter().chain(std::iter::repeat(""));
-        gaps.zip(unbreakable(word))
-    });
-    packed(pieces, room, most)
-}
-
-/// Splits a word beside its wide characters. Punctuation stays with the character it belongs to.
-fn unbreakable(word: &str) -> Vec<&str> {
-    const OPENING: &str = "（《「“‘(";
-    const CLOSING: &str = "，。、；：！？）》」”’…,.;:!?)";
-    let (mut pieces, mut start) = (Vec::new(), 0);
-    for (before, (index, after)) in word.chars().zip(word.char_indices().skip(1)) {
-        let is_bound = OPENING.contains(before) || CLOSING.contains(after);
-        if (is_wide(before) || is_wide(after)) && !is_bound {
-            pieces.push(&word[start..index]);
-            start = index;
-        }
-    }
-    pieces.push(&word[start..]);
-    pieces
-}
-
-/// Joins pieces into at most `most` lines of `room` columns. The last line takes the rest. Each
-/// piece comes after its separator, which is left out at the start of a line.
-pub(crate) fn packed<'a>(
-    pieces: impl Iterator<Item = (&'a str, &'a str)>,
-    room: usize,
-    most: usize,
-) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for (gap, piece) in pieces {
-        let is_last = lines.len() == most;
-        match lines.last_mut() {
-            Some(line) if is_last || columns(line) + columns(piece) < room => {
-                line.extend([gap, piece]);
-            }
-            _ => lines.push(piece.to_owned()),
-        }
-    }
-    lines
-}
-
-#[cfg(test)]
-mod tests {
-    use super::wrapped;
-
-    #[test]
-    fn a_text_breaks_at_spaces_and_between_wide_characters() {
-        assert_eq!(wrapped("one two three four", 8, 9), ["one two", "three", "four"]);
-        assert_eq!(wrapped("one two three four", 8, 2), ["one two", "three four"]);
-        assert_eq!(
-            wrapped("节点已经提交。n1 不知道", 7, 9),
-            ["节点已", "经提", "交。n1", "不知道"]
-        );
-    }
+    list([
+        centred("", area.shifted(0.0, -7.5), font, title),
+        centred(class, area.shifted(0.0, 0.52 * font.size), Font::PLAIN, below),
+    ])
 }

@@ -1,6 +1,6 @@
 //! A row of steppers below a picture in the laboratory.
 
-use crate::labs::declared::shapes::{SMALL, inset};
+use crate::labs::declared::shapes::SMALL;
 use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Area, Form, Layout, Room};
 use crate::shared::run::Run;
@@ -41,10 +41,10 @@ pub(crate) fn row(run: &Run, counts: &[(Counted, &'static str)]) -> Vec<Stepper>
     let place = |(index, (counted, label)): (u8, &(Counted, &'static str))| {
         let area = row.column(index, count);
         match layout.form {
-            Form::Wide => Stepper::beside(*counted, label, inset(area, 2.0, 3.0), 14.0),
+            Form::Wide => Stepper::beside(*counted, label, area.inset(2.0, 3.0), 14.0),
             Form::Narrow => {
                 let area = Area { top: area.top + 3.0, ..area };
-                Stepper::below(*counted, label, inset(area, 3.0, 4.0), SMALL + 1.0)
+                Stepper::below(*counted, label, area.inset(3.0, 4.0), SMALL + 1.0)
             }
         }
     };

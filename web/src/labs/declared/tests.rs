@@ -10,14 +10,15 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 
-use crate::app::features::interventions::deed;
+use crate::app::features::interventions::{deed, touch, update, verbs};
 use crate::app::model::Model;
-use crate::app::update::tests::{open_file, page, seek};
+use crate::app::update::tests::{open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{RequestForm, cards, manifest};
 use crate::labs::register::dictionary;
 use crate::labs::{self, Request, first_story};
-use crate::player::interventions::{Command, Deed, Tool};
+use crate::player::interventions::{Action, Command, Deed, Tool};
 use crate::shared::run::{Reason, Selection};
 use crate::shared::words::{Language, Text, words};
 use crate::tools::new_run::NewRun;
@@ -199,5 +200,40 @@ fn every_rule_has_words_and_code_and_fires_only_where_it_is_listed() {
             let code = std::fs::read_to_string(file).expect("the file exists");
             assert!(code.contains(&format!("fn {}(", rule.function)), "{rule:?}");
         }
+    }
+}
+
+#[test]
+fn a_selection_keeps_the_roles_colour_and_ends_with_a_request() {
+    let mut model = at(10_000);
+    model.shows_details = false;
+    touch(&mut model, NodeId(0));
+    assert!(Rendered::of(&model).text(".node.selected.follower").contains("serving"));
+    touch(&mut model, CLIENT);
+    let call = verbs(&model.run, Language::ENGLISH, CLIENT).remove(0).call;
+    update(&mut model, Action::Call(call));
+    assert_eq!(model.run.selection, None);
+}
+
+#[test]
+fn a_crashed_node_has_the_same_word_and_badge_in_every_lab() {
+    for lab in [Lab::Paxos, Lab::Commit, Lab::Pbft, Lab::Quorums, Lab::Example] {
+        let mut model = page();
+        open_file(&mut model, &format!("{{lockstep: 1, lab: '{}'}}", lab.name()));
+        seek(&mut model, 1);
+        let names = model.run.session.names();
+        for (node, _) in names.nodes() {
+            touch(&mut model, node);
+            update(&mut model, Action::Do(Command::Crash));
+            settle(&mut model);
+        }
+        seek(&mut model, 1_000);
+        let (page, count) = (Rendered::of(&model), usize::from(names.count()));
+        assert_eq!(
+            page.texts(".node.down .state").concat().matches("down").count(),
+            count,
+            "{lab:?}"
+        );
+        assert_eq!(page.texts(".node.down .is-down").len(), count, "{lab:?}");
     }
 }

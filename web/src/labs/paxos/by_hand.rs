@@ -4,56 +4,31 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::{ClientView, MessageView};
 use lockstep_core::labs::paxos::picture::Board;
-use yew::prelude::*;
 
 use crate::labs::Shown;
-use crate::labs::declared::shapes::{SMALL, centred, rounded, text};
+use crate::labs::declared::shapes::write;
 use crate::labs::paxos::rows::Rows;
 use crate::labs::paxos::{columns, log};
 use crate::player::stage::client::lines;
+use crate::shared::geometry::Area;
 use crate::shared::geometry::inbox::Label;
-use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, group, list, rect};
 
 /// Draws everything but the nodes.
-pub(super) fn backdrop(shown: &Shown<'_>, rows: &Rows) -> Html {
+pub(super) fn backdrop(shown: &Shown<'_>, rows: &Rows) -> Item {
     let (language, scene) = (shown.language, &shown.run.scene);
-    let rule = |server| rounded("divider", Area { height: 0.7, ..rows.row(server) }, 0.0);
+    let rule = |server| rect("divider", Area { height: 0.7, ..rows.row(server) }, 0.0);
     let operation = |client: &ClientView| {
-        let [operation, answer] = lines(language, client);
-        let (y, logs) = (scene.layout.place(client.node.index()).y, rows.table.rows);
-        text(
-            "",
-            Point::new(logs.left + 2.0, y),
-            &format!("{operation} {answer}"),
-            SMALL,
-            logs.width,
-        )
+        let Area { left, width, .. } = rows.table.rows.inset(2.0, 0.0);
+        let area = Area { left, width, ..scene.layout.card(client.node.index()) };
+        write("", area, Font::PLAIN.start(), &[&lines(language, client).join(" ")])
     };
-    let state = match scene.view.picture() {
-        Some(Board::Decree(decree)) => columns::draw(language, shown.run, rows, decree),
-        Some(Board::Log(log)) => log::draw(language, &scene.layout, rows.table, log),
-        None => Html::default(),
-    };
-    html! {
-        <>
-            <g class="paxos">
-                <g>{ for (0..=rows.table.servers).map(rule) }</g>
-                <g class="start">{ for scene.view.clients.iter().map(operation) }</g>
-            </g>
-            { state }
-        </>
-    }
-}
-
-/// Draws a client. Its operation stands in its row.
-pub(super) fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
-    let area = Area { left: 0.0, top: 0.0, ..shown.run.scene.layout.card(client.node.index()) };
-    html! {
-        <g class="paxos">
-            { rounded("body", area, 8.0) }
-            { centred("strong", area, &client.name.to_string(), 13.0) }
-        </g>
-    }
+    let state = scene.view.picture().map(|board| match board {
+        Board::Decree(decree) => columns::draw(language, shown.run, rows, decree),
+        Board::Log(log) => log::draw(language, &scene.layout, rows.table, log),
+    });
+    let operations = list(scene.view.clients.iter().map(operation));
+    group("paxos", [list((0..=rows.table.servers).map(rule)), operations, state.into()])
 }
 
 /// Labels a message between servers with its ballot, and with its value or else its slot.

@@ -6,14 +6,13 @@ use lockstep_core::lab::{Names, Note, What};
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
 use lockstep_core::labs::paxos::protocol::Letter;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines, wrapped};
-use crate::labs::paxos::cells::{cell, hatch, learner, value_class};
+use crate::labs::declared::shapes::{centred, plate, two_lines, write};
+use crate::labs::paxos::cells::{cell, learner, value_box, value_class};
 use crate::labs::paxos::notes;
 use crate::labs::paxos::rows::Rows;
-use crate::player::stage::drawn::letters;
-use crate::shared::geometry::{Area, Form};
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::picture::{Font, Item, Role, disc, group, list, paragraph, path, rect};
 use crate::shared::run::Run;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr};
@@ -41,7 +40,7 @@ struct Columns<'a> {
 }
 
 /// Draws the ballots and the learners. The ballots that have no column share the first one.
-pub(super) fn draw(language: Language, run: &Run, rows: &Rows, decree: &Decree) -> Html {
+pub(super) fn draw(language: Language, run: &Run, rows: &Rows, decree: &Decree) -> Item {
     let (nodes, is_wide) = (run.scene.view.declared_nodes(), run.scene.layout.form == Form::Wide);
     let columns = Columns { language, rows, decree, nodes, answers: answers(run), is_wide };
     let earlier = decree.chosen.iter().filter(|row| !decree.ballots.contains(row));
@@ -54,16 +53,11 @@ pub(super) fn draw(language: Language, run: &Run, rows: &Rows, decree: &Decree) 
         match usize::from(index).checked_sub(usize::from(!folded.is_empty())) {
             None => columns.folded(folded, area),
             Some(index) if let Some(row) = shown.get(index) => columns.ballot(row, area),
-            Some(_) => columns.cells(area, &|_, area| rounded("unused", area, 6.0)),
+            Some(_) => columns.cells(area, &|_, area| rect("unused", area, 5.0).role(Role::Hollow)),
         }
     };
-    html! {
-        <g class="paxos">
-            { hatch() }
-            <g>{ for (0..rows.table.slots).map(column) }</g>
-            <g>{ for rows.learners.map(|area| columns.learners(area)) }</g>
-        </g>
-    }
+    let learners = rows.learners.map(|area| columns.learners(area));
+    list([list((0..rows.table.slots).map(column)), learners.into()])
 }
 
 /// Lists the promises, votes and refusals of the last move.
@@ -85,15 +79,20 @@ fn answers(run: &Run) -> Vec<Answer> {
     answers.collect()
 }
 
+/// Outlines a cell if its server has answered in the last move.
+fn affected(answer: Option<&Answer>, area: Area) -> Item {
+    answer.map(|_| rect("affected", area, 5.0).role(Role::Hollow)).into()
+}
+
 impl Columns<'_> {
     /// Draws a cell for each server in a column.
-    fn cells(&self, column: Area, draw: &dyn Fn(NodeId, Area) -> Html) -> Html {
+    fn cells(&self, column: Area, draw: &dyn Fn(NodeId, Area) -> Item) -> Item {
         let cell = |server| {
             let row = Area { left: column.left, width: column.width, ..self.rows.row(server) };
             let margin = (0.1 * row.height).max((row.height - MAX_CELL) / 2.0);
-            html! { <g>{ draw(NodeId(server), inset(row, 2.5, margin)) }</g> }
+            draw(NodeId(server), row.inset(2.5, margin))
         };
-        html! { <g>{ for (0..self.rows.table.servers).map(cell) }</g> }
+        list((0..self.rows.table.servers).map(cell))
     }
 
     /// Returns the two lines of a column that lie in the middle of the head or the foot.
@@ -102,14 +101,10 @@ impl Columns<'_> {
     }
 
     /// Draws the two lines above a column.
-    fn heading(&self, column: Area, title: &str, (class, detail): (&'static str, &str)) -> Html {
-        let [first, second] = Self::lines(inset(column, 0.5, 0.0), self.rows.head);
-        html! {
-            <g>
-                { centred("strong", first, title, SMALL) }
-                { centred(class, second, detail, SMALL) }
-            </g>
-        }
+    fn head(&self, column: Area, titles: &[&str], (class, detail): (&'static str, &str)) -> Item {
+        let [first, second] = Self::lines(column.inset(0.5, 0.0), self.rows.head);
+        let font = Font { is_bold: class != "quiet", ..Font::PLAIN };
+        list([write("", first, Font::BOLD, titles), write(class, second, font, &[detail])])
     }
 
     /// Returns a server's answer to one of these ballots in the last move, if it gave one.
@@ -119,7 +114,7 @@ impl Columns<'_> {
     }
 
     /// Draws a ballot: its name, each server's promise or vote, and its tally.
-    fn ballot(&self, row: &BallotRow, column: Area) -> Html {
+    fn ballot(&self, row: &BallotRow, column: Area) -> Item {
         let (language, name) = (self.language, notes::name(self.language, row));
         let wanted = row.wanted.map_or("", Letter::name);
         let (title, wish) = match self.is_wide {
@@ -127,38 +122,29 @@ impl Columns<'_> {
             false => (row.ballot.to_string(), wanted.to_owned()),
         };
         let adopted = row.forced_by().map(|_| format!("{wanted} → {}", notes::proposed(row)));
-        let detail = adopted.as_deref().map_or(("quiet", &*wish), |it| ("strong adopted", it));
+        let detail = adopted.as_deref().map_or(("quiet", &*wish), |it| ("forced", it));
         let cell = |server, area| {
             let answer = self.answer(server, &[row]);
             let is_refusal = answer.is_some_and(|it| it.is_refusal) && !row.voted.contains(server);
-            let refusal = if self.is_wide { tr!(language, "refuses") } else { "✕" };
-            html! {
-                <>
-                    if is_refusal {
-                        <g class="late">
-                            { rounded("cell", area, 6.0) }
-                            { centred("strong", area, refusal, SMALL) }
-                        </g>
-                    } else {
-                        { cell(language, row, server, area) }
-                    }
-                    if answer.is_some() {
-                        { rounded("affected", area, 6.0) }
-                    }
-                </>
-            }
+            let cell = if is_refusal {
+                plate(
+                    "late",
+                    area,
+                    5.0,
+                    write("", area, Font::BOLD, &[tr!(language, "refuses"), "✕"]),
+                )
+            } else {
+                cell(language, row, server, area)
+            };
+            list([cell, affected(answer, area)])
         };
-        html! {
-            <g data-ballot={row.ballot.to_string()}>
-                { self.heading(column, &title, detail) }
-                { self.cells(column, &cell) }
-                { self.tally(row, column) }
-            </g>
-        }
+        let head = self.head(column, &[&title, &row.ballot.to_string()], detail);
+        list([head, self.cells(column, &cell), self.tally(row, column)])
+            .with("data-ballot", row.ballot.to_string())
     }
 
     /// Draws the old ballots as one column, with each server's last vote in them.
-    fn folded(&self, ballots: &[&BallotRow], column: Area) -> Html {
+    fn folded(&self, ballots: &[&BallotRow], column: Area) -> Item {
         let language = self.language;
         let cell = |server: NodeId, area| {
             let has_voted = |row: &&BallotRow| row.voted.contains(server);
@@ -169,34 +155,27 @@ impl Columns<'_> {
                 // The picture lists only the highest ballots, but the server knows its last vote.
                 None => field("voted").zip(field("voted_in")).map(|vote| (false, vote)),
             };
-            let (class, (value, ballot)) = match vote {
-                Some((is_chosen, vote)) => (if is_chosen { "chosen" } else { "vote" }, vote),
-                None => ("late", ("–".to_owned(), String::new())),
+            let cell = match vote {
+                Some((is_chosen, (value, ballot))) => {
+                    let class = if is_chosen { "chosen" } else { "vote" };
+                    value_box(class, area, two_lines(area, &value, ("", &ballot)))
+                        .class(value_class(&value))
+                }
+                None => plate("late", area, 5.0, centred("", area, Font::BOLD, "–")),
             };
-            html! {
-                <g class={classes!(class, (class != "late").then(|| value_class(&value)))}>
-                    { rounded("cell", area, 6.0) }{ two_lines(area, &value, ("", &ballot)) }
-                    if self.answer(server, ballots).is_some() {
-                        { rounded("affected", area, 6.0) }
-                    }
-                </g>
-            }
+            list([cell, affected(self.answer(server, ballots), area)])
         };
         let last = ballots.last().map(|row| format!("≤ {}", row.ballot)).unwrap_or_default();
         let earlier = tr!(language, "Earlier", context = "ballots");
         let (title, detail) = if self.is_wide { (earlier, &*last) } else { (&*last, "") };
         let chosen = ballots.iter().find(|row| row.is_chosen);
-        html! {
-            <g class="earlier">
-                { self.heading(column, title, ("quiet", detail)) }
-                { self.cells(column, &cell) }
-                <g>{ for chosen.map(|row| self.tally(row, column)) }</g>
-            </g>
-        }
+        let head = self.head(column, &[title], ("quiet", detail));
+        let tally = chosen.map(|row| self.tally(row, column));
+        group("earlier", [head, self.cells(column, &cell), tally.into()])
     }
 
     /// Draws a sign for each promise or vote that a ballot needs, and says what it still lacks.
-    fn tally(&self, row: &BallotRow, column: Area) -> Html {
+    fn tally(&self, row: &BallotRow, column: Area) -> Item {
         let (language, quorums) = (self.language, self.decree.quorums);
         let (class, answered, needed) = match &row.proposed {
             Some(value) => (value_class(&value.to_string()), row.voted, quorums.phase2),
@@ -205,7 +184,7 @@ impl Columns<'_> {
         let count = needed.saturating_sub(answered.len());
         let possible = u32::from(self.rows.table.servers) - row.too_late.minus(answered).len();
         let (style, long, short) = match count {
-            _ if row.is_chosen => ("strong", say!(language, "chosen"), "✓".to_owned()),
+            _ if row.is_chosen => ("good", say!(language, "chosen"), "✓".to_owned()),
             1.. if possible < needed => ("quiet", say!(language, "overtaken"), "✕".to_owned()),
             _ if row.proposed.is_none() && !row.is_under_way => {
                 ("quiet", say!(language, "given up", context = "a ballot"), "✕".to_owned())
@@ -222,36 +201,27 @@ impl Columns<'_> {
         let pitch = ((signs.width - 6.0) / f64::from(needed)).min(13.0);
         let sign = |index: u32| {
             let x = signs.middle() + pitch * (f64::from(index) + 0.5 - f64::from(needed) / 2.0);
-            let [x, y, r] = [x, signs.centre().y + 1.0, 0.38 * pitch].map(tenths);
-            let class = (index < answered.len()).then_some("counted");
-            if row.proposed.is_some() {
-                html! { <circle {class} cx={x} cy={y} {r} /> }
-            } else {
-                html! { <path {class} d={format!("M{x} {y}m0-{r}l{r} {r}-{r} {r}-{r}-{r}z")} /> }
-            }
+            let (class, r) = ((index < answered.len()).then_some("counted"), tenths(0.38 * pitch));
+            let sign = match row.proposed {
+                Some(_) => disc(class, Point::ORIGIN, 0.38 * pitch),
+                None => path(class, format!("M0-{r}l{r} {r}-{r} {r}-{r}-{r}z")),
+            };
+            sign.at(Point::new(x, signs.centre().y + 1.0))
         };
-        html! {
-            <g class={classes!("tally", class, row.is_chosen.then_some("good"))}>
-                <g>{ for (0..needed).map(sign) }</g>
-                { centred(style, words, if self.is_wide { &long } else { &short }, SMALL) }
-            </g>
-        }
+        let font = Font { is_bold: row.is_chosen, ..Font::PLAIN };
+        let words = write(style, words.inset(2.0, 0.0), font, &[&long, &short]);
+        group("tally", [list((0..needed).map(sign)), words]).class(class)
     }
 
     /// Draws which servers have learned a value.
-    fn learners(&self, column: Area) -> Html {
+    fn learners(&self, column: Area) -> Item {
         let Self { language, decree, .. } = *self;
-        let title = wrapped(tr!(language, "Who knows?"), letters(column.width), 2);
-        let lines = Self::lines(inset(column, -2.0, 0.0), self.rows.head).into_iter().zip(&title);
+        let head = Area { left: column.left, width: column.width, ..self.rows.head };
+        let title = paragraph("", head, Font::BOLD, &[tr!(language, "Who knows?"), "✓"]);
         let pill = |server, area: Area| {
             let margin = (area.height / 2.0 - 15.0).max(0.0);
-            learner(language, decree, server, inset(area, 2.0, margin))
+            learner(language, decree, server, area.inset(2.0, margin))
         };
-        html! {
-            <g>
-                <g>{ for lines.map(|(area, line)| centred("strong", area, line, SMALL)) }</g>
-                { self.cells(column, &pill) }
-            </g>
-        }
+        list([title, self.cells(column, &pill)])
     }
 }

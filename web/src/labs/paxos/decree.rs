@@ -3,21 +3,21 @@
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, centre, inset, outlines, rounded, text};
-use crate::labs::paxos::cells::{cell, hatch, learner};
+use crate::labs::declared::shapes::{SMALL, outlines, strip, write};
+use crate::labs::paxos::cells::{cell, learner};
 use crate::labs::paxos::geometry::Grid;
 use crate::labs::paxos::notes::{self, Note};
 use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Area, Form, Layout, Point};
+use crate::shared::picture::{Font, Item, Role, group, list, path, rect};
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say};
 
 /// The least height of a ballot's row, and the most.
-const ROW_HEIGHTS: (f64, f64) = (34.0, 64.0);
+const ROW_HEIGHTS: (f64, f64) = (29.0, 64.0);
 /// The height of the line of text above each row of a narrow picture.
-const CAPTION: f64 = 20.0;
+const CAPTION: f64 = 18.0;
 /// The space between the grid and the notes beside it.
 const GAP: f64 = 14.0;
 
@@ -32,26 +32,23 @@ pub(super) struct Scene<'a> {
 
 impl Scene<'_> {
     /// Draws everything but the servers.
-    pub(super) fn draw(self) -> Html {
+    pub(super) fn draw(self) -> Item {
         let rows = self.rows();
         let ballots = rows.iter().map(|(row, area)| self.ballot(row, *area));
         let stem = |server| {
             let disc = self.layout.card(usize::from(server));
             let [x, top, end] =
-                [disc.middle(), disc.bottom(), centre(self.grid.learners).y].map(tenths);
+                [disc.middle(), disc.bottom(), self.grid.learners.centre().y].map(tenths);
             format!("M{x} {top}V{end}")
         };
         let stems: String = (0..self.grid.columns).filter(|_| self.is_wide()).map(stem).collect();
-        html! {
-            <g class="paxos">
-                { hatch() }
-                <path class="stems" d={stems} />
-                { self.quorums() }
-                <g>{ for ballots }</g>
-                { self.adoption(&rows).unwrap_or_default() }
-                { self.learners() }
-            </g>
-        }
+        list([
+            path("arc", stems),
+            self.quorums(),
+            list(ballots),
+            self.adoption(&rows).into(),
+            self.learners(),
+        ])
     }
 
     fn is_wide(self) -> bool {
@@ -85,110 +82,105 @@ impl Scene<'_> {
     /// Returns the box of one server in a row.
     fn cell(self, row: Area, server: NodeId) -> Area {
         let column = row.column(server.0, self.grid.columns);
-        inset(column, (0.14 * column.width - 2.0).max(3.0), 0.17 * row.height)
+        column.inset((0.14 * column.width - 2.0).max(3.0), 0.17 * row.height)
     }
 
     /// Outlines a set of servers in a row, with one outline for each group of neighbours.
-    fn outline(self, class: &'static str, row: Area, set: NodeSet, radius: f64) -> Html {
+    fn outline(self, class: &'static str, row: Area, set: NodeSet, radius: f64) -> Item {
         let column = |server: NodeId| row.column(server.0, self.grid.columns);
         let margin = (0.14 * column(NodeId(0)).width - 8.0).clamp(0.0, 8.0);
-        let parts = outlines(set, |server| inset(column(server), margin, 0.0));
-        let part = |area: &Area| rounded(class, *area, radius.min(area.width / 2.0));
-        html! { <g>{ for parts.iter().map(part) }</g> }
+        let parts = outlines(set, |server| column(server).inset(margin, 0.0));
+        list(
+            parts
+                .into_iter()
+                .map(|it| rect(class, it, radius.min(it.width / 2.0)).role(Role::Hollow)),
+        )
     }
 
     /// Outlines the quorum that chose the value, and the quorum that answered a later proposer.
-    fn quorums(self) -> Html {
+    fn quorums(self) -> Item {
         let Self { language, decree, grid: Grid { servers: row, .. }, .. } = self;
         let (chosen, answered) = (decree.chosen.first(), decree.last_answered());
-        let outline = |class, set| self.outline(class, row, set, row.height / 2.0);
-        let label = |note: Note, is_left: bool| {
-            let (class, x, room) = match (self.is_wide(), is_left) {
-                (true, true) => ("end", row.left - GAP, row.left - GAP),
-                (true, false) => self.right_side(),
-                (false, true) => ("start", 4.0, 170.0),
-                (false, false) => ("end", self.layout.width - 4.0, 186.0),
+        let label = |note: Note, side: u8| {
+            let top = Area::new(4.0, 16.0, self.layout.width - 8.0, 0.0).column(side, 2);
+            let (area, font) = match side {
+                _ if self.is_wide() => self.sides(row, Font::BOLD.sized(15.0))[usize::from(side)],
+                0 => (top, Font::BOLD.start()),
+                _ => (top, Font::BOLD.end()),
             };
-            let (y, size) = if self.is_wide() { (centre(row).y, 15.0) } else { (17.0, 13.0) };
-            let line = |words, down: f64| {
-                text("strong", Point::new(x, y + down * size), words, size, room)
-            };
-            html! {
-                <g class={classes!(class, note.class)}>
-                    { line(&note.title, -0.62) }{ line(&note.detail, 0.62) }
-                </g>
-            }
+            let lines = [(&note.title, -0.62), (&note.detail, 0.62)];
+            list(lines.map(|(words, down)| {
+                write(note.class, area.shifted(0.0, down * font.size), font, &[words])
+            }))
         };
-        html! {
-            <g>
-                { outline("overlap", decree.overlap()) }
-                if let Some(row) = chosen {
-                    { outline("quorum voters", row.voted) }
-                    { label(notes::voters(language, decree, row), true) }
-                }
-                if let Some(row) = answered {
-                    { outline("quorum answerers", row.quorum) }
-                    { label(notes::answerers(language, decree, row), false) }
-                }
-            </g>
-        }
+        let voters = chosen.map(|it| {
+            let outline = self.outline("quorum voters", row, it.voted, row.height / 2.0);
+            list([outline, label(notes::voters(language, decree, it), 0)])
+        });
+        let answerers = answered.map(|it| {
+            let outline = self.outline("quorum answerers", row.inset(0.0, -3.0), it.quorum, 3.0);
+            list([outline, label(notes::answerers(language, decree, it), 1)])
+        });
+        let overlap = self.outline("overlap", row, decree.overlap(), row.height / 2.0);
+        list([overlap, voters.into(), answerers.into()])
     }
 
-    /// Returns the alignment, the position and the width of the notes to the right of the grid.
-    fn right_side(self) -> (&'static str, f64, f64) {
-        let x = self.grid.servers.left + self.grid.servers.width + GAP;
-        ("start", x, self.layout.width - x)
+    /// Returns the areas to the left and to the right of a row, each with a font that faces it.
+    fn sides(self, row: Area, font: Font) -> [(Area, Font); 2] {
+        let left = row.right() + GAP;
+        [
+            (Area { left: 0.0, width: row.left - GAP, ..row }, font.end()),
+            (Area { left, width: self.layout.width - left, ..row }, font.start()),
+        ]
     }
 
     /// Draws a row's name and its explanation: on both sides, or in one line above a narrow row.
-    fn notes(self, row: Area, name: &Note, note: &Note) -> Html {
+    fn notes(self, row: Area, name: &Note, note: &Note) -> Item {
         if !self.is_wide() {
-            let at = Point::new(4.0, row.top - CAPTION / 2.0 + 2.0);
             let dot = if name.title.ends_with(['?', '？']) { "" } else { " ·" };
-            let line = format!("{}{dot} {}", name.title, note.title);
-            let line = text("strong", at, &line, 13.0, row.width);
-            return html! { <g class={classes!("start", note.class)}>{ line }</g> };
+            let wish = if name.detail.is_empty() { "" } else { &format!(" {} ·", name.detail) };
+            let [long, short] =
+                [wish, ""].map(|it| format!("{}{dot}{it} {}", name.title, note.title));
+            let area = strip(row.inset(2.0, 0.0), 1.0 - CAPTION / 2.0);
+            return write(note.class, area, Font::BOLD.start(), &[&long, &short]);
         }
-        let side = |note: &Note, (class, x, room), size: f64| {
+        let side = |note: &Note, (area, font): (Area, Font), size: f64| {
             let size = size.min(0.42 * row.height);
-            let small = (0.75 * size).max(SMALL);
-            let up = if note.detail.is_empty() { 0.0 } else { 0.6 * small };
-            let at = |down| Point::new(x, centre(row).y + down);
-            html! {
-                <g class={classes!(class, note.class)}>
-                    { text("strong", at(-up), &note.title, size, room) }
-                    { text("quiet", at(0.6 * size), &note.detail, small, room) }
-                </g>
-            }
+            let small = Font { is_bold: false, ..font.sized((0.75 * size).max(SMALL)) };
+            let up = if note.detail.is_empty() { 0.0 } else { 0.6 * small.size };
+            list([
+                write(note.class, area.shifted(0.0, -up), font.sized(size), &[&note.title]),
+                write("quiet", area.shifted(0.0, 0.6 * size), small, &[&note.detail]),
+            ])
         };
-        let left = ("end", row.left - GAP, row.left - GAP);
-        html! { <g>{ side(name, left, 16.0) }{ side(note, self.right_side(), 19.0) }</g> }
+        let [left, right] = self.sides(row, Font::BOLD);
+        list([side(name, left, 16.0), side(note, right, 19.0)])
     }
 
     /// Draws a ballot: each server's promise or vote, and the quorums among them.
-    fn ballot(self, row: &BallotRow, area: Area) -> Html {
+    fn ballot(self, row: &BallotRow, area: Area) -> Item {
         let Self { language, decree, .. } = self;
         let value = notes::proposed(row);
         let cell = |server| cell(language, row, server, self.cell(area, server));
-        let outline =
-            |class, set| self.outline(class, inset(area, 0.0, 0.06 * area.height), set, 10.0);
+        let outline = |class, set, radius| {
+            self.outline(class, area.inset(0.0, 0.06 * area.height), set, radius)
+        };
         let quorum = match row.is_chosen {
-            _ if decree.last_answered() == Some(row) => outline("quorum answerers", row.quorum),
-            true => outline("quorum voters", row.voted),
-            false => Html::default(),
+            _ if decree.last_answered() == Some(row) => {
+                outline("quorum answerers", row.quorum, 3.0)
+            }
+            true => outline("quorum voters", row.voted, 10.0),
+            false => Item::default(),
         };
         let note = notes::ballot(language, decree, row);
-        html! {
-            <g key={format!("{} {value}", row.ballot)} data-ballot={row.ballot.to_string()}>
-                { quorum }
-                <g>{ for (0..self.grid.columns).map(NodeId).map(cell) }</g>
-                { self.notes(area, &notes::name(language, row), &note) }
-            </g>
-        }
+        let cells = list((0..self.grid.columns).map(NodeId).map(cell));
+        list([quorum, cells, self.notes(area, &notes::name(language, row), &note)])
+            .key(format!("{} {value}", row.ballot))
+            .with("data-ballot", row.ballot.to_string())
     }
 
     /// Draws an arrow from an earlier vote to the last proposer that had to adopt it.
-    fn adoption(self, rows: &[(&BallotRow, Area)]) -> Option<Html> {
+    fn adoption(self, rows: &[(&BallotRow, Area)]) -> Option<Item> {
         let (row, area) =
             rows.iter().rfind(|(row, _)| row.forced_by().is_some()).filter(|_| self.is_wide())?;
         let (reporter, ballot) = row.forced_by()?;
@@ -200,26 +192,22 @@ impl Scene<'_> {
         let start = Point::new(from.middle() + side, from.bottom());
         let end = Point::new(to.middle() - side, to.top);
         let (line, head) = arrow([start, start.towards(end, 0.5), end], (8.0, 4.5));
-        Some(html! { <g class="adoption"><path d={line} /><path class="head" d={head} /></g> })
+        Some(group("adoption", [path("", line), path("head", head)]))
     }
 
     /// Draws which servers have learned a value.
-    fn learners(self) -> Html {
+    fn learners(self) -> Item {
         let Self { language, decree, grid: Grid { learners, .. }, .. } = self;
         let caption = self.caption_height();
         let row =
             Area { top: learners.top + caption, height: learners.height - caption, ..learners };
         let pill = |server: u8| {
             let column = row.column(server, self.grid.columns);
-            let area = inset(column, 0.06 * column.width, (row.height / 2.0 - 16.0).max(2.0));
+            let area = column.inset(0.06 * column.width, (row.height / 2.0 - 16.0).max(2.0));
             learner(language, decree, NodeId(server), area)
         };
         let name = Note::new("", say!(language, "Who knows?"), String::new());
-        html! {
-            <g>
-                <g>{ for (0..self.grid.columns).map(pill) }</g>
-                { self.notes(row, &name, &notes::learners(language, decree)) }
-            </g>
-        }
+        let notes = self.notes(row, &name, &notes::learners(language, decree));
+        list([list((0..self.grid.columns).map(pill)), notes])
     }
 }

@@ -10,7 +10,7 @@ use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
 
 /// The height of a client's card.
-const CLIENT_HEIGHT: f64 = 58.0;
+const CLIENT_HEIGHT: f64 = 44.0;
 /// The height of the slot numbers above the logs.
 pub(super) const SLOT_NUMBERS: f64 = 20.0;
 
@@ -43,8 +43,7 @@ fn with_cards(names: Names, room: Room, size: (f64, f64), cards: Vec<Area>, part
     Layout {
         width: size.0,
         height: size.1,
-        card_width: cards[cards.len() - 1].width,
-        card_height: CLIENT_HEIGHT,
+        has_own_clients: true,
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.servers.into()),
         own: Some(parts),
@@ -57,22 +56,22 @@ pub(super) fn decree(names: Names, room: Room) -> Layout {
     let count = f64::from(names.servers);
     let is_wide = room.form == Form::Wide;
     let (width, height) =
-        if is_wide { room.filled(380.0 + 46.0 * count, LOWEST) } else { (366.0, 424.0) };
+        if is_wide { room.filled(380.0 + 46.0 * count, LOWEST) } else { room.upright() };
     // A wide picture has its explanations on both sides, and a narrow one between the rows.
     let (left, free) = if is_wide { (0.18 * width, 0.52 * width) } else { (2.0, width - 4.0) };
     let row_width = free.min(160.0 * count);
     let row = |top, height| Area::new(left + (free - row_width) / 2.0, top, row_width, height);
-    let band = (0.24 * height).min(row_width / count + 4.0).min(if is_wide { 88.0 } else { 76.0 });
-    let servers = row(if is_wide { 0.14 * height } else { 70.0 }, band);
-    let learners_height = if is_wide { (0.13 * height).min(48.0) } else { 50.0 };
+    let band = (0.24 * height).min(row_width / count + 4.0).min(if is_wide { 84.0 } else { 68.0 });
+    let servers = row(if is_wide { 0.14 * height } else { 0.17 * height }, band);
+    let learners_height = if is_wide { (0.13 * height).min(48.0) } else { 44.0 };
     let learners = row(height - learners_height, learners_height);
     let ballots = row(servers.bottom() + 5.0, learners.top - servers.bottom() - 5.0);
     let disc = |index| {
         let middle =
             Point::new(servers.column(index, names.servers).middle(), servers.top + band / 2.0);
-        // A small disc is stretched, to have room for the server's state.
-        let stretched = if band < 72.0 { (row_width / count - 14.0).min(72.0) } else { 0.0 };
-        Area::around(middle, (stretched.max(0.8 * band), 0.8 * band))
+        // A small disc becomes a card, to have room for the server's state.
+        let stretched = if band < 68.0 { (row_width / count - 14.0).min(72.0) } else { 0.0 };
+        Area::around(middle, (stretched.max(0.85 * band), 0.85 * band))
     };
     let parts = Own::new(Grid { servers, ballots, learners, columns: names.servers });
     with_cards(names, room, (width, height), (0..names.servers).map(disc).collect(), parts)
@@ -86,9 +85,9 @@ pub(super) fn log(names: Names, room: Room) -> Layout {
     let least_height = SLOT_NUMBERS + 22.5 * lines + below;
     let (width, height) = match room.form {
         Form::Wide => room.filled(560.0, least_height.max(LOWEST)),
-        Form::Narrow => (366.0, least_height.max(380.0)),
+        Form::Narrow => (room.upright().0, least_height.max(room.upright().1)),
     };
-    let (left, card_width) = if is_wide { ((0.3 * width).max(205.0), 112.0) } else { (56.0, 88.0) };
+    let (left, card_width) = if is_wide { ((0.3 * width).max(205.0), 112.0) } else { (56.0, 94.0) };
     let pitch = ((height - SLOT_NUMBERS - below) / lines).min(68.0);
     let top = SLOT_NUMBERS + (height - SLOT_NUMBERS - below - pitch * lines) / 2.0;
     let start = left + card_width + 6.0;
@@ -105,7 +104,7 @@ pub(super) fn log(names: Names, room: Room) -> Layout {
             return Area::around(Point::new(70.0, y), (136.0, CLIENT_HEIGHT));
         }
         let top = height - below + 24.0 + (CLIENT_HEIGHT + 6.0) * f64::from(index / 2);
-        Area::new(2.0 + 184.0 * f64::from(index % 2), top, 178.0, CLIENT_HEIGHT)
+        Area::new(0.0, top, width, CLIENT_HEIGHT).column(index % 2, 2).inset(3.0, 0.0)
     };
     let cards = (0..names.servers).map(server).chain((0..names.clients).map(client));
     let parts = Own::new(Table { rows, slots, servers: names.servers });
@@ -126,7 +125,7 @@ pub(super) fn lane(layout: &Layout, from: usize, to: usize, beside: f64) -> Opti
     if layout.own.as_ref()?.get::<Grid>().is_some() {
         let [from, to] = ends.map(|card| Point::new(card.middle(), card.top));
         // On a phone the names of the quorums stand above the arcs.
-        let top_room = if layout.form == Form::Wide { 70.0 } else { 46.0 };
+        let top_room = if layout.form == Form::Wide { 70.0 } else { from.y - 24.0 };
         let via = Point::new(
             f64::midpoint(from.x, to.x),
             from.y - reach(from.y.min(top_room), |it| it.x),

@@ -2,17 +2,18 @@
 
 use lockstep_core::labs::paxos::picture::{Cell, Log, SlotColumn};
 use lockstep_core::labs::paxos::protocol::{Command, Slot};
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, centred, inset, rounded, two_lines};
+use crate::labs::declared::shapes::{centred, plate, two_lines};
+use crate::labs::paxos::cells::value_box;
 use crate::labs::paxos::geometry::{SLOT_NUMBERS, Table};
 use crate::player::stage::server::short_operation;
 use crate::shared::geometry::{Area, Layout};
+use crate::shared::picture::{Font, Item, group, list, rect};
 use crate::shared::words::number::real;
 use crate::shared::words::{Language, tr};
 
 /// Draws everything but the servers and the clients.
-pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log) -> Html {
+pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log) -> Item {
     let Table { rows, slots, servers } = table;
     let shown = &log.slots[log.slots.len().saturating_sub(slots.into())..];
     let first = shown.first().map_or(1, |column| column.slot);
@@ -21,7 +22,7 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
     let line = |index: u8| Area { top: card.top + pitch * f64::from(index), ..card };
     let header = Area { top: card.top - SLOT_NUMBERS, height: SLOT_NUMBERS, ..card };
     let column = |index: u8| {
-        let Area { left, width, .. } = inset(rows.column(index, slots), 2.0, 0.0);
+        let Area { left, width, .. } = rows.column(index, slots).inset(2.0, 0.0);
         let place = |line: Area| Area { left, width, ..line };
         let (column, later) = shown.get(index.into()..).and_then(<[_]>::split_first).unzip();
         let of_server = |server: u8| {
@@ -33,27 +34,22 @@ pub(super) fn draw(language: Language, layout: &Layout, table: Table, log: &Log)
             }
         };
         let is_gap = later.is_some_and(|later| later.iter().any(|it| !it.chosen.is_empty()));
-        let slot = first + Slot::from(index);
-        html! {
-            <g key={index} data-slot={slot.to_string()}>
-                { centred("quiet", place(header), &slot.to_string(), SMALL) }
-                <g>{ for (0..servers).map(of_server) }</g>
-                { column.and_then(|column| chosen(place(line(servers)), column))
-                    .unwrap_or_else(|| vacant(language, place(line(servers)), is_gap)) }
-            </g>
-        }
+        let (slot, last) = ((first + Slot::from(index)).to_string(), place(line(servers)));
+        let chosen = column.and_then(|column| chosen(last, column));
+        list([
+            centred("quiet", place(header), Font::PLAIN, &slot),
+            list((0..servers).map(of_server)),
+            chosen.unwrap_or_else(|| vacant(language, last, is_gap)),
+        ])
+        .with("data-slot", slot)
     };
-    let rule = Area::new(card.left, rows.bottom() - pitch, rows.left + rows.width - card.left, 1.0);
-    html! {
-        <g class="paxos">
-            { centred("quiet", header, tr!(language, "slot"), SMALL) }
-            { rounded("rule", rule, 0.0) }
-            <g class="good">
-                { centred("strong", line(servers), tr!(language, "Chosen"), 15.0) }
-            </g>
-            <g>{ for (0..slots).map(column) }</g>
-        </g>
-    }
+    let rule = Area::new(card.left, rows.bottom() - pitch, rows.right() - card.left, 1.0);
+    list([
+        centred("quiet", header, Font::PLAIN, tr!(language, "slot")),
+        rect("rule", rule, 0.0),
+        centred("good", line(servers), Font::BOLD.sized(15.0), tr!(language, "Chosen")),
+        list((0..slots).map(column)),
+    ])
 }
 
 /// Tells whether a server has anything in a slot.
@@ -69,43 +65,36 @@ pub(super) fn short(command: &Command) -> String {
     }
 }
 
-/// Draws a box with a value and, if there is room, a line below it.
-fn boxed(class: Classes, area: Area, value: &str, below: &str) -> Html {
-    html! { <g {class}>{ rounded("cell", area, 5.0) }{ two_lines(area, value, ("", below)) }</g> }
-}
-
 /// Draws a server's learned value, or else its vote, with the ballot of that vote.
-fn entry(area: Area, column: &SlotColumn, cell: &Cell) -> Html {
+fn entry(area: Area, column: &SlotColumn, cell: &Cell) -> Item {
     let voted = cell.vote.as_ref().map(|vote| &vote.value);
-    let Some(value) = cell.learned.as_ref().or(voted) else { return Html::default() };
+    let Some(value) = cell.learned.as_ref().or(voted) else { return Item::default() };
     let is_chosen = column.chosen.contains(value);
     let vote = cell.vote.as_ref().filter(|vote| vote.value == *value);
     let ballot = vote.map(|vote| vote.ballot.to_string()).unwrap_or_default();
     let (class, below) = match (&cell.learned, is_chosen) {
         (Some(_), true) => ("learned", format!("✓ {ballot}")),
-        (Some(_), false) => ("learned wrong", format!("✗ {ballot}")),
+        (Some(_), false) => ("learned", format!("✗ {ballot}")),
         (None, true) => ("chosen", ballot),
         (None, false) => ("vote", ballot),
     };
-    boxed(class.into(), area, &short(value), &below)
+    let wrong = (cell.learned.is_some() && !is_chosen).then_some("wrong");
+    value_box(class, area, two_lines(area, &short(value), ("", &below))).class(wrong)
 }
 
 /// Draws the value that is chosen in a slot, if there is one.
-fn chosen(area: Area, column: &SlotColumn) -> Option<Html> {
+fn chosen(area: Area, column: &SlotColumn) -> Option<Item> {
     let (first, others) = column.chosen.split_first()?;
     let second = others.first().map(short);
-    let class = classes!("chosen", second.is_some().then_some("wrong"));
-    Some(boxed(class, area, &short(first), &second.unwrap_or_default()))
+    let values = two_lines(area, &short(first), ("", second.as_deref().unwrap_or_default()));
+    Some(value_box("chosen", area, values).class(second.map(|_| "wrong")))
 }
 
 /// Draws an empty slot. It is a gap if a later slot is filled.
-fn vacant(language: Language, area: Area, is_gap: bool) -> Html {
-    html! {
-        <g class={if is_gap { "gap" } else { "empty" }}>
-            { rounded("cell", area, 5.0) }
-            if is_gap {
-                { centred("quiet", area, tr!(language, "gap"), SMALL) }
-            }
-        </g>
+fn vacant(language: Language, area: Area, is_gap: bool) -> Item {
+    if is_gap {
+        plate("gap", area, 5.0, centred("quiet", area, Font::PLAIN, tr!(language, "gap")))
+    } else {
+        group("empty", [rect("cell", area, 5.0)])
     }
 }

@@ -12,6 +12,7 @@ mod decree;
 mod dictionary;
 mod geometry;
 mod log;
+mod nodes;
 mod notes;
 mod rows;
 mod rules;
@@ -22,33 +23,30 @@ mod tests;
 mod text;
 mod verbs;
 
-use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::labs::paxos::MessageKind;
 use lockstep_core::labs::paxos::picture::{Board, Decree};
-use lockstep_core::labs::paxos::{MessageKind, State};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 pub use crate::labs::paxos::dictionary::WORDS;
 
-use crate::labs::declared::shapes::{rounded, two_lines};
+use crate::labs::declared::shapes::arcs;
 use crate::labs::declared::steppers::above_row;
-use crate::labs::declared::{Drawing, fact_figures, selectable, selectable_node, state};
+use crate::labs::declared::{Drawing, fact_figures};
 use crate::labs::paxos::rows::Rows;
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
-use crate::player::stage::links::line;
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Item, group};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{Language, tr};
 use crate::tools::branches::figures::Figure;
 
 /// The most messages in flight that carry a label.
@@ -84,33 +82,21 @@ impl Drawing for PaxosDrawing {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
+        let (language, layout) = (shown.language, &*shown.run.scene.layout);
+        if let Some(rows) = Rows::of(layout) {
+            return by_hand::backdrop(shown, rows);
+        }
         let draw = || {
-            let (language, layout) = (shown.language, &*shown.run.scene.layout);
-            if let Some(rows) = Rows::of(layout) {
-                return by_hand::backdrop(shown, rows);
-            }
-            let draw = || {
-                let parts = layout.own.as_ref()?;
-                Some(match shown.run.scene.view.picture()? {
-                    Board::Decree(decree) => {
-                        decree::Scene { language, layout, grid: *parts.get()?, decree }.draw()
-                    }
-                    Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
-                })
-            };
-            // The shared links would also join every client to every server, across the logs.
-            let servers = usize::from(shown.run.session.names().servers);
-            let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
-            let arcs =
-                pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
-            html! {
-                <g aria-hidden="true">
-                    { draw().unwrap_or_default() }
-                    <g class="paxos">{ for arcs }</g>
-                </g>
-            }
+            let parts = layout.own.as_ref()?;
+            Some(match shown.run.scene.view.picture()? {
+                Board::Decree(decree) => {
+                    decree::Scene { language, layout, grid: *parts.get()?, decree }.draw()
+                }
+                Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
+            })
         };
-        raw(draw())
+        group("paxos", [draw().into(), arcs(layout, shown.run.session.names().servers.into())])
+            .unspoken()
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -118,15 +104,7 @@ impl Drawing for PaxosDrawing {
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw({
-            let scene = &shown.run.scene;
-            let servers = scene.view.declared_nodes().iter();
-            let servers = servers.map(|node| selectable(shown, page, node, server(shown, node)));
-            let clients = scene.view.clients.iter().filter(|_| Rows::of(&scene.layout).is_some());
-            let clients = clients
-                .map(|it| selectable_node(shown, page, it.node, it.up, by_hand::client(shown, it)));
-            html! { <>{ for servers.chain(clients) }</> }
-        })
+        nodes::all(shown, page)
     }
 
     fn inboxes(&self, shown: &Shown<'_>) -> Option<Inboxes> {
@@ -159,15 +137,10 @@ impl Drawing for PaxosDrawing {
         Some(message_text(shown, message, &["ballot", "promised"]))
     }
 
-    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+    fn legend(&self, language: Language) -> Vec<(Item, &'static str)> {
         let item = |(class, label)| {
-            let cell = rounded("cell", Area::new(1.0, 2.0, 13.0, 11.0), 3.0);
-            let icon = html! {
-                <svg class="mark paxos" viewBox="0 0 15 15" aria-hidden="true">
-                    <g {class}>{ cell }</g>
-                </svg>
-            };
-            (icon, label)
+            let icon = cells::value_box(class, Area::new(1.0, 2.0, 13.0, 11.0), Item::default());
+            (group("paxos", [icon]), label)
         };
         let items = [
             ("vote", tr!(language, "vote", context = "noun: a server's vote")),
@@ -178,7 +151,7 @@ impl Drawing for PaxosDrawing {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "Ballot 2.3 means round 2 of n3 · pale: a vote · solid: chosen · ✓ learned")
+        tr!(language, "Ballot 2.3 means round 2 of n3 · hollow: a vote · pale: chosen · ✓ learned")
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
@@ -209,60 +182,6 @@ impl Drawing for PaxosDrawing {
 
     fn figures(&self, language: Language, view: &LabView) -> Vec<Figure> {
         fact_figures(language, Lab::Paxos, view)
-    }
-}
-
-/// Draws a server: round in a single decree, and as a card with its promise beside a log.
-fn server(shown: &Shown<'_>, node: &NodeView) -> Html {
-    let (language, scene) = (shown.language, &shown.run.scene);
-    let area = Area { left: 0.0, top: 0.0, ..scene.layout.card(node.node.index()) };
-    let (look, label) = state(language, Lab::Paxos, node);
-    let is_running = node.up && !node.paused;
-    let is_in = |state: State| is_running && node.state == state.row();
-    let (radius, title, below) = if let Some(Board::Decree(decree)) = scene.view.picture() {
-        let below = match label {
-            _ if is_running && decree.overlap().contains(node.node) => {
-                tr!(language, "in both", context = "in both quorums")
-            }
-            _ if is_in(State::Idle) => "",
-            label => label,
-        };
-        // Rows without a column of learners show the learned value at the node.
-        let is_crowded = Rows::of(&scene.layout).is_some_and(|rows| rows.learners.is_none());
-        let learned = decree.learned[node.node.index()].as_ref();
-        let learned = learned.filter(|_| is_crowded && is_running).map(|it| format!("✓ {it}"));
-        (area.height / 2.0, node.name.to_string(), learned.unwrap_or_else(|| below.to_owned()))
-    } else {
-        let name = node.name;
-        let title = match label {
-            _ if is_in(State::Idle) => name.to_string(),
-            _ if is_in(State::Leading) => say!(language, "{name} · leader"),
-            label => format!("{name} · {label}"),
-        };
-        let promised =
-            node.fields.get("promised").and_then(|it| it.text(shown.run.session.names()));
-        let promised = promised.map(|ballot| say!(language, "promised {ballot}"));
-        let below = match scene.view.picture() {
-            Some(Board::Log(log))
-                if let Some(Some(value)) = log.diverged.get(node.node.index()) =>
-            {
-                Some(say!(language, "store: {value}"))
-            }
-            Some(Board::Log(log))
-                if let Some((count, needed)) = log.promises[node.node.index()] =>
-            {
-                Some(say!(language, "promises: {count}/{needed}"))
-            }
-            _ => promised,
-        };
-        (8.0, title, below.unwrap_or_default())
-    };
-    let style = if !node.up && scene.view.clients.is_empty() { "fault" } else { "" };
-    html! {
-        <g class={classes!("paxos", "toned", state_class(look))}>
-            { rounded("body", area, radius) }
-            { two_lines(area, &title, (style, &below)) }
-        </g>
     }
 }
 

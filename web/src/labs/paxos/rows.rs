@@ -5,7 +5,7 @@ use lockstep_core::lab::Names;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::declared::canvas::{Canvas, SLOT_GAP};
-use crate::labs::declared::shapes::{SMALL, inset};
+use crate::labs::declared::shapes::SMALL;
 use crate::labs::paxos::geometry::Table;
 use crate::shared::geometry::inbox::{Button, Direction, Inbox, Inboxes, Purpose};
 use crate::shared::geometry::stepper::{Counted, Stepper};
@@ -181,7 +181,7 @@ fn places(
     row: Area,
     is_stacked: bool,
 ) -> (Area, Inbox, Area) {
-    let row = inset(row, 0.0, if canvas.is_wide { 1.9 } else { SLOT_GAP / 2.0 });
+    let row = row.inset(0.0, if canvas.is_wide { 1.9 } else { SLOT_GAP / 2.0 });
     let (right, button_height) = (row.left + row.width, canvas.button().min(row.height));
     let button = |y| {
         Area::around(Point::new(right - measures.button / 2.0, y), (measures.button, button_height))

@@ -9,13 +9,14 @@ use crate::app::action::{Action, Page};
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek};
+use crate::app::view::rendered::Rendered;
 use crate::labs;
 use crate::labs::declared::RequestForm;
 use crate::labs::paxos::geometry::{self, Grid, Table};
 use crate::labs::paxos::notes;
 use crate::player::interventions::{Command, Deed, Tool};
 use crate::shared::geometry::area::{assert_apart, assert_clear};
-use crate::shared::geometry::{Area, Layout, Room};
+use crate::shared::geometry::{Area, Form, Layout, Room};
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 
@@ -157,4 +158,13 @@ fn a_clients_messages_cross_no_server_and_no_log() {
             assert_clear(lane, &rows, &format!("{client} to {server}, {room:?}"));
         }
     }
+}
+
+#[test]
+fn a_phone_says_which_value_each_proposer_wants() {
+    let mut model = at("paxos-duel", 91);
+    model.run.window.form = Form::Narrow;
+    model.run.lay_out(true);
+    let row = Rendered::of(&model).text("[data-ballot='2.3']");
+    assert!(row.contains("Ballot 2.3 · n3 wants Y"), "{row}");
 }

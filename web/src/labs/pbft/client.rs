@@ -3,70 +3,50 @@
 use lockstep_core::lab::view::{ClientView, OutcomeView};
 use lockstep_core::labs::pbft::picture::ClientCard;
 use lockstep_core::raft::store::Answer;
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, centred, rounded, text};
+use crate::labs::declared::shapes::{clipped, plate, strip, write};
 use crate::labs::pbft::request::chip;
 use crate::labs::pbft::situation::Situation;
-use crate::player::stage::drawn::{shortened, width};
-use crate::shared::geometry::{Area, Point};
-use crate::shared::words::{say, text};
+use crate::player::stage::node::Node;
+use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, Item, list};
+use crate::shared::words::{say, tr};
 
 const INSET: f64 = 7.0;
 /// The most replicas that a group of replies names. More are counted.
 const MAX_NAMED: usize = 3;
-/// The most letters of a result.
-const MAX_RESULT: usize = 6;
+/// The greatest width of a result.
+const MAX_RESULT: f64 = 50.0;
 
-/// Draws a client in an area at the origin.
-pub(super) fn card(situation: Situation<'_>, client: &ClientView, area: Area) -> Html {
-    let language = situation.language;
+/// Draws the contents of a client's card.
+pub(super) fn card(situation: Situation<'_>, node: Node, client: &ClientView, area: Area) -> Item {
+    let (language, name) = (situation.language, client.name.to_string());
     let card = situation.board.clients.iter().find(|card| card.node == client.node);
-    let room = area.width - 2.0 * INSET;
-    let name = client.name.to_string();
-    let line = |class, x: f64, y, words: &str| {
-        text(class, Point::new(INSET + x, y), words, 13.0, room - x)
+    let (plain, bold) = (Font::PLAIN.sized(13.0).start(), Font::BOLD.sized(13.0).start());
+    let row =
+        |fraction: f64| strip(area.inset(INSET, 0.0), fraction * area.height).inset(0.0, -7.5);
+    let (Some(card), Some(last), None) = (card, &client.last, node.outage) else {
+        let status = node.outage.map_or(tr!(language, "idle"), |it| it.word(language));
+        let title = write("", row(0.33), bold, &[&say!(language, "client {name}")]);
+        return list([title, write("state quiet", row(0.66), plain, &[status])]);
     };
-    let content = match (card, &client.last) {
-        (Some(card), Some(last)) if !client.paused => {
-            let (matching, needed) = (card.matching, card.needed);
-            let (class, verdict) = match (last.outcome, language.outcome(last)) {
-                (OutcomeView::Ok, result) => {
-                    ("strong good start", say!(language, "✓ accepts: {result}"))
-                }
-                (OutcomeView::Unknown, it) => ("strong bad start", it),
-                (OutcomeView::Pending, _) => {
-                    ("quiet start", say!(language, "matching replies: {matching}/{needed}"))
-                }
-            };
-            let letter = Area::new(INSET + 21.0, 3.5, 16.0, 16.0);
-            let row = Area::new(INSET, 22.5, room, 16.0);
-            html! {
-                <>
-                    { line("strong start", 0.0, 11.5, &name) }
-                    { chip(card.request.as_ref(), letter, true) }
-                    { line("start", 42.0, 11.5, &last.operation.to_string()) }
-                    { replies(situation, card, last.answer.as_ref(), row) }
-                    { line(class, 0.0, 48.0, &verdict) }
-                </>
-            }
-        }
-        _ => {
-            let status = match (client.up, client.paused) {
-                (false, _) => text!("down"),
-                (_, true) => text!("paused"),
-                _ => text!("idle"),
-            };
-            let title = say!(language, "client {name}");
-            html! {
-                <>
-                    { line("strong start", 0.0, 19.0, &title) }
-                    { line("quiet start", 0.0, 38.0, language.translate(status)) }
-                </>
-            }
+    let (matching, needed) = (card.matching, card.needed);
+    let (class, font, verdict) = match (last.outcome, language.outcome(last)) {
+        (OutcomeView::Ok, result) => ("good", bold, say!(language, "✓ accepts: {result}")),
+        (OutcomeView::Unknown, it) => ("bad", bold, it),
+        (OutcomeView::Pending, _) => {
+            ("quiet", plain, say!(language, "matching replies: {matching}/{needed}"))
         }
     };
-    html! { <>{ rounded("body", area, 8.0) }<g>{ content }</g></> }
+    let first = row(0.2);
+    let operation = Area { width: first.width - 42.0, ..first.shifted(42.0, 0.0) };
+    list([
+        write("", first, bold, &[&name]),
+        chip(card.request.as_ref(), Area { width: 15.0, ..first.shifted(21.0, 0.0) }, true),
+        write("", operation, plain, &[&last.operation.to_string()]),
+        replies(situation, card, last.answer.as_ref(), row(0.53)),
+        write(class, row(0.83), font, &[&verdict]),
+    ])
 }
 
 /// Lists each result among a client's replies, with a label that says who has sent it.
@@ -83,7 +63,7 @@ pub(super) fn groups<'a>(
         }
     }
     let label = |(answer, senders): (&'a Answer, Vec<String>)| {
-        let result = shortened(&answer.to_string(), MAX_RESULT);
+        let result = clipped(&answer.to_string(), MAX_RESULT);
         match senders.len() {
             ..=MAX_NAMED => (answer, format!("{}: {result}", senders.join(" "))),
             count => (answer, say!(situation.language, "{count} say {result}")),
@@ -98,22 +78,18 @@ fn replies(
     card: &ClientCard,
     accepted: Option<&Answer>,
     area: Area,
-) -> Html {
+) -> Item {
     const PADDING: f64 = 12.0;
     let groups = groups(situation, card);
-    let wanted: f64 = groups.iter().map(|(_, label)| width(label) + PADDING).sum();
+    let wanted: f64 = groups.iter().map(|(_, label)| Font::PLAIN.width(label) + PADDING).sum();
     let (scale, mut left) = ((area.width / wanted).min(1.0), area.left);
     let pills = groups.into_iter().map(|(answer, label)| {
-        let pitch = scale * (width(&label) + PADDING);
+        let pitch = scale * (Font::PLAIN.width(&label) + PADDING);
         let place = Area { left, width: pitch - 3.0, ..area };
         left += pitch;
         let verdict = accepted.map(|it| if it == answer { "counts" } else { "request-forged" });
-        html! {
-            <g class={classes!("seat", "replies", verdict)}>
-                { rounded("cell", place, 8.0) }
-                { centred("", place, &label, SMALL) }
-            </g>
-        }
+        let words = write("", place, Font::PLAIN, &[&label, &answer.to_string()]);
+        plate("seat replies", place, 7.5, words).class(verdict)
     });
-    html! { <g>{ for pills }</g> }
+    list(pills)
 }

@@ -12,13 +12,12 @@ use crate::shared::geometry::{
 use crate::shared::table::Own;
 
 /// The space around the drawing, which a partition's fence needs.
-const MARGIN: f64 = 3.0;
-const CLIENT_HEIGHT: f64 = 58.0;
-/// The least height of a replica's card.
+const MARGIN: f64 = 4.0;
+/// The height for which the parts of a replica's card are placed.
 pub(super) const CARD_HEIGHT: f64 = 134.0;
 /// The least width of the summary between the clients. With less room it is a line at the bottom.
 const SUMMARY_WIDTH: f64 = 250.0;
-pub(super) const SUMMARY_LINE: f64 = 18.0;
+pub(super) const SUMMARY_LINE: f64 = 16.0;
 
 /// The places of everything that is not a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,21 +39,21 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let is_wide = room.form == Form::Wide;
     let (servers, clients) = (f64::from(names.servers), f64::from(names.clients));
     let least_width = (servers * 122.0).max(clients * 150.0).max(520.0);
-    let (width, height) =
-        if is_wide { room.filled(least_width, LOWEST) } else { (frame.width, 0.0) };
-    let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, CLIENT_HEIGHT);
+    let (width, height) = if is_wide { room.filled(least_width, LOWEST) } else { room.upright() };
+    let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, if is_wide { 58.0 } else { 50.0 });
     let (client_cards, between) = place_clients(names.clients, top, is_wide);
     let start = client_cards.iter().map(|card| card.bottom()).fold(0.0, f64::max);
     let line = if between.is_some() { 0.0 } else { SUMMARY_LINE };
+    let free = height - start - line - MARGIN;
     let (in_row, card_height, band) = if is_wide {
-        let free = height - start - line - MARGIN;
         let card_height = (0.68 * free).clamp(CARD_HEIGHT, 190.0);
         (names.servers, card_height, (free - card_height).min(130.0))
-    } else if names.servers <= 3 {
-        // A single row has height to spare.
-        (3, 190.0, 84.0)
     } else {
-        (if names.servers == 4 { 2 } else { 3 }, CARD_HEIGHT + 4.0, 40.0)
+        // A card of half the width has its labels beside its seats, and so can be lower.
+        let (in_row, least_height) = if names.servers == 4 { (2, 116.0) } else { (3, 128.0) };
+        let pitch = free / f64::from(names.servers.div_ceil(in_row));
+        let card_height = (0.76 * pitch).clamp(least_height, 190.0).round();
+        (in_row, card_height, (pitch - card_height).max(20.0))
     };
     let first_row = Area { top: start + band, height: card_height, ..top };
     let mut cards = place_replicas(names.servers, in_row, first_row, band);
@@ -96,7 +95,7 @@ fn place_clients(count: u8, row: Area, is_wide: bool) -> (Vec<Area>, Option<Area
 /// Places the replicas in centred rows that lie `band` apart.
 fn place_replicas(count: u8, in_row: u8, row: Area, band: f64) -> Vec<Area> {
     let columns = f64::from(in_row);
-    let gap = (row.width / columns - 216.0).clamp(5.0, 40.0);
+    let gap = (row.width / columns - 216.0).clamp(6.0, 40.0);
     let width = ((row.width + gap) / columns - gap).min(270.0);
     let card = |index: u8| {
         let (line, column) = (index / in_row, index % in_row);

@@ -7,8 +7,8 @@ use lockstep_core::labs::pbft::picture::Tag;
 use lockstep_core::registry::messages::OwnMessageView;
 use yew::prelude::*;
 
+use crate::labs::declared::shapes::clipped;
 use crate::labs::pbft::situation::Situation;
-use crate::player::stage::drawn::shortened;
 use crate::shared::ui::kinds::is_routine;
 
 /// The most messages that carry a label.
@@ -41,7 +41,7 @@ pub(super) fn text(situation: Situation<'_>, message: &MessageView) -> AttrValue
     let kind = situation.language.message_kind_in(Lab::Pbft, message.kind);
     match (field(message, "result"), letter(situation, message)) {
         (Some(Value::Text(result)), _) => {
-            situation.language.with_label(&kind, &shortened(result, 8)).into()
+            situation.language.with_label(&kind, &clipped(result, 60.0)).into()
         }
         (_, Some(letter)) => format!("{kind} {letter}").into(),
         _ => kind.into(),

@@ -28,19 +28,19 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, Session};
 use lockstep_core::labs::pbft::phases::Beginning;
 use lockstep_core::labs::pbft::picture::Board;
-use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 pub use crate::labs::pbft::dictionary::WORDS;
 
-use crate::labs::declared::shapes::{SMALL, centred, rounded};
-use crate::labs::declared::{Drawing, fact_figures, selectable_node};
+use crate::labs::declared::node::card_of;
+use crate::labs::declared::shapes::{centred, plate, strip};
+use crate::labs::declared::{Drawing, fact_figures};
 use crate::labs::pbft::geometry::SUMMARY_LINE;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::{Action, Shown};
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::{Area, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Font, Item, group, list};
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr, words};
 use crate::tools::branches::figures::Figure;
@@ -63,39 +63,23 @@ impl Drawing for Seats {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        let draw = || {
-            let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
-            let parts = Situation::new(shown.language, view).zip(geometry::places(layout));
-            let Some((situation, places)) = parts else { return Html::default() };
-            html! {
-                <g class="pbft">
-                    <g>{ for twin::arrows(situation, shown.run.session.names(), layout) }</g>
-                    { summary(situation, places.summary) }
-                </g>
-            }
-        };
-        raw(draw())
+        let (view, layout) = (&shown.run.scene.view, &shown.run.scene.layout);
+        let parts = Situation::new(shown.language, view).zip(geometry::places(layout));
+        let Some((situation, places)) = parts else { return Item::default() };
+        let arrows = list(twin::arrows(situation, shown.run.session.names(), layout));
+        group("pbft", [arrows, summary(situation, places.summary)])
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        let draw = || {
-            let scene = &shown.run.scene;
-            let Some(situation) = Situation::new(shown.language, &scene.view) else {
-                return Html::default();
-            };
-            let area =
-                |node: NodeId| Area { left: 0.0, top: 0.0, ..scene.layout.card(node.index()) };
-            let replicas = situation.board.replicas.iter().zip(scene.view.declared_nodes());
-            let replicas = replicas.map(|(card, it)| {
-                (it.node, it.up, replica::card(situation, &shown.run.session, card, area(it.node)))
-            });
-            let clients = scene.view.clients.iter();
-            let clients =
-                clients.map(|it| (it.node, it.up, client::card(situation, it, area(it.node))));
-            let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
-            html! { <g class="pbft">{ for clients.chain(replicas).map(node) }</g> }
-        };
-        raw(draw())
+        let view = &shown.run.scene.view;
+        let Some(situation) = Situation::new(shown.language, view) else { return Item::default() };
+        let clients = view.clients.iter().map(|it| {
+            let (node, area) = card_of(shown, it.node);
+            shown.node(page, node, [client::card(situation, node, it, area)])
+        });
+        let replicas =
+            situation.board.replicas.iter().map(|it| replica::card(shown, page, situation, it));
+        group("pbft", clients.chain(replicas))
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -115,16 +99,11 @@ impl Drawing for Seats {
         Some(labels::text(Situation::new(shown.language, &shown.run.scene.view)?, message))
     }
 
-    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+    fn legend(&self, language: Language) -> Vec<(Item, &'static str)> {
         let item = |(counts, label): (bool, _)| {
-            let icon = html! {
-                <svg class="mark pbft" viewBox="0 0 15 15" aria-hidden="true">
-                    <g class={classes!("seat", "request-a", counts.then_some("counts"))}>
-                        { rounded("cell", Area::new(1.0, 1.0, 13.0, 13.0), 2.0) }
-                    </g>
-                </svg>
-            };
-            (icon, label)
+            let seat =
+                plate("seat request-a", Area::new(1.0, 1.0, 13.0, 13.0), 2.0, Item::default());
+            (group("pbft", [seat.class(counts.then_some("counts"))]), label)
         };
         let items = [(true, tr!(language, "matching vote")), (false, tr!(language, "other vote"))];
         items.map(item).into()
@@ -148,19 +127,17 @@ impl Drawing for Seats {
 }
 
 /// Draws which number the seats are for, or the disagreement about it, and the quorum.
-fn summary(situation: Situation<'_>, area: Area) -> Html {
+fn summary(situation: Situation<'_>, area: Area) -> Item {
     let (fork, quorum) = (situation.fork(), situation.quorum());
-    let class = if fork.is_some() { "strong bad" } else { "strong" };
+    let class = if fork.is_some() { "bad" } else { "" };
     if area.height <= SUMMARY_LINE {
         let line = fork.unwrap_or_else(|| format!("{} · {quorum}", situation.subject()));
-        return centred(class, area, &line, SMALL);
+        return centred(class, area, Font::BOLD, &line);
     }
     let rule = format!("{quorum} · {}", situation.tolerance());
-    let line = |top: f64| Area { top: area.top + top, height: SUMMARY_LINE, ..area };
-    html! {
-        <g>
-            { centred(class, line(2.0), &fork.unwrap_or_else(|| situation.subject()), 17.0) }
-            { centred("quiet", line(23.0), &rule, 13.0) }
-        </g>
-    }
+    let subject = fork.unwrap_or_else(|| situation.subject());
+    list([
+        centred(class, strip(area, 11.0), Font::BOLD.sized(17.0), &subject),
+        centred("quiet", strip(area, 32.0), Font::PLAIN.sized(13.0), &rule),
+    ])
 }

@@ -3,8 +3,9 @@
 use lockstep_core::labs::pbft::picture::Tag;
 use yew::prelude::*;
 
-use crate::labs::declared::shapes::{centre, rounded, text};
+use crate::labs::declared::shapes::{SMALL, plate};
 use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, Item, text};
 use crate::shared::words::{Language, tr};
 
 const COLOURS: [&str; 4] = ["request-a", "request-b", "request-c", "request-d"];
@@ -33,16 +34,13 @@ pub(super) fn colour(tag: Option<&Tag>) -> &'static str {
 }
 
 /// Draws a request in an area: solid if it `counts`, else hollow. No request is an empty seat.
-pub(super) fn chip(tag: Option<&Tag>, area: Area, counts: bool) -> Html {
+pub(super) fn chip(tag: Option<&Tag>, area: Area, counts: bool) -> Item {
     let Some(tag) = tag else {
-        return html! { <g class="seat vacant">{ rounded("cell", area, 3.0) }</g> };
+        return plate("seat vacant", area, 3.0, Item::default());
     };
     let is_round = matches!(tag, Tag::Request { place, .. } if place % 2 == 1);
     let radius = area.width.min(area.height) * if is_round { 0.5 } else { 0.16 };
-    html! {
-        <g class={classes!("seat", colour(Some(tag)), counts.then_some("counts"))}>
-            { rounded("cell", area, radius) }
-            { text("strong", centre(area), &sign(tag), 0.62 * area.height, area.width) }
-        </g>
-    }
+    let font = Font::BOLD.sized((0.62 * area.height).max(SMALL));
+    let class = classes!("seat", colour(Some(tag)), counts.then_some("counts"));
+    plate(class, area, radius, text("", area.centre(), font, &sign(tag)))
 }

@@ -3,14 +3,14 @@
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::pbft::picture::{ReplicaState, Tag};
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, text};
+use crate::labs::declared::shapes::{strip, write};
 use crate::labs::pbft::geometry::lane_between;
 use crate::labs::pbft::request::{chip, colour};
 use crate::labs::pbft::situation::Situation;
-use crate::player::stage::drawn::{arrow, letters};
+use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::picture::{Font, Item, group, list, path, text};
 use crate::shared::words::liars::copy_name;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{say, tr};
@@ -34,7 +34,7 @@ pub(super) fn halves(
     copies: [&ReplicaState; 2],
     sides: &[Vec<NodeName>; 2],
     area: Area,
-) -> Html {
+) -> Item {
     let corner = |tooth: u8| {
         let x = area.middle() + if tooth.is_multiple_of(2) { TOOTH } else { -TOOTH };
         let y = area.top + area.height * f64::from(tooth) / f64::from(TEETH);
@@ -46,14 +46,12 @@ pub(super) fn halves(
         let edge = area.left + area.width * f64::from(column);
         let tag = claim(situation, copies[index]);
         let name = copy_name(liar, index);
-        html! {
-            <g class={classes!("half", colour(tag))} data-copy={name.clone()}>
-                <path class="tint" d={format!("{crack}H{}V{}z", tenths(edge), tenths(area.top))} />
-                { copy(situation, &name, tag, &sides[index], place) }
-            </g>
-        }
+        let tint = path("tint", format!("{crack}H{}V{}z", tenths(edge), tenths(area.top)));
+        group("half", [tint, copy(situation, &name, tag, &sides[index], place)])
+            .class(colour(tag))
+            .with("data-copy", name)
     };
-    html! { <g>{ half(0) }{ half(1) }<path class="crack" d={crack.clone()} /></g> }
+    list([half(0), half(1), path("crack", crack.clone())])
 }
 
 /// Draws one copy: its name, the request that it stands for, and its peers.
@@ -63,7 +61,7 @@ fn copy(
     tag: Option<&Tag>,
     peers: &[NodeName],
     area: Area,
-) -> Html {
+) -> Item {
     let language = situation.language;
     let room = area.width - 2.0 * TOOTH;
     let at = |y: f64| Point::new(area.middle(), area.top + y);
@@ -71,33 +69,23 @@ fn copy(
         [] => (tr!(language, "silent"), None),
         _ => (tr!(language, "to", context = "before a list of receivers"), tag),
     };
-    let title = match tag {
-        Some(_) if room > 70.0 => say!(language, "{name} says"),
-        _ => name.to_owned(),
-    };
-    let mut words = vec![lead.to_owned()];
-    words.extend(peers.iter().map(ToString::to_string));
-    let in_line = letters(room).div_ceil(3).max(2);
-    if words.len() > MAX_LINES * in_line {
-        words.truncate(MAX_LINES * in_line - 1);
-        words.push("…".to_owned());
-    }
+    let title = if tag.is_some() { &say!(language, "{name} says") } else { name };
+    let peers = peers.iter().fold(lead.to_owned(), |words, peer| format!("{words} {peer}"));
     let (side, title_height) = ((0.33 * area.height).min(room), 0.24 * area.height);
     let first_line = title_height + side + 0.1 * area.height;
-    let line = |(words, row): (&[String], u8)| {
-        text("", at(first_line + LINE * f64::from(row)), &words.join(" "), SMALL, room)
+    let row = |(words, row): (String, u8)| {
+        text("", at(first_line + LINE * f64::from(row)), Font::PLAIN, &words)
     };
-    html! {
-        <g>
-            { text("strong", at(0.55 * title_height), &title, 0.11 * area.height, room - TOOTH) }
-            { chip(tag, Area::around(at(title_height + side / 2.0), (side, side)), true) }
-            <g>{ for words.chunks(in_line).zip(0..).map(line) }</g>
-        </g>
-    }
+    let top = strip(area.inset(TOOTH + 1.0, 0.0), 0.55 * title_height);
+    list([
+        write("", top, Font::BOLD.sized(0.11 * area.height), &[title, name]),
+        chip(tag, Area::around(at(title_height + side / 2.0), (side, side)), true),
+        list(Font::PLAIN.fit(&[&peers], room, MAX_LINES).into_iter().zip(0..).map(row)),
+    ])
 }
 
 /// Draws an arrow from each copy to each replica of its side, in the colour of its request.
-pub(super) fn arrows(situation: Situation<'_>, names: Names, layout: &Layout) -> Vec<Html> {
+pub(super) fn arrows(situation: Situation<'_>, names: Names, layout: &Layout) -> Vec<Item> {
     let mut all = Vec::new();
     for liar in &situation.view.liars {
         let card = &situation.board.replicas[liar.node.index()];
@@ -114,12 +102,8 @@ pub(super) fn arrows(situation: Situation<'_>, names: Names, layout: &Layout) ->
                 let Some(lane) = lane_between(layout, ends, 0.0) else { continue };
                 let via = lane.via.unwrap_or_else(|| lane.at(0.5));
                 let (line, head) = arrow([lane.from, via, lane.to], (10.0, 4.5));
-                all.push(html! {
-                    <g class={classes!("claim", colour(claim(situation, copy)))}>
-                        <path d={line} />
-                        <path class="tip" d={head} />
-                    </g>
-                });
+                let arrow = group("claim", [path("", line), path("tip", head)]);
+                all.push(arrow.class(colour(claim(situation, copy))));
             }
         }
     }

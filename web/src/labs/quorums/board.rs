@@ -3,15 +3,14 @@
 use lockstep_core::labs::quorums::picture::{Board, Cell, MAX_ROWS, Row};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::declared::shapes::{SMALL, centre, centred, inset, outlines, rounded, text};
+use crate::labs::declared::shapes::{outlines, write};
 use crate::labs::quorums::by_hand::Parts;
 use crate::labs::quorums::geometry::{Grid, HEADING};
 use crate::labs::quorums::notes::{self, Note};
 use crate::labs::quorums::values;
-use crate::player::stage::drawn::width;
-use crate::shared::geometry::{Area, Form, Layout, Point};
+use crate::shared::geometry::{Area, Form, Layout};
+use crate::shared::picture::{Font, Item, Role, list, paragraph, rect};
 use crate::shared::words::number::real;
 use crate::shared::words::{Language, tr};
 
@@ -37,35 +36,31 @@ pub(super) struct Scene<'a> {
 
 impl Scene<'_> {
     /// Draws everything but the nodes.
-    pub(super) fn draw(self) -> Html {
+    pub(super) fn draw(self) -> Item {
         let Self { language, board, grid, .. } = self;
         let caption = if self.has_sides() { 0.0 } else { CAPTION };
         let pitch = (grid.rows.height / real(MAX_ROWS as u64)).min(MAX_HEIGHT + caption);
         let area = |index: u8| {
             let top = grid.rows.top + pitch * f64::from(index) + caption;
-            inset(Area { top, height: pitch - caption, ..grid.rows }, 0.0, 2.0)
+            Area { top, height: pitch - caption, ..grid.rows }.inset(0.0, 2.0)
         };
         let rows = board.rows.iter().zip((0..).map(area)).map(|(row, area)| self.row(row, area));
         let height = grid.rows.top + pitch * real(board.rows.len() as u64) - grid.servers.top + 6.0;
         let band = Area { top: grid.servers.top - 4.0, height, ..grid.servers };
         let holders = (0..).zip(&board.columns).filter(|(_, column)| column.has_last_write);
-        let tints = holders.map(|(server, _)| rounded("tint", self.cell(band, server), 10.0));
+        let tints = holders
+            .map(|(server, _)| rect("tint", self.cell(band, server), 10.0).role(Role::Hollow));
         let mut heading = notes::copies(language, board);
         if !self.layout.told || Parts::of(self.layout).is_some() {
             // The steppers state N, R and W.
             heading.remark.clear();
         }
-        html! {
-            <>
-                <g>{ for tints }</g>
-                if self.has_sides() {
-                    { self.beside(&heading, grid.servers, true) }
-                } else if Parts::of(self.layout).is_none() {
-                    { self.caption(HEADING, &heading.title, &heading.remark, false) }
-                }
-                <g>{ for rows }</g>
-            </>
-        }
+        let heading = match Parts::of(self.layout) {
+            _ if self.has_sides() => self.beside(&heading, grid.servers, true),
+            None => self.caption(HEADING, &heading.title, &[&heading.remark], false),
+            Some(_) => Item::default(),
+        };
+        list([list(tints), heading, list(rows)])
     }
 
     /// Tells whether the texts stand beside the rows, and not above them.
@@ -76,45 +71,44 @@ impl Scene<'_> {
     /// Returns the part of a row that lies in a server's column.
     fn cell(self, row: Area, server: u8) -> Area {
         let column = row.column(server, self.grid.columns);
-        inset(column, (0.04 * column.width - 1.5).max(0.5), 0.0)
+        column.inset((0.04 * column.width - 1.5).max(0.5), 0.0)
     }
 
     /// Draws a note to the left or to the right of a row.
-    fn beside(self, note: &Note, row: Area, is_left: bool) -> Html {
-        let right = row.left + row.width + GAP;
-        let (x, room) = if is_left {
-            (row.left - GAP, row.left - GAP)
+    fn beside(self, note: &Note, row: Area, is_left: bool) -> Item {
+        let left = row.right() + GAP;
+        let (area, font) = if is_left {
+            (Area { left: 0.0, width: row.left - GAP, ..row }, Font::PLAIN.end())
         } else {
-            (right, self.layout.width - right)
+            (Area { left, width: self.layout.width - left, ..row }, Font::PLAIN.start())
         };
-        let (y, size) = (centre(row).y, (0.34 * row.height).clamp(14.0, 17.0));
-        let side = if is_left { "end" } else { "start" };
+        let bold = Font { is_bold: true, ..font.sized((0.34 * row.height).clamp(14.0, 17.0)) };
         let up = if note.remark.is_empty() { 0.0 } else { 8.0 };
-        html! {
-            <g class={classes!(side, note.is_bad.then_some("bad"))}>
-                { text("strong", Point::new(x, y - up), &note.title, size, room - 2.0) }
-                { text("quiet", Point::new(x, y + 10.0), &note.remark, 13.0, room - 2.0) }
-            </g>
-        }
+        list([
+            write(
+                if note.is_bad { "bad" } else { "" },
+                area.shifted(0.0, -up),
+                bold,
+                &[&note.title],
+            ),
+            write("quiet", area.shifted(0.0, 10.0), font.sized(13.0), &[&note.remark]),
+        ])
     }
 
     /// Draws a line of a narrow picture that ends at `bottom`, with a text at each end.
-    fn caption(self, bottom: f64, left: &str, right: &str, is_bad: bool) -> Html {
-        let (y, all) = (bottom - 9.0, self.layout.width - 16.0);
-        let share = width(left) / (width(left) + width(right));
-        let (start, end) = (Point::new(4.0, y), Point::new(self.layout.width - 4.0, y));
-        html! {
-            <g>
-                <g class="start">{ text("strong", start, left, 14.0, share * all) }</g>
-                <g class={classes!("end", is_bad.then_some("bad"))}>
-                    { text("strong", end, right, 14.0, (1.0 - share) * all) }
-                </g>
-            </g>
-        }
+    fn caption(self, bottom: f64, left: &str, right: &[&str], is_bad: bool) -> Item {
+        let area = Area::new(4.0, bottom - 9.0, self.layout.width - 8.0, 0.0);
+        let font = Font::BOLD.sized(14.0).shrunk(&[left, right[0]].concat(), area.width - 10.0);
+        let taken = font.width(left) + 8.0;
+        let rest = Area { width: area.width - taken, ..area.shifted(taken, 0.0) };
+        list([
+            write("", area, font.start(), &[left]),
+            write(if is_bad { "bad" } else { "" }, rest, font.end(), right),
+        ])
     }
 
     /// Draws an operation.
-    fn row(self, row: &Row, area: Area) -> Html {
+    fn row(self, row: &Row, area: Area) -> Item {
         let request = notes::request(self.language, self.board, row);
         let result = notes::result(self.language, row);
         let is_overlap = |cell: &Cell| matches!(cell, Cell::Replied { has_last_write: true, .. });
@@ -122,7 +116,7 @@ impl Scene<'_> {
         let overlap = cells().filter(|(_, cell)| row.value.is_none() && is_overlap(cell));
         let outline = |class, servers: NodeSet| {
             let parts = outlines(servers, |server| self.cell(area, server.0));
-            html! { <g>{ for parts.into_iter().map(|part| rounded(class, part, 14.0)) }</g> }
+            list(parts.into_iter().map(|part| rect(class, part, 11.0)))
         };
         let kind = if row.is_query { "quorum of-read" } else { "quorum of-write" };
         let asked = format!("{} {}", request.title, request.remark);
@@ -133,64 +127,62 @@ impl Scene<'_> {
             _ => result.title.clone(),
         };
         let cell = |(server, cell)| self.content(row, cell, self.cell(area, server));
-        html! {
-            <g>
-                { outline("plate", row.quorum) }
-                { outline("overlap", overlap.map(|(server, _)| NodeId(server)).collect()) }
-                { outline(kind, row.quorum) }
-                <g>{ for cells().map(cell) }</g>
-                if self.has_sides() {
-                    { self.beside(&request, area, true) }
-                    { self.beside(&result, area, false) }
-                } else {
-                    { self.caption(area.top, &asked, &outcome, result.is_bad) }
-                }
-            </g>
-        }
+        let notes = if self.has_sides() {
+            list([self.beside(&request, area, true), self.beside(&result, area, false)])
+        } else {
+            self.caption(area.top, &asked, &[&outcome, &result.title], result.is_bad)
+        };
+        list([
+            outline("plate", row.quorum),
+            outline("overlap", overlap.map(|(server, _)| NodeId(server)).collect()),
+            outline(kind, row.quorum),
+            list(cells().map(cell)),
+            notes,
+        ])
     }
 
     /// Draws a server's part in an operation: a value, a word, or both.
-    fn content(self, row: &Row, cell: &Cell, area: Area) -> Html {
+    fn content(self, row: &Row, cell: &Cell, area: Area) -> Item {
         let Self { language, board, .. } = self;
         let (above, below) = if area.height < LOW_CELL && area.width > 3.5 * area.height {
             // A low cell has its word beside its value.
-            let area = inset(area, (area.width / 2.0 - 66.0).max(0.0), 0.0);
-            let value = Area { width: 0.42 * area.width, ..inset(area, 4.0, 3.5) };
+            let area = area.inset((area.width / 2.0 - 66.0).max(0.0), 0.0);
+            let value = Area { width: 0.42 * area.width, ..area.inset(4.0, 3.5) };
             (value, Area { left: value.left + value.width, width: 0.58 * area.width - 6.0, ..area })
         } else {
             let height = (area.height - WORD - 6.0).min(26.0);
-            let top = centre(area).y - (height + WORD) / 2.0;
-            let above = Area { top, height, ..inset(area, 4.0, 0.0) };
+            let top = area.centre().y - (height + WORD) / 2.0;
+            let above = Area { top, height, ..area.inset(4.0, 0.0) };
             (above, Area { top: above.bottom() + 1.0, height: WORD, ..area })
         };
-        let word = |word| centred("quiet", area, word, 13.0);
-        let both = |value: Html, word| html! { <>{ value }{ centred("", below, word, SMALL) }</> };
+        let word = |word| paragraph("quiet", area, Font::PLAIN, &[word, "–"]);
+        // A narrow cell has a sign in place of its word.
+        let both = |value, forms: [&str; 2]| list([value, write("", below, Font::PLAIN, &forms)]);
         let value = row.value.as_deref().unwrap_or_default();
         let written = || values::chip(value, board.last_write == Some(row.request), above);
         let on_its_way = tr!(language, "on its way");
-        let gone = |word| html! { <g class="absent">{ both(written(), word) }</g> };
-        let content = match cell {
-            Cell::Idle => Html::default(),
+        let gone = |word, sign| both(written(), [word, sign]).class("absent");
+        match cell {
+            Cell::Idle => Item::default(),
             Cell::OnItsWay if row.is_query => word(on_its_way),
-            Cell::OnItsWay => gone(on_its_way),
+            Cell::OnItsWay => gone(on_its_way, "…"),
             Cell::Silent => word(tr!(language, "no reply")),
             Cell::Late => word(tr!(language, "too late")),
-            Cell::Stored => both(written(), tr!(language, "stored")),
-            Cell::Replaced => gone(tr!(language, "replaced")),
-            Cell::Discarded => gone(tr!(language, "discarded")),
-            Cell::HandedOff => gone(tr!(language, "passed on")),
+            Cell::Stored => both(written(), [tr!(language, "stored"), "✓"]),
+            Cell::Replaced => gone(tr!(language, "replaced"), "✕"),
+            Cell::Discarded => gone(tr!(language, "discarded"), "✕"),
+            Cell::HandedOff => gone(tr!(language, "passed on"), "→"),
             Cell::Replied { copy, .. } if copy.siblings().is_empty() => {
                 word(tr!(language, "empty"))
             }
             Cell::Replied { copy, has_last_write, is_repaired } => both(
                 values::chips(language, board, copy, above),
                 match (is_repaired, *has_last_write && row.value.is_none()) {
-                    (true, _) => tr!(language, "then updated"),
-                    (_, true) => tr!(language, "overlap"),
-                    _ => tr!(language, "replied"),
+                    (true, _) => [tr!(language, "then updated"), "↻"],
+                    (_, true) => [tr!(language, "overlap"), "∩"],
+                    _ => [tr!(language, "replied"), "✓"],
                 },
             ),
-        };
-        html! { <g>{ content }</g> }
+        }
     }
 }

@@ -7,7 +7,7 @@ use lockstep_core::lab::Names;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::declared::canvas::{Canvas, SLOT_GAP, TIP};
-use crate::labs::declared::shapes::{SMALL, inset};
+use crate::labs::declared::shapes::SMALL;
 use crate::labs::quorums::geometry::Grid;
 use crate::shared::geometry::inbox::{Button, Direction, Inbox, Inboxes, Purpose};
 use crate::shared::geometry::stepper::{Counted, Stepper};
@@ -97,7 +97,7 @@ pub(super) fn layout(names: Names, room: Room) -> Option<Layout> {
     let mut cards = Vec::new();
     for node in (0..names.servers).map(NodeId) {
         let [slots, card] = [slots, servers].map(|row| row.column(node.0, names.servers));
-        let slots = inset(slots, ((slots.width - 170.0) / 2.0).max(2.0), 0.0);
+        let slots = slots.inset(((slots.width - 170.0) / 2.0).max(2.0), 0.0);
         inboxes.inboxes.push(Inbox::new(
             node,
             canvas.slots(slots, [1, 3], Direction::Down),
@@ -106,7 +106,7 @@ pub(super) fn layout(names: Names, room: Room) -> Option<Layout> {
         // On a phone a timer takes a free slot.
         let margin =
             if is_wide { ((card.width - 130.0) / 2.0).max(line.height + 4.0) } else { 4.0 };
-        let card = inset(card, margin, 0.0);
+        let card = card.inset(margin, 0.0);
         let area = Area::new(card.left + card.width + 2.0, card.top, line.height, line.height);
         inboxes.buttons.extend(is_wide.then_some(Button { node, area, purpose: Purpose::Timer }));
         cards.push(card);

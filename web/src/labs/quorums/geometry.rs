@@ -3,7 +3,6 @@
 
 use lockstep_core::lab::Names;
 
-use crate::labs::declared::shapes::inset;
 use crate::labs::quorums::by_hand::Parts;
 use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 use crate::shared::table::Own;
@@ -37,29 +36,27 @@ pub(super) fn any_grid(layout: &Layout) -> Option<Grid> {
 pub(super) fn layout(names: Names, room: Room) -> Layout {
     let (count, is_wide) = (f64::from(names.servers), room.form == Form::Wide);
     let (width, height) =
-        if is_wide { room.filled(440.0 + 56.0 * count, LOWEST + 20.0) } else { (366.0, 352.0) };
+        if is_wide { room.filled(440.0 + 56.0 * count, LOWEST + 20.0) } else { room.upright() };
     let (left, free) = if is_wide { (0.19 * width, 0.53 * width) } else { (1.0, width - 2.0) };
     let row_width = free.min(180.0 * count);
     let row = |top, height| Area::new(left + (free - row_width) / 2.0, top, row_width, height);
     let clients = row(if is_wide { 2.0 } else { HEADING + 2.0 }, CLIENT_HEIGHT);
-    let arcs = if is_wide { (0.14 * height).min(60.0) } else { 40.0 };
+    let arcs = if is_wide { (0.14 * height).min(60.0) } else { 0.11 * height };
     let servers = row(
         clients.bottom() + arcs,
         if is_wide { (0.21 * height).clamp(60.0, 80.0) } else { 62.0 },
     );
     let rows = row(servers.bottom() + 5.0, height - servers.bottom() - 7.0);
     let margin = (0.08 * row_width / count - 2.0).max(2.0);
-    let server = |index| inset(servers.column(index, names.servers), margin, 0.0);
+    let server = |index| servers.column(index, names.servers).inset(margin, 0.0);
     let client = |index| {
         let column = clients.column(index, names.clients);
-        inset(column, ((column.width - 92.0) / 2.0).max(2.0), 0.0)
+        column.inset(((column.width - 92.0) / 2.0).max(2.0), 0.0)
     };
     let cards = (0..names.servers).map(server).chain((0..names.clients).map(client));
     Layout {
         width,
         height,
-        card_width: client(0).width,
-        card_height: CLIENT_HEIGHT,
         others: cards.map(Area::card).collect(),
         speakers: Some(names.servers.into()),
         has_own_clients: true,

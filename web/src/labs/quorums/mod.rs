@@ -19,34 +19,31 @@ mod values;
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::{ClientView, MessageView};
 use lockstep_core::lab::{Lab, LabView, Session};
-use lockstep_core::labs::quorums::picture::{Board, Column};
+use lockstep_core::labs::quorums::picture::Board;
 use lockstep_core::labs::quorums::{Bug, MessageKind, State};
-use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 pub use crate::labs::quorums::dictionary::WORDS;
 
-use crate::labs::declared::shapes::{SMALL, centred, inset, rounded};
+use crate::labs::declared::node::{card_of, clear_of_badge, tone};
+use crate::labs::declared::shapes::{SMALL, arcs, centred, clipped, heading, strip, write};
 use crate::labs::declared::steppers::above_row;
-use crate::labs::declared::{Drawing, fact_figures, selectable_node, state};
+use crate::labs::declared::{Drawing, fact_figures, state};
 use crate::labs::quorums::by_hand::Parts;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{shortened, width};
-use crate::player::stage::links::line;
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::{Font, Item, group, rect};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::state_class;
 use crate::shared::ui::kinds::is_routine;
-use crate::shared::words::{Language, columns, say, tr};
+use crate::shared::words::{Language, say, tr};
 use crate::tools::branches::figures::Figure;
 
-/// The most letters of a value in a message's label.
-const MAX_VALUE: usize = 8;
-/// The most letters of a label in a narrow slot.
-const MAX_SHORT_LABEL: usize = 10;
+/// The greatest width of a value in a message's label.
+const MAX_VALUE: f64 = 64.0;
+/// The greatest width of a label in a narrow slot.
+const MAX_SHORT_LABEL: f64 = 68.0;
 /// The height of a line on a server's card.
 const LINE: f64 = 17.0;
 
@@ -86,24 +83,13 @@ impl Drawing for Replicas {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, _: &Page<Action>) -> Item {
-        let draw = || {
-            let (language, layout) = (shown.language, &*shown.run.scene.layout);
-            let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
-            let Some((board, grid)) = parts else { return Html::default() };
-            // The shared links would also join every client to every server.
-            let pairs = (0..board.columns.len()).flat_map(|to| (0..to).map(move |from| (from, to)));
-            // In the manual mode, the waiting messages have the room of the arcs.
-            let pairs = pairs.filter(|_| Parts::of(layout).is_none());
-            let arcs =
-                pairs.map(|(from, to)| line("arc", layout.link(from, to), format!("{from}-{to}")));
-            html! {
-                <g class="quorums" aria-hidden="true">
-                    { board::Scene { language, layout, grid, board }.draw() }
-                    <g>{ for arcs }</g>
-                </g>
-            }
-        };
-        raw(draw())
+        let (language, layout) = (shown.language, &*shown.run.scene.layout);
+        let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
+        let Some((board, grid)) = parts else { return Item::default() };
+        // In the manual mode, the waiting messages have the room of the arcs.
+        let arcs = Parts::of(layout).is_none().then(|| arcs(layout, board.columns.len()));
+        group("quorums", [board::Scene { language, layout, grid, board }.draw(), arcs.into()])
+            .unspoken()
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -111,17 +97,10 @@ impl Drawing for Replicas {
     }
 
     fn nodes(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        let draw = || {
-            let view = &shown.run.scene.view;
-            let Some(board) = view.picture::<Board>() else { return Html::default() };
-            let servers = view.declared_nodes().iter().zip(&board.columns);
-            let servers =
-                servers.map(|(it, column)| (it.node, it.up, server(shown, board, it, column)));
-            let clients = view.clients.iter().map(|it| (it.node, it.up, client(shown, it)));
-            let node = |(node, is_up, content)| selectable_node(shown, page, node, is_up, content);
-            html! { <g class="quorums">{ for servers.chain(clients).map(node) }</g> }
-        };
-        raw(draw())
+        let view = &shown.run.scene.view;
+        let Some(board) = view.picture::<Board>() else { return Item::default() };
+        let servers = view.declared_nodes().iter().map(|it| server(shown, page, board, it));
+        group("quorums", servers.chain(view.clients.iter().map(|it| client(shown, page, it))))
     }
 
     /// Labels a message only if it is alone: the arcs lie close together, and the rows say what is
@@ -140,8 +119,7 @@ impl Drawing for Replicas {
             None if message.kind_name == MessageKind::Request.name() => "get",
             _ => shown.language.message_kind_in(Lab::Quorums, message.kind),
         };
-        let with_value =
-            |(_, value): &(_, String)| format!("{kind} {}", shortened(value, MAX_VALUE));
+        let with_value = |(_, value): &(_, String)| format!("{kind} {}", clipped(value, MAX_VALUE));
         Some(value.map_or_else(|| kind.to_owned(), with_value).into())
     }
 
@@ -152,19 +130,14 @@ impl Drawing for Replicas {
     /// Keeps a message's word in a narrow slot too, unless its value is long.
     fn waiting_label(&self, shown: &Shown<'_>, message: &MessageView) -> Option<Label> {
         let bold = self.text(shown, message)?.to_string();
-        let value = bold.rsplit_once(' ').filter(|_| columns(&bold) > MAX_SHORT_LABEL);
+        let value = bold.rsplit_once(' ').filter(|_| !Font::PLAIN.fits(&bold, MAX_SHORT_LABEL));
         let short = value.map_or(&*bold, |(_, value)| value).to_owned();
         Some(Label { bold, plain: String::new(), short })
     }
 
-    fn legend(&self, language: Language) -> Vec<(Html, &'static str)> {
+    fn legend(&self, language: Language) -> Vec<(Item, &'static str)> {
         let item = |(class, label)| {
-            let icon = html! {
-                <svg class="mark quorums" viewBox="0 0 15 15" aria-hidden="true">
-                    { rounded(class, Area::new(1.0, 3.0, 13.0, 9.0), 4.5) }
-                </svg>
-            };
-            (icon, label)
+            (group("quorums", [rect(class, Area::new(1.0, 3.0, 13.0, 9.0), 4.5)]), label)
         };
         let items = [
             ("quorum of-write", tr!(language, "write quorum")),
@@ -189,14 +162,10 @@ impl Drawing for Replicas {
     }
 }
 
-/// Returns a node's card, at the origin.
-fn card(shown: &Shown<'_>, node: NodeId) -> Area {
-    Area { left: 0.0, top: 0.0, ..shown.run.scene.layout.card(node.index()) }
-}
-
 /// Draws a server: its name, its values, and their versions or the replicas that they are for.
-fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) -> Html {
-    let (language, area) = (shown.language, card(shown, node.node));
+fn server(shown: &Shown<'_>, page: &Page<Action>, board: &Board, node: &NodeView) -> Item {
+    let (language, column) = (shown.language, &board.columns[node.node.index()]);
+    let (card, area) = card_of(shown, node.node);
     let (look, label) = state(language, Lab::Quorums, node);
     let is_running = node.up && !node.paused;
     let is_fallback = !board.cluster.replicas.contains(node.node);
@@ -206,9 +175,14 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
     } else {
         Some(label)
     };
-    let title = role.map(|role| format!("{} · {role}", node.name));
-    let title = title.filter(|title| width(title) < area.width - 10.0);
-    let (has_room, title) = (title.is_some(), title.unwrap_or_else(|| node.name.to_string()));
+    let (name, first) = (node.name.to_string(), strip(area.inset(5.0, 0.0), 2.0 + LINE / 2.0));
+    let first = clear_of_badge(card, first);
+    let role = role.filter(|role| Font::BOLD.fits(role, first.width - 26.0));
+    let has_room = role.is_some();
+    let title = role.map_or_else(
+        || centred("", first, Font::BOLD.sized(14.0), &name),
+        |role| heading(first, 14.0, &name, &[role]),
+    );
     let replicas: Vec<_> = column.hints_for.iter().map(|it| format!("n{}", it.0 + 1)).collect();
     let replicas = replicas.join(" ");
     let note = match column.copy.siblings() {
@@ -219,20 +193,21 @@ fn server(shown: &Shown<'_>, board: &Board, node: &NodeView, column: &Column) ->
         [_, _, ..] if shares_vector(shown) => Some(column.copy.vector().to_string()),
         _ => None,
     };
-    let middle = inset(area, 4.0, LINE + 3.0);
-    let below = Area { top: middle.bottom() + 1.0, height: LINE, ..inset(area, 2.0, 0.0) };
+    let middle = area.inset(4.0, LINE + 3.0);
+    let below = Area { top: middle.bottom() + 1.0, height: LINE, ..area.inset(2.0, 0.0) };
     let below = note.map_or_else(
         || values::versions(language, &column.copy, below),
-        |note| centred("quiet", below, &note, SMALL),
+        |note| {
+            write(
+                if is_running || has_room { "quiet" } else { "state" },
+                below,
+                Font::PLAIN,
+                &[&note],
+            )
+        },
     );
-    html! {
-        <g class={classes!("toned", state_class(look))}>
-            { rounded("body", area, 8.0) }
-            { centred("strong", Area { top: 2.0, height: LINE, ..area }, &title, 14.0) }
-            { values::chips(language, board, &column.copy, middle) }
-            { below }
-        </g>
-    }
+    let values = values::chips(language, board, &column.copy, middle);
+    shown.node(page, card, [title, values, below]).class(tone(look))
 }
 
 /// Tells whether a planted bug gives all siblings one version vector.
@@ -241,18 +216,15 @@ fn shares_vector(shown: &Shown<'_>) -> bool {
 }
 
 /// Draws a client. Its operations are in the rows.
-fn client(shown: &Shown<'_>, client: &ClientView) -> Html {
-    let (area, name) = (card(shown, client.node), client.name);
-    let title = match (client.up, client.paused) {
-        (false, _) => format!("{name} · {}", tr!(shown.language, "down")),
-        (_, true) => format!("{name} · {}", tr!(shown.language, "paused")),
-        _ => say!(shown.language, "client {name}"),
+fn client(shown: &Shown<'_>, page: &Page<Action>, client: &ClientView) -> Item {
+    let (language, name) = (shown.language, client.name.to_string());
+    let (card, area) = card_of(shown, client.node);
+    let area = clear_of_badge(card, area.inset(5.0, 0.0));
+    let title = match card.outage {
+        Some(outage) => heading(area, SMALL, &name, &[outage.word(language), ""]),
+        None => {
+            write("", area, Font::PLAIN.sized(13.0), &[&say!(language, "client {name}"), &name])
+        }
     };
-    let title = match (client.up, client.paused) {
-        _ if Parts::of(&shown.run.scene.layout).is_none() => title,
-        (false, _) => format!("{name} ✕"),
-        (_, true) => format!("{name} ‖"),
-        _ => name.to_string(),
-    };
-    html! { <>{ rounded("body", area, area.height / 2.0) }{ centred("", area, &title, 13.0) }</> }
+    shown.node(page, card, [title])
 }

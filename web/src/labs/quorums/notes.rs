@@ -4,11 +4,11 @@ use lockstep_core::labs::quorums::checks::{Anomaly, Outcome};
 use lockstep_core::labs::quorums::picture::{Board, Row};
 use lockstep_core::labs::quorums::protocol::{Object, Phase};
 
-use crate::player::stage::drawn::shortened;
+use crate::labs::declared::shapes::clipped;
 use crate::shared::words::{Language, say, tr};
 
-/// The most letters of a value or a key in a text.
-const MAX_LETTERS: usize = 14;
+/// The greatest width of a value or a key in a text.
+const MAX_WIDTH: f64 = 105.0;
 
 /// A title and a remark.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub(super) fn quorums(board: &Board) -> String {
 
 /// Describes the row of servers.
 pub(super) fn copies(language: Language, board: &Board) -> Note {
-    let key = shortened(&board.key, MAX_LETTERS);
+    let key = clipped(&board.key, MAX_WIDTH);
     Note::new(say!(language, "Copies of {key}"), quorums(board))
 }
 
@@ -41,7 +41,7 @@ pub(super) fn copies(language: Language, board: &Board) -> Note {
 pub(super) fn request(language: Language, board: &Board, row: &Row) -> Note {
     let (client, server) =
         (row.request.client.index() - board.columns.len() + 1, row.coordinator.0 + 1);
-    let title = match row.value.as_ref().map(|value| shortened(value, MAX_LETTERS)) {
+    let title = match row.value.as_ref().map(|value| clipped(value, MAX_WIDTH)) {
         Some(value) => say!(language, "c{client} writes {value}"),
         None => say!(language, "c{client} reads"),
     };
@@ -104,7 +104,7 @@ fn written(language: Language, row: &Row) -> Note {
 }
 
 fn read(language: Language, row: &Row, object: &Object) -> Note {
-    let value = object.value().map(|value| shortened(&value, MAX_LETTERS));
+    let value = object.value().map(|value| clipped(&value, MAX_WIDTH));
     let value =
         value.as_deref().unwrap_or(tr!(language, "nothing", context = "no value is stored"));
     let count = object.siblings().len();

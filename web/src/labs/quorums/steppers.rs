@@ -1,7 +1,6 @@
 //! The steppers of the servers and of N, R and W: beside the servers, or below a narrow picture.
 
 use crate::labs::Shown;
-use crate::labs::declared::shapes::inset;
 use crate::labs::declared::steppers::row;
 use crate::labs::quorums::geometry::grid;
 use crate::shared::geometry::stepper::{Counted, Stepper};
@@ -34,7 +33,7 @@ pub(super) fn of(shown: &Shown<'_>) -> Vec<Stepper> {
     }
     let pitch = grid.servers.bottom() / 4.0;
     let place = |(line, (counted, label)): (u8, _)| {
-        let area = inset(Area::new(left, pitch * f64::from(line), width, pitch), 0.0, 2.5);
+        let area = Area::new(left, pitch * f64::from(line), width, pitch).inset(0.0, 2.5);
         Stepper::beside(counted, label, area, 14.0)
     };
     (0..).zip(counts).map(place).collect()

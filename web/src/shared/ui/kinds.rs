@@ -292,8 +292,8 @@ pub(crate) const fn look(kind: MessageKind) -> &'static Look {
             group: Group::Votes,
             class: "invalidate",
             body: "m-3-7h6l4 4v6l-4 4h-6l-4-4v-6z",
-            sign: Some("m-2.6-2.6l5.2 5.2m0-5.2l-5.2 5.2"),
-            tip: "m-1.5-3.3h3l1.8 1.8v3l-1.8 1.8h-3l-1.8-1.8v-3zm0 1.8l3 3m0-3l-3 3",
+            sign: Some("m-3 0h6"),
+            tip: "m-1.5-3.3h3l1.8 1.8v3l-1.8 1.8h-3l-1.8-1.8v-3zm0 3.3h3",
         },
         MessageKind::InvalidateAck => &Look {
             group: Group::Acks,
@@ -415,6 +415,12 @@ mod tests {
         // A refused entry and a client sent elsewhere say the same: not here.
         assert_eq!(look(alike[0]).body, look(alike[1]).body);
         assert_eq!(shapes.iter().collect::<BTreeSet<_>>().len(), KINDS.len() - 1);
+    }
+
+    #[test]
+    fn a_nack_has_the_bar_of_a_refusal_and_not_the_cross_of_a_fault() {
+        let nack = lockstep_core::labs::paxos::MessageKind::Nack.row().look.kind();
+        assert_eq!(look(nack).sign, look(MessageKind::VoteRefused).sign);
     }
 
     #[test]

@@ -1,18 +1,16 @@
 //! Draws a participant in the manual mode: its state, a large balance, and its disk.
 
-use lockstep_core::lab::declared::NodeView;
-use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::ParticipantView;
-use yew::prelude::*;
 
 use crate::labs::commit::by_hand::Wiring;
-use crate::labs::commit::cards::{INSET, frame, snug, title};
+use crate::labs::commit::cards::INSET;
 use crate::labs::commit::participant::{head, padlock, state, step, stores};
 use crate::labs::commit::situation::Situation;
-use crate::labs::declared::shapes::centred;
-use crate::player::stage::drawn::{width, word};
-use crate::player::stage::message::translate;
+use crate::labs::declared::node::clear_of_badge;
+use crate::labs::declared::shapes::{centred, heading, strip, write};
+use crate::player::stage::node::Node;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, group, text};
 use crate::shared::words::tr;
 
 /// The height of the coloured head.
@@ -26,16 +24,18 @@ const WIDE_CARD: f64 = 146.0;
 pub(in crate::labs::commit) fn card(
     situation: Situation<'_>,
     wiring: &Wiring,
-    (node, account): (&NodeView, &ParticipantView),
+    (card, account): (Node, &ParticipantView),
     area: Area,
-) -> Html {
-    if !wiring.involved.contains(node.node) {
-        let name = centred("middle", Area { left: 0.0, top: 0.0, ..area }, &title(node), 12.0);
-        return frame(node.up.then_some(State::Idle), area, name);
+) -> Item {
+    let (language, node) = (situation.language, situation.node(card.id));
+    let (name, doubt) = (node.name.to_string(), account.doubt.as_ref());
+    if !wiring.involved.contains(card.id) {
+        return centred("", clear_of_badge(card, area), Font::PLAIN, &name);
     }
-    let (language, doubt) = (situation.language, account.doubt.as_ref());
-    let at = |x: f64, y: f64| Point::new(x, y * (wiring.face / FACE).max(1.0));
-    let (right, room) = (area.width - INSET, area.width - 2.0 * INSET);
+    let scale = (wiring.face / FACE).max(1.0);
+    let row = |y: f64| strip(area.inset(INSET, 0.0), y * scale);
+    let (plain, large, huge) =
+        (Font::PLAIN.start(), Font::BOLD.sized(16.0).start(), Font::BOLD.sized(24.0).start());
     let balance = account.balance.to_string();
     let (id, change) = account.transfer.filter(|_| doubt.is_some()).unzip();
     let change = change.map(|it| format!("{it:+}").replace('-', "−")).unwrap_or_default();
@@ -43,33 +43,27 @@ pub(in crate::labs::commit) fn card(
     let [_, (label, disk)] = stores(language, account);
     // A low card has its remark beside the disk, if there is room.
     let disk = language.with_label(&label, &disk);
-    let (class, place, free) = match wiring.face >= FACE {
-        true => ("small tone", at(INSET, 80.0), room),
-        false => ("small tone end", at(right, 65.5), room - width(&disk)),
+    let (font, place, taken) = match wiring.face >= FACE {
+        true => (plain, row(76.0), 0.0),
+        false => (plain.end(), row(61.5), plain.width(&disk) + 6.0),
     };
     let remark = doubt.and_then(|doubt| {
         let refused = language.with_label(&tr!(language, "refused"), &doubt.refused.count);
         let (step, refused) =
             (step(situation, doubt), (doubt.refused.count > 0).then_some(refused));
-        refused.into_iter().chain([step]).find(|it| 0.9 * width(it) <= free)
+        refused.into_iter().chain([step]).find(|it| font.fits(it, place.width - taken))
     });
     let state = state(language, node, account);
-    let is_tight = 1.45 * (width(state) + width("n1 ")) > room;
-    let style = if is_tight { "medium heading tone end" } else { "large heading tone end" };
-    let content = html! {
-        <g class="face">
-            { head(area.width, at(0.0, HEAD).y) }
-            { word("large heading", at(INSET, 17.0), &node.name.to_string()) }
-            { word(style, at(right, 17.0), state) }
-            <g transform={format!("{}scale(0.9)", translate(at(INSET + 8.0, 38.5)))}>
-                { padlock(doubt.is_some()) }
-            </g>
-            { word("huge", at(INSET + 22.0, 48.0), &balance) }
-            { word("large tone", at(INSET + 26.0 + 2.3 * width(&balance), 48.0), &change) }
-            { word("small quiet end", at(right, 48.0), &id) }
-            { snug("small quiet", at(INSET, 65.5), &disk, room) }
-            <g>{ for remark.map(|it| word(class, place, &it)) }</g>
-        </g>
-    };
-    frame(account.memory, area, content)
+    let at = |x: f64, y: f64| Point::new(area.left + INSET + x, row(y).top);
+    let parts = [
+        head(card, Area { height: HEAD * scale, ..area }),
+        heading(clear_of_badge(card, row(11.5)), large.size, &name, &[state]).class("on-head"),
+        padlock(doubt.is_some(), at(8.0, 38.5), 0.9),
+        text("", at(22.0, 39.5), huge, &balance),
+        text("tone", at(26.0 + huge.width(&balance), 42.0), large, &change),
+        write("quiet", row(43.5), plain.end(), &[&id]),
+        write("quiet", row(61.5), plain, &[&disk]),
+        remark.map(|it| write("tone", place, font, &[&it])).into(),
+    ];
+    group("face", parts)
 }

@@ -11,7 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::labs::commit::by_hand::card::FACE;
 use crate::labs::commit::geometry::{CHOICE_HEIGHT, LINE, MARGIN, Places, TOP_HEIGHT};
 use crate::labs::declared::canvas::{Canvas, SLOT_GAP, TIP};
-use crate::labs::declared::shapes::{SMALL, inset};
+use crate::labs::declared::shapes::SMALL;
 use crate::shared::geometry::inbox::{Button, Direction, Inbox, Inboxes, Purpose};
 use crate::shared::geometry::{Area, Form, Layout, Room};
 use crate::shared::table::Own;
@@ -187,20 +187,20 @@ impl Plan {
         let count = u8::try_from(self.wiring.involved.len()).unwrap_or(1);
         for (index, node) in (0..).zip(self.wiring.involved.iter()) {
             let column = |row: Area| {
-                let column = inset(row, -3.0, 0.0).column(index, count);
-                inset(column, ((column.width - COLUMNS.1) / 2.0).max(3.0), 0.0)
+                let column = row.inset(-3.0, 0.0).column(index, count);
+                column.inset(((column.width - COLUMNS.1) / 2.0).max(3.0), 0.0)
             };
             let (card, margin) = (column(cards), ((column(cards).width - 180.0) / 2.0).max(0.0));
             self.cards[node.index()] = card;
-            self.inbox((node, None), inset(column(lower), margin, 0.0), Direction::Down);
+            self.inbox((node, None), column(lower).inset(margin, 0.0), Direction::Down);
             if self.names.acceptors == 0 {
                 self.inbox(
                     (coordinator, Some(node)),
-                    inset(column(upper), margin, 0.0),
+                    column(upper).inset(margin, 0.0),
                     Direction::Up,
                 );
             }
-            let line = inset(card, margin + 4.0, 0.0);
+            let line = card.inset(margin + 4.0, 0.0);
             let top = card.bottom() - button_height - 4.0;
             self.buttons(node, Area { top, height: button_height, ..line });
         }
@@ -221,13 +221,13 @@ impl Plan {
             self.inbox((node, None), column(upper), Direction::Up);
         }
         if self.names.acceptors == 0 {
-            let (face, line) = split(inset(own, 6.0, (TOP_HEIGHT - button_height) / 2.0), 170.0);
+            let (face, line) = split(own.inset(6.0, (TOP_HEIGHT - button_height) / 2.0), 170.0);
             self.buttons(coordinator, line);
             self.wiring.coordinator_face = if is_wide { own.width } else { face.width };
         } else {
             self.places.choice = Some(Area { height: CHOICE_HEIGHT, ..acceptors });
             self.inbox((coordinator, None), Area { width: own.width, ..upper }, Direction::Up);
-            let (face, buttons) = split(inset(own, 6.0, 8.0), 96.0);
+            let (face, buttons) = split(own.inset(6.0, 8.0), 96.0);
             self.stacked_buttons(coordinator, buttons);
             self.wiring.coordinator_face = face.width;
         }
@@ -285,7 +285,7 @@ impl Plan {
         let (mut free, rest) = split(line, REST);
         self.wiring.inboxes.rest = rest;
         let idle = NodeSet::first(self.names.servers).minus(self.wiring.involved);
-        let width = if self.canvas.is_wide { 30.0 } else { 40.0 };
+        let width = if self.canvas.is_wide { 36.0 } else { 40.0 };
         for node in idle.iter() {
             self.cards[node.index()] = Area { width, ..free };
             free = Area { left: free.left + width + 4.0, width: free.width - width - 4.0, ..free };

@@ -15,7 +15,6 @@ use lockstep_core::labs::commit::MessageKind;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 pub(super) use self::card::card;
 pub(super) use self::layout::{Wiring, layout};
@@ -23,9 +22,10 @@ pub(super) use self::layout::{Wiring, layout};
 use crate::labs::Shown;
 use crate::labs::commit::geometry::places;
 use crate::labs::commit::verbs::SPREAD;
-use crate::labs::declared::shapes::{SMALL, centred, rounded, text};
+use crate::labs::declared::shapes::{centred, plate, write};
+use crate::shared::geometry::Layout;
 use crate::shared::geometry::inbox::{Inbox, Label};
-use crate::shared::geometry::{Layout, Point};
+use crate::shared::picture::{Font, Item, list};
 use crate::shared::words::{say, tr};
 
 /// Returns the parts of a layout for the manual mode.
@@ -74,11 +74,11 @@ pub(super) fn label(shown: &Shown<'_>, message: &MessageView, text: &str) -> Opt
 }
 
 /// Draws the words beside the idle servers, and the messages that the last move has lost.
-pub(super) fn backdrop(shown: &Shown<'_>, wiring: &Wiring) -> Html {
+pub(super) fn backdrop(shown: &Shown<'_>, wiring: &Wiring) -> Item {
     let (language, run) = (shown.language, shown.run);
     let idle = wiring.idle.map(|area| {
         let words = tr!(language, "not involved", context = "servers, in a transfer");
-        text("quiet", Point::new(area.left, area.centre().y), words, SMALL, area.width)
+        write("quiet", area, Font::PLAIN.start(), &[words])
     });
     let events = run.last_events();
     let mut taken = Vec::new();
@@ -95,12 +95,8 @@ pub(super) fn backdrop(shown: &Shown<'_>, wiring: &Wiring) -> Html {
             _ => language.message_kind_in(Lab::Commit, message_kind(message)),
         };
         let words = format!("✕ {}", say!(language, "{message} lost"));
-        Some(html! {
-            <g class="lost-message">
-                { rounded("", slot, 6.0) }
-                { centred("bad middle", slot, &words, wiring.inboxes.text_size) }
-            </g>
-        })
+        let font = Font::PLAIN.sized(wiring.inboxes.text_size);
+        Some(plate("lost-message", slot, 6.0, centred("bad", slot, font, &words)))
     });
-    html! { <g class="accounts"><g>{ for idle }</g><g>{ for lost }</g></g> }
+    list([idle.into(), list(lost)])
 }
