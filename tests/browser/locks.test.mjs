@@ -89,8 +89,8 @@ test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
 test("an open question shows the ages of a deadlock's clients, but not its victim", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#story=lock-opposite-order&step=3", told: true });
-    await page.waitForSelector(".told.asking .locker.victim");
-    assert.equal(await page.locator(".victim-word:visible").count(), 0);
+    await page.waitForSelector(".told.asking .locker.lit");
+    assert.equal(await page.locator(".victim, .victim-word").count(), 0);
     assert.equal(await page.locator(".badge-note:visible").count(), 2);
   }));
 

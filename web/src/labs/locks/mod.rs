@@ -38,8 +38,8 @@ use crate::labs::locks::geometry::Cast;
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
-use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::geometry::{Form, LabStage, Lane, Layout, Room};
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
@@ -72,7 +72,10 @@ fn lay_out(session: &Session, room: Room, told: bool, before: Option<Cast>) -> L
         resources: before.map_or(u8::try_from(resources).unwrap_or(u8::MAX), |it| it.resources),
         has_keys: !told && session.config().lab() == Lab::Locks,
         is_open: before.is_some_and(|it| it.is_open),
+        hides_workers: before.is_some_and(|it| it.hides_workers),
     };
+    // On a phone, only a story fits its picture into the room.
+    let room = if told || room.form == Form::Wide { room } else { room.form.into() };
     Layout { told, ..Layout::of_locks(cast, room) }
 }
 
@@ -124,11 +127,11 @@ impl LabPage for LocksPage {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::backdrop(shown, page, own(&shown.run.scene.view)))
+        view::backdrop(shown, page, own(&shown.run.scene.view))
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(lease::or_else(shown, page, || view::cast(shown, page, own(&shown.run.scene.view))))
+        lease::or_else(shown, page, || view::cast(shown, page, own(&shown.run.scene.view)))
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

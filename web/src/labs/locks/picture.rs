@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::view::LockerView;
 
 use crate::labs::locks::geometry::{Cast, LockPlaces};
 use crate::labs::locks::own;
@@ -16,6 +18,7 @@ pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
     let is_open = run.focus.shows_raft.unwrap_or_else(|| concerns_raft(run));
     let cast = Cast { is_open, resources: drawn_resources(run), ..places.cast };
+    let cast = Cast { hides_workers: run.is_told() && are_workers_idle(run, cast), ..cast };
     if places.cast != cast {
         let mut like = Layout::clone(&run.scene.layout);
         if let Some(own) = &mut like.own {
@@ -28,7 +31,7 @@ pub(super) fn arrange(run: &mut Run) {
 /// Counts the resources that get a padlock. A story of the whole system leaves out the last ones
 /// until they are used, so that a large catalogue does not crowd its picture.
 fn drawn_resources(run: &Run) -> u8 {
-    const ALWAYS_DRAWN: usize = 3;
+    const ALWAYS_DRAWN: usize = 2;
     let locks = own(&run.scene.view);
     let all = locks.resources.len();
     let mut pairs = locks.resources.iter().zip(&locks.vault.shelves);
@@ -38,10 +41,21 @@ fn drawn_resources(run: &Run) -> u8 {
     u8::try_from(if folds { used } else { all }).unwrap_or(u8::MAX)
 }
 
+/// Tells whether the run has workers, of which none has had a transaction or has a fault.
+fn are_workers_idle(run: &Run, cast: Cast) -> bool {
+    let view = &*run.scene.view;
+    let is_idle = |it: &LockerView| {
+        let links = [&view.cuts, &view.clogged, &view.broken, &view.opening];
+        let is_linked = links.into_iter().flatten().all(|to| it.name != to.0 && it.name != to.1);
+        it.up && !it.paused && it.doing == Doing::Idle && it.ended == 0 && is_linked
+    };
+    cast.workers > 0 && own(view).clients.iter().take(cast.workers.into()).all(is_idle)
+}
+
 /// Seats the clients of a deadlock on its circle, and the others at their own places.
 pub(super) fn seat(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
-    let (seats, _) = places.seating.seats(&cycle(own(&run.scene.view)));
+    let (seats, _) = places.seats(&cycle(own(&run.scene.view)));
     if run.scene.layout.clients != seats {
         Rc::make_mut(&mut run.scene.layout).clients = seats;
     }

@@ -1,14 +1,16 @@
 //! Tests of the lock lab's picture: its geometry at every size, and its texts in stories.
 
 use lockstep_core::scenario::gallery::Story;
+use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek, settle};
-use crate::app::view::rendered::Rendered;
+use crate::app::view::rendered::{self, Rendered};
 use crate::labs;
 use crate::labs::locks::geometry::Cast;
 use crate::labs::locks::route::Route;
+use crate::labs::locks::{own, view};
 use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::{Area, Form, Layout, Point, Room};
 
@@ -20,7 +22,16 @@ fn layouts() -> Vec<(Layout, String)> {
             for (has_keys, is_open) in [(false, false), (false, true), (true, false), (true, true)]
             {
                 let workers = if has_keys || resources != 3 { 0 } else { clients / 2 };
-                let cast = Cast { servers, groups, clients, workers, resources, has_keys, is_open };
+                let cast = Cast {
+                    servers,
+                    groups,
+                    clients,
+                    workers,
+                    resources,
+                    hides_workers: false,
+                    has_keys,
+                    is_open,
+                };
                 let layout = |room| (Layout::of_locks(cast, room), format!("{cast:?} {room:?}"));
                 all.extend(Room::samples().map(layout));
             }
@@ -39,8 +50,9 @@ fn no_parts_overlap_or_leave_the_drawing_at_any_size() {
         areas.extend(places.strips.iter().map(|strip| strip.area));
         areas.extend(&places.cards);
         areas.extend(places.keys.iter().filter(|_| layout.form == Form::Narrow));
-        for slot in &places.slots {
-            let (top, height) = (slot.body.top - places.shackle, slot.body.height + places.shackle);
+        for slot in &places.table.slots {
+            let shackle = places.table.shackle;
+            let (top, height) = (slot.body.top - shackle, slot.body.height + shackle);
             areas.extend([slot.name, Area { top, height, ..slot.body }, slot.line]);
         }
         assert_apart(&areas, size, &what);
@@ -120,8 +132,8 @@ fn a_deadlock_shows_its_holders_its_waiters_and_their_reasons() {
 #[test]
 fn a_lock_that_nobody_was_woken_for_is_open_and_its_messages_have_labels() {
     let step = |step| Rendered::of(&at_step("lock-bug-lost-wake-up", step));
-    assert_eq!(step(2).texts(".message .says"), ["release"]);
-    assert_eq!(step(4).texts(".message .says"), ["wait"]);
+    assert_eq!(step(2).texts(".message .says"), ["release "]);
+    assert_eq!(step(4).texts(".message .says"), ["wait "]);
     assert_eq!(step(4).texts(".padlock.free").len(), 1);
     assert_eq!(step(4).texts(".lock-seat.waits text"), ["c2 "]);
 }
@@ -153,4 +165,41 @@ fn menus_and_messages_follow_the_clients_onto_the_circle() {
         layout.clients.iter().map(is_on_ring).collect::<Vec<_>>(),
         [true, true, true, false]
     );
+}
+
+#[test]
+fn on_a_phone_a_label_stands_beside_its_short_arrow() {
+    let mut model = at_step("lock-bug-ages-of-holders-only", 2);
+    (model.run.window.form, model.run.window.stage_px) = (Form::Narrow, Some([390, 426]));
+    model.run.lay_out(true);
+    let (scene, page) = (&model.run.scene, rendered::context(&model, Callback::noop()));
+    let picture = view::backdrop(&model.shown(), &page.of(Action::Labs), own(&scene.view));
+    let mut parts = picture.placed().into_iter();
+    let label = parts.find(|it| matches!(it.text(), Some(("behind c1", _)))).unwrap().area;
+    let seating = &scene.layout.locks().unwrap().seating;
+    let points = Route::along(seating.ring, seating.homes[1], seating.homes[0]).points();
+    assert!(points.iter().all(|at| !Area::around(*at, (4.0, 4.0)).overlaps(label)));
+    assert!(points[0].distance(label.centre()) < 25.0);
+}
+
+#[test]
+fn a_crashed_client_has_the_shared_sign_and_word_in_both_pictures() {
+    let mut model = at_step("lock-bug-office-without-leases", 1);
+    for (is_lease, word) in [(true, "[data-node=c1] .state"), (false, "[data-card=c1] .doing")] {
+        act(&mut model, [Action::Labs(labs::Action::ShowLease(is_lease))]);
+        let page = Rendered::of(&model);
+        assert_eq!(page.texts(".node.down[data-node=c1] .outage-badge.is-down").len(), 1);
+        assert_eq!(page.texts(word), ["down "]);
+    }
+}
+
+#[test]
+fn the_shop_s_deadlock_has_only_those_who_take_part_and_no_script() {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Visit(None, "story=system-demo&step=13".into()))]);
+    settle(&mut model);
+    let page = Rendered::of(&model);
+    assert_eq!(page.texts(".locker .name"), ["c1 ", "c2 "]);
+    assert_eq!(page.texts(".resource"), ["book ", "pen "]);
+    assert_eq!(page.texts(".lock-card .step"), ["wants pen ", "will want book "]);
 }

@@ -83,6 +83,11 @@ impl Route {
         self.inwards(self.depth() - self.radius)
     }
 
+    /// Returns about the arc's length.
+    pub(crate) fn length(self) -> f64 {
+        2.0 * self.from.distance(self.middle())
+    }
+
     /// Returns the points that divide the arc into eighths, from the coarsest division on.
     pub(crate) fn points(self) -> [Point; 7] {
         let Self { from, to, .. } = self;

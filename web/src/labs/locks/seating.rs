@@ -29,6 +29,8 @@ pub(crate) struct Seating {
     pub(crate) ring: Circle,
     /// The circle on which the first two of four clients rest.
     pair: Option<Circle>,
+    /// The radius of the ring for two clients, which need no room above or below it.
+    level_radius: f64,
 }
 
 /// The sine of 60°.
@@ -42,15 +44,16 @@ impl Seating {
     pub(crate) fn new(clients: u8, zone: Area) -> Self {
         let size = zone.width.min(zone.height);
         let radius = match clients {
-            ..=2 => (size * 0.135).clamp(23.0, 36.0),
-            3 | 4 => (size * 0.095).clamp(21.0, 31.0),
+            ..=2 => (size * 0.125).clamp(21.0, 36.0),
+            3 | 4 => (size * 0.095).clamp(20.0, 31.0),
             _ => (size * 0.07).clamp(19.0, 24.0),
         };
         let (across, down) = (zone.width / 2.0 - radius - 5.0, zone.height / 2.0 - radius - 3.0);
         let mut ring = Circle { centre: zone.centre(), radius: 0.0 };
+        let mut level_radius = 0.0;
         let offsets = match clients {
             ..=2 => {
-                ring.radius = across.min(zone.height / 2.0 - MARGIN).min(135.0);
+                ring.radius = (across + 3.0).min(zone.height / 2.0 - MARGIN).min(135.0);
                 vec![(-ring.radius, 0.0), (ring.radius, 0.0)]
             }
             3 => {
@@ -71,9 +74,10 @@ impl Seating {
 
                 let offsets: Vec<_> = (0..clients).map(offset).collect();
                 let gap = if clients == 4 { 20.0 } else { 12.0 };
-                let largest = down.min(across).min(115.0);
+                let largest = (zone.height / 2.0 - 7.0).min(across).min(115.0);
                 let free = |(x, y): &(f64, f64)| (x * x + y * y).sqrt() - 2.0 * radius - gap;
-                ring.radius = offsets.iter().map(free).fold(largest, f64::min);
+                level_radius = offsets.iter().map(free).fold(largest, f64::min);
+                ring.radius = level_radius.min(down);
                 offsets
             }
         };
@@ -87,7 +91,7 @@ impl Seating {
                 (Point::new(centre.x - size, centre.y), Point::new(centre.x + size, centre.y));
             Circle { centre, radius: size }
         });
-        Self { zone, radius, homes, outside, ring, pair }
+        Self { zone, radius, homes, outside, ring, pair, level_radius }
     }
 
     /// Gives the first client the last place, and each other one that of its predecessor.
@@ -118,11 +122,12 @@ impl Seating {
                 let (one, other) = (seats[one], seats[other]);
                 Some(Circle { centre: one.towards(other, 0.5), radius: one.distance(other) / 2.0 })
             }
+            [_, _] if seats.len() > 3 => Some(Circle { radius: self.level_radius, ..self.ring }),
             _ => Some(self.ring),
         };
-        if circle.is_some() && seats.len() > 3 {
+        if let Some(circle) = circle.filter(|_| seats.len() > 3) {
             seats.clone_from(&self.outside);
-            for (client, seat) in cycle.iter().zip(self.on_ring(cycle)) {
+            for (client, seat) in cycle.iter().zip(self.on_ring(circle, cycle)) {
                 seats[*client] = seat;
             }
         }
@@ -130,8 +135,7 @@ impl Seating {
     }
 
     /// Spreads a cycle over the ring, with the start and the direction that move its clients least.
-    fn on_ring(&self, cycle: &[usize]) -> Vec<Point> {
-        let Circle { centre, radius } = self.ring;
+    fn on_ring(&self, Circle { centre, radius }: Circle, cycle: &[usize]) -> Vec<Point> {
         let place = |(x, y): (f64, f64)| Point::new(centre.x + radius * x, centre.y + radius * y);
         let count = u8::try_from(cycle.len()).unwrap_or(u8::MAX);
         let mut seats: Vec<Point> = directions(count).into_iter().map(place).collect();

@@ -219,7 +219,7 @@ fn story_at(name: &str, time_ms: u64) -> LocksView {
 #[test]
 fn a_failure_leaves_the_card_once_a_retry_has_succeeded() {
     let step =
-        |name, time_ms| card::step(Language::ENGLISH, &story_at(name, time_ms).clients[1], 30);
+        |name, time_ms| card::step(Language::ENGLISH, &story_at(name, time_ms).clients[1], 200.0);
     assert_eq!(step("lock-prevention", 160), "▸ next: lock orders x");
     assert_eq!(step("lock-prevention", 234), "✕ died (wait-die)");
     assert_eq!(step("lock-prevention", 715), "✓ done, aborted 3×");

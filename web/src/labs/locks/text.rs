@@ -47,7 +47,7 @@ fn client(language: Language, locks: &LocksView, nth: usize) -> String {
         true => say!(language, "{resource} token {token}"),
         false => say!(language, "Thinks it holds {resource}"),
     };
-    let step = card::step(language, client, usize::MAX).replace("▸ ", "");
+    let step = card::step(language, client, f64::INFINITY).replace("▸ ", "");
     let mut facts = vec![card::doing(language, client).to_owned(), step];
     facts.extend(client.holds.iter().map(belief));
     facts.extend(badge::of(language, locks, nth).map(|badge| badge.text));

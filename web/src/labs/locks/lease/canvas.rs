@@ -1,15 +1,14 @@
 //! Collects the shapes and texts of the lease picture, and keeps its labels apart.
 //!
-//! The run decides where things stand, so a label tries several places and is left out if none is
-//! free.
-
-use yew::prelude::*;
+//! The run decides where things stand, so a label tries several places and is dropped if none is
+//! free. Stories must have room for those of an expiry, a faulty access and an access in flight.
 
 use crate::labs::locks::lease::geometry::LeasePlaces;
 use crate::labs::locks::lease::switch;
-use crate::player::stage::drawn::{arrow, width};
+use crate::player::stage::drawn::arrow;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, group, left_out, list, path, rect, text};
 use crate::shared::words::number::tenths;
 
 /// The height of a line of text.
@@ -22,25 +21,26 @@ const MARGIN: f64 = 4.0;
 /// The class of a thing, and that of its colour.
 pub(super) type Look = (&'static str, &'static str);
 
-/// Estimates the width of a label, which may be bold.
-pub(super) fn label_width(text: &str) -> f64 {
-    width(text) * 1.06
-}
+/// The font of a text, and the class of its colour.
+pub(super) type Pen = (Font, &'static str);
+
+/// The pen for a text on a solid shape.
+pub(super) const INSIDE: Pen = (Font::BOLD, "lease-inside");
 
 /// A fencing token, drawn as a ticket with a word beside it.
 pub(super) struct Ticket<'a> {
     pub(super) token: u64,
     pub(super) hue: &'static str,
     pub(super) word: &'a str,
-    /// The look of the word.
-    pub(super) look: Look,
+    /// The pen of the word.
+    pub(super) pen: Pen,
     pub(super) is_struck_out: bool,
 }
 
 /// The shapes and texts so far. All texts lie above all shapes.
 pub(super) struct Canvas {
-    shapes: Vec<Html>,
-    texts: Vec<Html>,
+    shapes: Vec<Item>,
+    texts: Vec<Item>,
     /// The areas that labels avoid.
     taken: Vec<Area>,
     bounds: Area,
@@ -52,25 +52,16 @@ impl Canvas {
         Self { shapes: Vec::new(), texts: Vec::new(), taken, bounds: places.bounds }
     }
 
-    pub(super) fn finish(self) -> Html {
-        html! {
-            <g class="lease-chart">
-                <g>{ for self.shapes }</g>
-                <g>{ for self.texts }</g>
-            </g>
-        }
+    pub(super) fn finish(self) -> Item {
+        group("lease-chart", [list(self.shapes), list(self.texts)])
     }
 
-    pub(super) fn path(&mut self, (class, hue): Look, path: String) {
-        let key = self.shapes.len();
-        self.shapes.push(html! { <path {key} class={classes!(class, hue)} d={path} /> });
+    pub(super) fn path(&mut self, (class, hue): Look, data: String) {
+        self.shapes.push(path(class, data).class(hue));
     }
 
-    pub(super) fn rectangle(&mut self, look: Look, area: Area) {
-        let mut path = String::new();
-        let sides = [area.left, area.top, area.left + area.width, area.bottom()];
-        strokes::frame(&mut path, sides, false);
-        self.path(look, path);
+    pub(super) fn rectangle(&mut self, (class, hue): Look, area: Area) {
+        self.shapes.push(rect(class, area, 0.0).class(hue));
     }
 
     /// Draws a vertical line that labels avoid.
@@ -113,35 +104,29 @@ impl Canvas {
     }
 
     /// Writes a text around a point.
-    pub(super) fn text(&mut self, (class, hue): Look, at: Point, text: &str) {
-        self.write(classes!(class, hue), at, text);
+    pub(super) fn text(&mut self, (font, hue): Pen, at: Point, line: &str) {
+        self.texts.push(text(hue, at, font, line));
     }
 
-    fn write(&mut self, class: Classes, at: Point, text: &str) {
-        let (key, x, y) = (self.texts.len(), tenths(at.x), tenths(at.y + 4.5));
-        self.texts.push(html! { <text {key} {class} {x} {y}>{ format!("{text} ") }</text> });
+    /// Records that a label which a reader needs has found no room.
+    pub(super) fn miss(&mut self, label: &str) {
+        self.texts.push(left_out(label));
     }
 
     /// Writes a text at a free place within `room`, and tells whether there was one.
-    pub(super) fn label(&mut self, look: Look, text: &str, room: Area, along: &[f64]) -> bool {
-        let Some(area) = self.find(room, (label_width(text), LINE), along) else { return false };
-        // The width is a generous estimate, which must not part a text from the room's start.
-        if along[0] < 0.5 && area.left <= room.left {
-            let start = Point::new(area.left, area.centre().y);
-            self.write(classes!(look.0, look.1, "lease-after"), start, text);
-        } else {
-            self.text(look, area.centre(), text);
-        }
-        true
+    pub(super) fn label(&mut self, pen: Pen, text: &str, room: Area, along: &[f64]) -> bool {
+        let found = self.find(room, (pen.0.width(text) + MARGIN, LINE), along);
+        found.inspect(|area| self.text(pen, area.centre(), text)).is_some()
     }
 
     /// Draws a ticket beside the arrows that run between two `x`. Omits the word if only the ticket
     /// has room. Tells whether the ticket was drawn.
     pub(super) fn ticket(&mut self, ticket: &Ticket<'_>, [from_x, to_x]: [f64; 2], y: f64) -> bool {
         let number = ticket.token.to_string();
-        let own = 22.0 + 1.3 * width(&number);
+        let font = Font::BOLD.sized(15.0);
+        let own = 20.0 + font.width(&number);
         for word in [ticket.word, ""] {
-            let word_width = if word.is_empty() { 0.0 } else { label_width(word) + MARGIN };
+            let word_width = if word.is_empty() { 0.0 } else { ticket.pen.0.width(word) + MARGIN };
             let reach = own + word_width + 8.0;
             let room = Area::new(from_x - reach, y, to_x - from_x + 2.0 * reach, 0.0);
             let Some(area) = self.find(room, (own + word_width, TICKET), &[1.0, 0.0]) else {
@@ -154,10 +139,10 @@ impl Canvas {
                 (area.left + word_width, area.left - MARGIN / 2.0)
             };
             self.ticket_shape(ticket, Area { left, width: own, ..area });
-            let class = if ticket.is_struck_out { "" } else { "lease-inside" };
-            self.text(("lease-token", class), Point::new(left + own / 2.0, y + 0.8), &number);
+            let class = if ticket.is_struck_out { "" } else { INSIDE.1 };
+            self.text((font, class), Point::new(left + own / 2.0, y), &number);
             if !word.is_empty() {
-                self.text(ticket.look, Point::new(word_left + word_width / 2.0, y), word);
+                self.text(ticket.pen, Point::new(word_left + word_width / 2.0, y), word);
             }
             return true;
         }

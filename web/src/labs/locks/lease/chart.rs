@@ -7,11 +7,12 @@ use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::view::LockerView;
 
 use crate::labs::Shown;
-use crate::labs::locks::lease::canvas::{Canvas, LINE, label_width};
+use crate::labs::locks::lease::canvas::{Canvas, LINE};
 use crate::labs::locks::lease::choice::{period, tenures_since, tick_us};
 use crate::labs::locks::lease::geometry::{LeasePlaces, MAX_ROWS};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::Font;
 use crate::shared::words::number::fraction;
 use crate::shared::words::{Language, tr};
 
@@ -137,16 +138,16 @@ impl<'a> Chart<'a> {
         canvas.upright(("lease-now", ""), now_x, [top, y + 4.0]);
         let now = tr!(self.language, "now", context = "the end of a chart's axis");
         let around = |x, width| Area::around(Point::new(x, y + 13.0), (width, LINE));
-        let room = around(now_x, 1.5 * label_width(now));
-        canvas.label(("lease-strong", ""), now, room, &[0.5, 0.0, 1.0]);
+        let room = around(now_x, 1.5 * Font::BOLD.width(now) + 4.0);
+        canvas.label((Font::BOLD, ""), now, room, &[0.5, 0.0, 1.0]);
         strokes::level(&mut axis, store.left, store.left + store.width, y);
         let step_us = tick_us(self.to_us - self.from_us, store.width);
         for time_us in (self.from_us.div_ceil(step_us)..=self.to_us / step_us).map(|n| n * step_us)
         {
             let (x, text) = (self.x(time_us), format!("{} s", self.language.brief(time_us)));
             strokes::line(&mut axis, (x, y), (x, y + 4.0));
-            if canvas.claim(around(x, label_width(&text) + 4.0)) {
-                canvas.text(("lease-note", QUIET), around(x, 0.0).centre(), &text);
+            if canvas.claim(around(x, Font::BOLD.width(&text) + 4.0)) {
+                canvas.text((Font::PLAIN, QUIET), around(x, 0.0).centre(), &text);
             }
         }
         canvas.path(("lease-axis", ""), axis);

@@ -73,7 +73,7 @@ pub(crate) fn arrange(run: &mut Run) {
     }
     let (names, room) = (run.session.names(), run.window.room());
     let like = match wanted {
-        Some(subject) => geometry::layout(names, run.scene.lab, subject, room, layout.told),
+        Some(subject) => geometry::layout(names, subject, room, layout.told),
         None => Layout { own: None, ..Layout::clone(layout) },
     };
     run.lay_out_like(&like);

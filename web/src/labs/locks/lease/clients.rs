@@ -2,10 +2,10 @@
 
 use lockstep_core::labs::locks::leases::{Presence, Tenure};
 
-use crate::labs::locks::lease::canvas::{Canvas, LINE, Look, label_width};
+use crate::labs::locks::lease::canvas::{Canvas, INSIDE, LINE, Pen};
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row, Stretch};
-use crate::player::stage::drawn::width;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::Font;
 use crate::shared::words::{Language, tr};
 
 /// The places that a label tries within its bar.
@@ -92,27 +92,31 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
         for (bar, Stretch { area, next, .. }) in bars(chart, row) {
             let words = bar.words(chart.language);
             let hue = if matches!(bar, Bar::Lost | Bar::LostWhilePaused) { BAD } else { row.hue };
-            let look = if bar == Bar::Holds { ("lease-inside", "") } else { ("lease-strong", hue) };
-            if !label_inside(canvas, look, words, area) && next.is_none() {
-                let room = Area { left: area.left + area.width + 6.0, width: 400.0, ..area };
-                canvas.label(("lease-strong over-rail", hue), words[1], room, &[0.0]);
+            let pen = if bar == Bar::Holds { INSIDE } else { (Font::BOLD, hue) };
+            if !label_inside(canvas, pen, words, area) && next.is_none() {
+                let room = Area { left: area.right() + 3.0, width: 400.0, ..area };
+                let size = (Font::BOLD.width(words[1]) + 6.0, LINE);
+                if let Some(area) = canvas.find(room, size, &[0.0]) {
+                    canvas.rectangle(("over-rail", ""), area);
+                    canvas.text((Font::BOLD, hue), area.centre(), words[1]);
+                }
             }
         }
     }
 }
 
 /// Writes as much of a bar's words as fits into it, and tells whether any did.
-fn label_inside(canvas: &mut Canvas, look: Look, words: [&str; 3], bar: Area) -> bool {
+fn label_inside(canvas: &mut Canvas, pen: Pen, words: [&str; 3], bar: Area) -> bool {
     let [long, short, detail] = words;
     let room = Area { left: bar.left + 1.0, width: bar.width - 2.0, ..bar };
     let has_two_lines = !detail.is_empty() && bar.height >= 2.0 * LINE + 3.0;
     for head in [long, short].into_iter().filter(|_| has_two_lines) {
-        let size = (label_width(head).max(width(detail)), 2.0 * LINE);
+        let size = (Font::BOLD.width(head).max(Font::PLAIN.width(detail)) + 2.0, 2.0 * LINE);
         if let Some(Point { x, y }) = canvas.find(room, size, &ALONG).map(Area::centre) {
-            canvas.text(look, Point::new(x, y - 7.5), head);
-            canvas.text(("lease-note", QUIET), Point::new(x, y + 7.0), detail);
+            canvas.text(pen, Point::new(x, y - 7.5), head);
+            canvas.text((Font::PLAIN, QUIET), Point::new(x, y + 7.0), detail);
             return true;
         }
     }
-    canvas.label(look, long, room, &ALONG) || canvas.label(look, short, room, &ALONG)
+    canvas.label(pen, long, room, &ALONG) || canvas.label(pen, short, room, &ALONG)
 }

@@ -16,7 +16,7 @@ const MAX_SERVERS: u8 = 5;
 /// The radius of a server's disc.
 pub(super) const SERVER_RADIUS: f64 = 13.0;
 /// The distance from one server to the next.
-const SERVER_PITCH: f64 = 30.0;
+const SERVER_PITCH: f64 = 34.0;
 /// The height of the time axis.
 const AXIS: f64 = 21.0;
 /// The greatest height of a node's card.
@@ -84,8 +84,8 @@ impl LeasePlaces {
     }
 }
 
-/// Lays out the picture of `subject`, in a run of `lab`.
-pub(super) fn layout(names: Names, lab: Lab, subject: Subject, room: Room, told: bool) -> Layout {
+/// Lays out the picture of `subject`.
+pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> Layout {
     let mut layout = Layout { told, lab: Lab::Locks, ..Layout::frame(names.servers, room.form) };
     let (places, store, last_server) = if room.form == Form::Wide {
         (layout.width, layout.height) = room.filled(700.0, 280.0);
@@ -95,14 +95,13 @@ pub(super) fn layout(names: Names, lab: Lab, subject: Subject, room: Room, told:
         let places =
             LeasePlaces::new(subject, plot, Area::new(14.0, 0.0, 142.0, height), Some(states));
         let store = places.card(places.store);
-        (places, store, Point::new(width - 16.0, 16.0))
+        (places, store, Point::new(width - 22.0, 21.0))
     } else {
-        // The whole system's stories add a footer.
-        layout.height = if told && lab == Lab::System { 362.0 } else { 404.0 };
+        (layout.width, layout.height) = if told { room.upright() } else { (layout.width, 404.0) };
         let store = Area::new(8.0, layout.height - CARD - 3.0, layout.width - 16.0, CARD + 2.0);
         let plot = Area::new(72.0, 62.0, layout.width - 86.0, store.top - 62.0 - AXIS - 3.0);
         let places = LeasePlaces::new(subject, plot, Area::new(12.0, 0.0, 56.0, store.top), None);
-        (places, store, Point::new(layout.width - 20.0, 19.0))
+        (places, store, Point::new(layout.width - 22.0, 21.0))
     };
     let server = |nth: u8| {
         let x = last_server.x - SERVER_PITCH * f64::from(names.servers - 1 - nth);

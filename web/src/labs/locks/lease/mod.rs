@@ -17,7 +17,6 @@ mod tests;
 mod wedges;
 
 use lockstep_core::lab::{LabView, Session};
-use yew::prelude::*;
 
 pub(super) use crate::labs::locks::lease::choice::arrange;
 
@@ -26,6 +25,7 @@ use crate::labs::locks::lease::chart::Chart;
 use crate::labs::locks::lease::geometry::LeasePlaces;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Layout, Room};
+use crate::shared::picture::{Item, group, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 
@@ -38,9 +38,9 @@ pub(super) fn is_shown(run: &Run) -> bool {
 /// lack its clients.
 pub(super) fn resized(session: &Session, shown: &Layout, room: Room) -> Option<Layout> {
     let subject = LeasePlaces::of(shown)?.subject.clone();
-    let (names, lab) = (session.names(), session.config().lab());
+    let names = session.names();
     let has_all = subject.clients.iter().all(|client| *client < usize::from(names.clients));
-    has_all.then(|| geometry::layout(names, lab, subject, room, shown.told))
+    has_all.then(|| geometry::layout(names, subject, room, shown.told))
 }
 
 /// Removes the messages from a view for this picture, which draws its own arrows along time.
@@ -54,15 +54,10 @@ pub(super) fn stage(layout: &Layout, view: &mut LabView) {
 pub(super) fn or_else(
     shown: &Shown<'_>,
     page: &Page<Action>,
-    other: impl FnOnce() -> Html,
-) -> Html {
+    other: impl FnOnce() -> Item,
+) -> Item {
     let picture = Chart::of(shown).map_or_else(other, |chart| picture(shown, page, &chart));
-    html! {
-        <>
-            <g>{ switch::switch(shown.run, page) }</g>
-            <g>{ picture }</g>
-        </>
-    }
+    list([switch::switch(shown.run, page), picture])
 }
 
 /// Describes the present state of each row, if this picture is on the stage.
@@ -70,7 +65,7 @@ pub(super) fn lines(shown: &Shown<'_>) -> Vec<String> {
     Chart::of(shown).map(|chart| status::lines(&chart)).unwrap_or_default()
 }
 
-fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Html {
+fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Item {
     let mut canvas = Canvas::new(chart.places);
     // All lines come first, so that labels can avoid them. Labels follow by importance.
     chart.draw_axis(&mut canvas);
@@ -80,12 +75,6 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Html {
     store::label(chart, &mut canvas);
     wedges::label(chart, &mut canvas);
     clients::label(chart, &mut canvas);
-    html! {
-        <g class="lease-picture">
-            { canvas.finish() }
-            { nodes::cards(shown, page, chart) }
-            { nodes::servers(shown, page, chart) }
-            { status::column(chart) }
-        </g>
-    }
+    let (cards, servers) = (nodes::cards(shown, page, chart), nodes::servers(shown, page, chart));
+    group("lease-picture", [canvas.finish(), cards, servers, status::column(chart)])
 }

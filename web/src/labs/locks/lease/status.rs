@@ -5,13 +5,16 @@ use std::fmt::Display;
 use lockstep_core::labs::locks::leases::{JudgedAccess, Tenure};
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
-use yew::prelude::*;
 
-use crate::labs::locks::lease::chart::{Chart, Row};
+use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row};
 use crate::labs::locks::lease::store::{is_let_in, is_overwritten};
-use crate::player::stage::drawn::{fitted, pressed, width};
+use crate::labs::locks::view::shapes::heading;
 use crate::shared::geometry::Point;
+use crate::shared::picture::{Font, Item, fitted, group, list};
 use crate::shared::words::{say, tr};
+
+/// The font of a row's name and of its state.
+pub(super) const TITLE: Font = Font::BOLD.sized(15.0).start();
 
 /// A state: a few bold words, and a sentence below them that may be empty.
 pub(super) struct Status {
@@ -30,41 +33,27 @@ impl Status {
     }
 
     /// Draws the two lines, with the middle of their left edge at a point.
-    pub(super) fn draw(&self, at: Point, room: f64) -> Html {
-        let class = if self.is_bad { "lease-title hue-bad" } else { "lease-title" };
-        let head = Point::new(at.x, at.y + if self.detail.is_empty() { 5.0 } else { -3.0 });
-        html! {
-            <g class="lease-status">
-                { title(class, head, &self.head, room) }
-                { fitted("lease-detail", Point::new(at.x, at.y + 14.0), &self.detail, room) }
-            </g>
-        }
+    pub(super) fn draw(&self, at: Point, room: f64) -> Item {
+        let head = at.shifted(0.0, if self.detail.is_empty() { 0.0 } else { -8.0 });
+        let head = heading(if self.is_bad { BAD } else { "" }, head, TITLE, &self.head, room);
+        let detail =
+            fitted(QUIET, at.shifted(0.0, 9.0), Font::PLAIN.start(), &[&self.detail], room);
+        group("lease-status", [head, detail])
     }
-}
-
-/// Draws a bold text within `room`.
-pub(super) fn title(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, |text| 1.2 * width(text))
 }
 
 /// Draws the column of states, if the room has one.
-pub(super) fn column(chart: &Chart<'_>) -> Html {
-    let Some(column) = chart.places.states else { return Html::default() };
+pub(super) fn column(chart: &Chart<'_>) -> Item {
+    let Some(column) = chart.places.states else { return Item::default() };
     let draw = |status: Status, y: f64| status.draw(Point::new(column.left, y), column.width);
-    let client = |row: &Row<'_>| {
-        let status = draw(of_client(chart, row), row.area.centre().y);
-        html! { <g key={row.client.name.to_string()}>{ status }</g> }
-    };
     let y = chart.places.store.centre().y - 6.0;
-    let value_at = Point::new(column.left, y + 32.0);
-    html! {
-        <g>
-            <g>{ for chart.rows.iter().map(client) }</g>
-            { draw(of_lease(chart), chart.places.lease.centre().y) }
-            { draw(of_store(chart), y) }
-            { fitted("lease-value", value_at, &value(chart), column.width) }
-        </g>
-    }
+    let value_at = Point::new(column.left, y + 27.0);
+    list([
+        list(chart.rows.iter().map(|row| draw(of_client(chart, row), row.area.centre().y))),
+        draw(of_lease(chart), chart.places.lease.centre().y),
+        draw(of_store(chart), y),
+        heading("", value_at, Font::BOLD.start(), &value(chart), column.width),
+    ])
 }
 
 /// Describes the lease and each client's belief, for a screen reader.
@@ -89,7 +78,7 @@ fn of_client(chart: &Chart<'_>, row: &Row<'_>) -> Status {
             Status::new(say!(language, "Holds {resource}"), say!(language, "It has token {token}."))
         }
         (None, Some(_)) if !row.client.up => Status::bad(
-            tr!(language, "Has crashed").to_owned(),
+            tr!(language, "Is down").to_owned(),
             tr!(language, "It has not unlocked.").to_owned(),
         ),
         _ if waits => Status::new(say!(language, "Waits for {resource}"), String::new()),

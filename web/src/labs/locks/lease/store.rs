@@ -4,11 +4,11 @@ use lockstep_core::labs::locks::leases::{AccessInFlight, JudgedAccess};
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::{Access, Verdict};
 
-use crate::labs::locks::lease::canvas::{Canvas, Ticket, label_width};
+use crate::labs::locks::lease::canvas::{Canvas, Ticket};
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row};
-use crate::player::stage::drawn::width;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::Font;
 use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{Language, tr};
 
@@ -102,7 +102,7 @@ pub(super) fn draw(chart: &Chart<'_>, canvas: &mut Canvas) {
         if edge.is_empty() {
             strokes::go(&mut edge, area.left, row.bottom());
         }
-        strokes::step(&mut edge, [area.left, area.left + area.width], area.top, true);
+        strokes::step(&mut edge, [area.left, area.right()], area.top, true);
     }
     canvas.path(("lease-stairs", ""), edge);
     for Arrow { row: Row { area, hue, .. }, judged, x, is_bad, .. } in arrows(chart) {
@@ -145,9 +145,12 @@ fn verb(language: Language, access: &Access) -> &'static str {
 pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     let language = chart.language;
     for (Row { area, hue, .. }, AccessInFlight { access, sent_us, .. }) in in_flight(chart) {
-        let (word, look) = (verb(language, access), ("lease-strong", *hue));
-        let ticket = Ticket { token: access.token, hue, word, look, is_struck_out: false };
-        canvas.ticket(&ticket, [chart.x(*sent_us); 2], area.bottom() + chart.places.gap / 2.0);
+        let (word, pen) = (verb(language, access), (Font::BOLD, *hue));
+        let ticket = Ticket { token: access.token, hue, word, pen, is_struck_out: false };
+        let y = area.bottom() + chart.places.gap / 2.0;
+        if !canvas.ticket(&ticket, [chart.x(*sent_us); 2], y) {
+            canvas.miss(word);
+        }
     }
     let arrows = arrows(chart);
     let kind = |it: &Arrow<'_>| {
@@ -186,28 +189,31 @@ fn label_arrows(chart: &Chart<'_>, canvas: &mut Canvas, group: &[Arrow<'_>]) {
         token: judged.access.token,
         hue: row.hue,
         word: &word,
-        look: ("lease-strong", if is_bad || is_overwritten { BAD } else { row.hue }),
+        pen: (Font::BOLD, if is_bad || is_overwritten { BAD } else { row.hue }),
         is_struck_out: is_overwritten,
     };
     let span = [x, group[group.len() - 1].x];
     // With low rows the no-entry sign takes this place, so the ticket stays below its client.
-    if !canvas.ticket(&ticket, span, chart.above(chart.places.store) - 2.0) {
-        canvas.ticket(&ticket, span, row.area.bottom() + chart.places.gap / 2.0);
+    let levels =
+        [chart.above(chart.places.store) - 2.0, row.area.bottom() + chart.places.gap / 2.0];
+    if !levels.into_iter().any(|y| canvas.ticket(&ticket, span, y)) && is_bad {
+        canvas.miss(&word);
     }
 }
 
 fn label_stair(canvas: &mut Canvas, stair: &Stair, word: &str) {
     let number = stair.token.to_string();
-    let own = 1.7 * width(&number);
+    let font = Font::BOLD.sized(18.0);
+    let own = font.width(&number);
     let room = Area { left: stair.area.left + 5.0, width: stair.area.width - 7.0, ..stair.area };
-    for word_width in [label_width(word) + 3.0, 0.0] {
+    for word_width in [Font::PLAIN.width(word) + 3.0, 0.0] {
         let Some(area) = canvas.find(room, (own + word_width, 16.0), &[0.0, 0.5, 1.0]) else {
             continue;
         };
-        let y = area.centre().y + 2.0;
-        canvas.text(("lease-highest", stair.hue), Point::new(area.left + own / 2.0, y), &number);
+        let y = area.centre().y + 1.0;
+        canvas.text((font, stair.hue), Point::new(area.left + own / 2.0, y), &number);
         if word_width > 0.0 {
-            canvas.text(("lease-after", QUIET), Point::new(area.left + own + 3.0, y), word);
+            canvas.text((Font::PLAIN.start(), QUIET), Point::new(area.left + own + 3.0, y), word);
         }
         return;
     }

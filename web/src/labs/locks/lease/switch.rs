@@ -1,12 +1,11 @@
 //! The switch between the lock lab's two pictures.
 
-use yew::prelude::*;
-
 use crate::labs::Action;
 use crate::labs::figure::{Side, Switch};
 use crate::labs::locks::lease::choice::is_offered;
 use crate::labs::locks::lease::is_shown;
 use crate::shared::geometry::{Area, Form};
+use crate::shared::picture::Item;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
@@ -15,9 +14,9 @@ use crate::shared::words::tr;
 pub(super) const AREA: Area = Area::new(2.0, 2.0, 112.0, 26.0);
 
 /// Draws the switch, if the lease is on offer.
-pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
+pub(super) fn switch(run: &Run, page: &Page<Action>) -> Item {
     if !is_offered(run) {
-        return Html::default();
+        return Item::default();
     }
     let language = page.language;
     // A button for a finger is drawn smaller than its target.
@@ -32,5 +31,5 @@ pub(super) fn switch(run: &Run, page: &Page<Action>) -> Html {
     };
     let label = tr!(language, "Picture", context = "picture of a run");
     let switch = Switch { class: "lease-switch", label: Some(label), area: AREA, target };
-    switch.draw(page, &[side(tr!(language, "Locks"), false), side(tr!(language, "Lease"), true)])
+    switch.item(page, &[side(tr!(language, "Locks"), false), side(tr!(language, "Lease"), true)])
 }

@@ -92,7 +92,7 @@ fn without_fencing_the_late_write_strikes_out_the_others() {
 fn a_renewal_and_a_missing_timer_are_named() {
     assert_texts(&story_at("lock-bug-renew-too-late", 1_900), &["renewed"], &["expires"]);
     let model = story_at("lock-bug-office-without-leases", 700);
-    assert_texts(&model, &["no timer", "Has crashed"], &["expires", "renewed"]);
+    assert_texts(&model, &["no timer", "Is down"], &["expires", "renewed"]);
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn no_row_or_node_overlaps_another() {
     let names = Names { servers: 5, clients: 8, vault: true, ..Names::default() };
     for (room, rows) in Room::samples().flat_map(|room| (1..=MAX_ROWS).map(move |n| (room, n))) {
         let subject = Subject { lock: 0, clients: (0..rows).collect() };
-        let layout = geometry::layout(names, Lab::System, subject, room, true);
+        let layout = geometry::layout(names, subject, room, true);
         let places = LeasePlaces::of(&layout).expect("it is the lease picture");
         let mut areas: Vec<_> = (0..layout.bodies()).map(|node| layout.card(node)).collect();
         areas.retain(|area| area.width > 0.0);

@@ -2,10 +2,11 @@
 
 use lockstep_core::labs::locks::leases::{Lease, Tenure};
 
-use crate::labs::locks::lease::canvas::{Canvas, LINE, Ticket, label_width};
+use crate::labs::locks::lease::canvas::{Canvas, INSIDE, LINE, Ticket};
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row, Stretch};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::Font;
 use crate::shared::words::number::{fraction, real, tenths};
 use crate::shared::words::{say, tr};
 
@@ -129,8 +130,10 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     let (language, lease, grants) = (chart.language, chart.places.lease, grants(chart));
     for Point { x, y } in grants.iter().filter_map(|grant| grant.expiry(chart)) {
         let text = tr!(language, "the lease expires");
-        let room = Area::around(Point::new(x, y - 9.0), (2.0 * label_width(text), LINE));
-        canvas.label(("lease-strong", BAD), text, room, &[0.5, 0.75, 0.25, 1.0, 0.0]);
+        let room = Area::around(Point::new(x, y - 9.0), (2.0 * Font::BOLD.width(text), LINE));
+        if !canvas.label((Font::BOLD, BAD), text, room, &[0.5, 0.75, 0.25, 1.0, 0.0]) {
+            canvas.miss(text);
+        }
     }
     for grant in grants.iter().rev() {
         let (Some(x), Some(token)) = (grant.handover(chart), grant.stretch.tenures[0].granted)
@@ -138,7 +141,7 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
             continue;
         };
         let (hue, word) = (grant.row.hue, tr!(language, "token"));
-        let ticket = Ticket { token, hue, word, look: ("lease-note", QUIET), is_struck_out: false };
+        let ticket = Ticket { token, hue, word, pen: (Font::PLAIN, QUIET), is_struck_out: false };
         let lower = if grant.row.area.top < lease.top { lease } else { grant.row.area };
         canvas.ticket(&ticket, [x, x], chart.above(lower));
     }
@@ -154,8 +157,8 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
         let (at_us, text) = (pair[1].at_us, tr!(language, "renewed", context = "a lease"));
         let is_refilled = left(pair[1].lease, at_us) - left(pair[0].lease, at_us) >= MIN_RENEWAL;
         let at = Point::new(chart.x(at_us), lease.top - 9.0);
-        let room = Area::around(at, (2.0 * label_width(text), LINE));
-        if is_refilled && canvas.label(("lease-note", hue), text, room, &[0.5, 0.0, 1.0]) {
+        let room = Area::around(at, (2.0 * Font::BOLD.width(text), LINE));
+        if is_refilled && canvas.label((Font::PLAIN, hue), text, room, &[0.5, 0.0, 1.0]) {
             break;
         }
     }
@@ -165,28 +168,28 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
 fn label_wedge(chart: &Chart<'_>, canvas: &mut Canvas, grant: &Grant<'_>, next_x: f64) {
     let (language, area, client) = (chart.language, grant.area, grant.row.client.name);
     let line = Area { top: area.bottom() - LINE - 3.0, height: LINE + 3.0, ..area };
-    let strong = ("lease-strong", grant.row.hue);
+    let strong = (Font::BOLD, grant.row.hue);
     let untimed = grant.stretch.tenures.iter().find(|tenure| tenure.lease.is_none());
     if let Some(left) = untimed.map(|tenure| chart.x(tenure.at_us)) {
-        let (text, right) = (tr!(language, "no timer"), area.left + area.width);
-        let is_inside = right - left > label_width(text);
+        let (text, right) = (tr!(language, "no timer"), area.right());
+        let is_inside = right - left > Font::BOLD.width(text) + 8.0;
         let (left, width) = if is_inside { (left, right - left) } else { (right + 6.0, 400.0) };
         let along = if is_inside { 0.5 } else { 0.0 };
-        canvas.label(("lease-strong", BAD), text, Area { left, width, ..area }, &[along]);
+        canvas.label((Font::BOLD, BAD), text, Area { left, width, ..area }, &[along]);
     }
     let Some(lease) = grant.stretch.tenures[0].lease else { return };
     let duration = language.duration(lease.length_us);
     let texts =
         [say!(language, "{client}’s lease: {duration}"), say!(language, "{client}’s lease")];
     let inside = Area { left: area.left + 4.0, width: grant.solid_width(chart) - 6.0, ..line };
-    let left = area.left + area.width + 6.0;
+    let left = area.right() + 6.0;
     let outside = Area { left, width: (next_x - left - 4.0).min(400.0), ..line };
     for text in &texts {
-        if canvas.label(("lease-inside", ""), text, inside, &[0.0, 0.5, 1.0])
+        if canvas.label(INSIDE, text, inside, &[0.0, 0.5, 1.0])
             || untimed.is_none() && canvas.label(strong, text, outside, &[0.0])
         {
             return;
         }
     }
-    canvas.label(("lease-inside", ""), &client.to_string(), inside, &[0.0]);
+    canvas.label(INSIDE, &client.to_string(), inside, &[0.0]);
 }

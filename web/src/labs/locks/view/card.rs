@@ -2,64 +2,60 @@
 
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
-use yew::prelude::*;
 
-use crate::labs::figure::rounded;
 use crate::labs::locks::geometry::CARD_HEAD;
-use crate::labs::locks::view::text::{DROP, LINE, bold, plain, wrapped};
-use crate::labs::locks::view::{Drawing, badge, client};
-use crate::player::stage::drawn::{letters, word};
+use crate::labs::locks::view::shapes::heading;
+use crate::labs::locks::view::{Drawing, badge, client, is_shop_story};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, Role, group, left_out, list, paragraph, rect, text};
 use crate::shared::words::number::real;
-use crate::shared::words::{Language, columns, say, tr};
+use crate::shared::words::{Language, say};
 
 /// A remark on a card: its class, its text, and the share of a bar behind it.
 type Remark = (&'static str, String, f64);
 
 /// Draws the card of the `nth` client. `keys` is the part of its room that its keys take.
-pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<Area>) -> Html {
+pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<Area>) -> Item {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
-    let (left, width) = (room.left + 7.0, room.width - 12.0);
-    let mut top = keys.map_or(room.top + CARD_HEAD - 2.0, Area::bottom);
-    let mut drawn = Vec::new();
-    for (class, text, filled) in remarks(drawing, nth, keys.is_some(), width) {
-        let lines = wrapped(&text, width * 1.1);
-        let height = LINE * real(lines.len() as u64);
-        if lines.is_empty() || top + height > room.bottom() + 1.0 {
-            continue;
+    let Area { left, width, .. } = room.inset(if room.width < 108.0 { 4.0 } else { 6.0 }, 0.0);
+    let mut top = keys.map_or(room.top + CARD_HEAD - 3.0, Area::bottom);
+    let (font, mut drawn) = (Font::PLAIN.start(), Vec::new());
+    for (class, remark, filled) in remarks(drawing, nth, keys.is_some(), width) {
+        let height = font.line_height() * real(font.fit(&[&remark], width, 3).len() as u64);
+        if top + height > room.bottom() + 1.0 {
+            // The table shows a valid lock too.
+            drawn.extend((class != "belief").then(|| left_out(&remark)));
+        } else if height > 0.0 {
+            let bar = Area::new(left - 2.0, top, (width + 4.0) * filled.min(1.0), height);
+            let bar = (filled > 0.0).then(|| rect("time-left", bar, 3.0));
+            let lines = paragraph("", Area::new(left, top, width, height), font, &[&remark]);
+            drawn.push(group(class, [bar.into(), lines]));
+            top += height;
         }
-        let bar = Area::new(left - 3.0, top, (width + 4.0) * filled.min(1.0), height);
-        let line = |(nth, line): (u8, &String)| {
-            plain("start", Point::new(left, top + LINE * (f64::from(nth) + 0.5)), line, width)
-        };
-        drawn.push(html! {
-            <g {class}>
-                <g>{ for (filled > 0.0).then(|| rounded("time-left", bar, 3.0)) }</g>
-                <g>{ for (0..).zip(&lines).map(line) }</g>
-            </g>
-        });
-        top += height;
     }
-    let plate = Area { height: top - room.top + 4.0, ..room };
-    let (name, y) = (client.name.to_string(), room.top + CARD_HEAD / 2.0);
-    let after_name = Point::new(left + 24.0, y);
-    let class = classes!("lock-card", client::state(client));
-    html! {
-        <g key={name.clone()} {class} data-card={name.clone()}>
-            <g>{ for keys.is_none().then(|| rounded("plate", plate, 8.0)) }</g>
-            { word("name start", Point::new(left, y + DROP), &name) }
-            { bold("doing start", after_name, doing(language, client), width - 24.0) }
-            <g>{ for drawn }</g>
-        </g>
-    }
+    let plate = || rect("plate", Area { height: top - room.top + 3.0, ..room }, 8.0);
+    let (name, bold) = (client.name.to_string(), Font::BOLD.start());
+    let (at, indent) = (Point::new(left, room.top + CARD_HEAD / 2.0), bold.width(&name) + 6.0);
+    let parts = [
+        keys.is_none().then(|| plate().role(Role::Body)).into(),
+        text("name", at, bold, &name),
+        heading("doing", at.shifted(indent, 0.0), bold, doing(language, client), width - indent),
+        list(drawn),
+    ];
+    group(["lock-card", client::state(client)], parts).key(name.clone()).with("data-card", name)
 }
 
 /// Lists the remarks on a client, the most important first. Its keys show the locks that it holds.
 fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec<Remark> {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
+    let is_shop = is_shop_story(drawing.shown);
     let belief = |BeliefView { resource, token, valid, .. }: &BeliefView| {
         let class = if *valid { "belief" } else { "belief void" };
-        (class, say!(language, "{resource} token {token}"), 0.0)
+        match is_shop {
+            true => (class, say!(language, "holds {resource}"), 0.0),
+            false => (class, say!(language, "{resource} token {token}"), 0.0),
+        }
     };
     let beliefs = |is_valid| client.holds.iter().filter(move |it| it.valid == is_valid).map(belief);
     let mut remarks: Vec<Remark> = beliefs(false).collect();
@@ -68,13 +64,12 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec
         .filter(|attempt| badge.as_ref().is_none_or(|badge| badge.text != *attempt));
     remarks.extend(badge.map(|badge| (badge.class, badge.text, badge.filled)));
     let has_failed = mishap(client).is_some();
-    if has_failed || !has_keys || client.doing == Doing::Idle {
+    if is_shop && !has_failed && client.doing != Doing::Idle {
+        remarks.extend(wish(language, client).map(|text| ("step", text, 0.0)));
+    } else if has_failed || !has_keys || client.doing == Doing::Idle {
         let class = if has_failed { "step bad" } else { "step" };
-        remarks.push((
-            class,
-            step(language, client, letters(if has_keys { width } else { 1.6 * width })),
-            0.0,
-        ));
+        let room = if has_keys { width } else { 1.7 * width };
+        remarks.push((class, step(language, client, room), 0.0));
     }
     remarks.extend(attempt.map(|text| ("step", text, 0.0)));
     remarks.extend(beliefs(true).filter(|_| !has_keys));
@@ -83,11 +78,17 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec
 
 /// Returns a word for the client's current activity.
 pub(crate) fn doing(language: Language, client: &LockerView) -> &'static str {
-    match (client.up, client.paused) {
-        (false, _) => tr!(language, "down"),
-        (_, true) => tr!(language, "paused"),
-        _ => language.doing(client.doing),
+    let outage = Outage::of(client.up, client.paused);
+    outage.map_or_else(|| language.doing(client.doing), |outage| outage.word(language))
+}
+
+/// Says which lock a client waits for, or will ask for next.
+fn wish(language: Language, client: &LockerView) -> Option<String> {
+    if let Some(resource) = client.waits.as_ref().map(|wait| &wait.resource) {
+        return Some(say!(language, "wants {resource}"));
     }
+    let resource = next_lock(client)?.split(' ').next()?;
+    Some(say!(language, "will want {resource}"))
 }
 
 /// Returns the failure that ended the client's latest attempt, once that attempt is ending.
@@ -102,8 +103,9 @@ pub(crate) fn next_lock(client: &LockerView) -> Option<&str> {
     next.strip_prefix("lock ").filter(|_| client.doing == Doing::Working)
 }
 
-/// Describes the client's current step, or how its work ended, in about `room` letters.
-pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> String {
+/// Describes the client's current step, or how its work ended, if possible within the width `room`.
+pub(crate) fn step(language: Language, client: &LockerView, room: f64) -> String {
+    let fits = |text: &String| Font::PLAIN.fits(text, room);
     let LockerView { ended, aborted, .. } = *client;
     if let Some(mishap) = mishap(client) {
         return format!("✕ {}", language.mishap(mishap.why));
@@ -115,7 +117,7 @@ pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> Stri
         };
         // Translators: {done} is "✓ done" or "✓ 3 done".
         let full = say!(language, "{done}, aborted {aborted}×");
-        return if aborted > 0 && columns(&full) <= room { full } else { done };
+        return if aborted > 0 && fits(&full) { full } else { done };
     }
     let write = client.writes.as_ref().map(|(name, value)| format!("▸ write {name} = {value}"));
     let next =
@@ -126,9 +128,9 @@ pub(crate) fn step(language: Language, client: &LockerView, room: usize) -> Stri
     let is_before_write = client.doing == Doing::Reading && step.is_some_and(|it| it == "write");
     // Translators: "read" and "write" are keywords of scripts.
     let read = is_before_write.then(|| say!(language, "▸ read, then write"));
-    write.or(next).or(read).filter(|text| columns(text) <= room).unwrap_or_else(|| {
+    write.or(next).or(read).filter(fits).unwrap_or_else(|| {
         let Some(step) = step.map(|step| format!("▸ {step}")) else { return String::new() };
         // A time limit is the part that can be shortened.
-        if step.chars().count() > room - room / 8 { step.replace(" within ", " ≤") } else { step }
+        if fits(&step) { step } else { step.replace(" within ", " ≤") }
     })
 }

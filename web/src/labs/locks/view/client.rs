@@ -4,42 +4,39 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::{LockerView, VictimView};
-use yew::prelude::*;
 
-use crate::labs::figure::{Outage, node};
 use crate::labs::locks::keys;
-use crate::labs::locks::view::text::plain;
-use crate::labs::locks::view::{Drawing, card};
-use crate::player::stage::drawn::word;
+use crate::labs::locks::view::{Drawing, card, is_asking};
+use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::Point;
-use crate::shared::words::number::tenths;
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, text, title};
 use crate::shared::words::tr;
 
 /// Draws the `nth` client.
-pub(super) fn disc(drawing: &Drawing<'_>, nth: usize) -> Option<Html> {
+pub(super) fn disc(drawing: &Drawing<'_>, nth: usize) -> Option<Item> {
     let Drawing { shown, page, locks, places, seats, .. } = *drawing;
     let (client, radius) = (locks.clients.get(nth)?, places.seating.radius);
-    let is_victim = is_victim(locks, client);
-    let victim = is_victim.then(|| {
-        let at = Point::new(0.0, radius * 0.2 + 2.5);
-        plain("victim-word", at, tr!(page.language, "victim"), 1.85 * radius)
-    });
-    let corner = Point::new(radius * 0.74, -radius * 0.74);
-    let badge = Outage::of(client.up, client.paused).map(|outage| outage.badge(corner, 9.0));
-    let size = if radius >= 28.0 { "name huge" } else { "name medium" };
-    let content = html! {
-        <>
-            <title>{ format!("{} {}", client.name, card::doing(page.language, client)) }</title>
-            <circle class="halo" r={tenths(radius + 5.0)} />
-            <circle class="body" r={tenths(radius)} />
-            { word(size, Point::new(0.0, radius * 0.1 + 3.5), &client.name.to_string()) }
-            <g>{ for victim }</g>
-            <g>{ for badge }</g>
-        </>
+    let outage = Outage::of(client.up, client.paused);
+    let is_victim = is_victim(locks, client) && !is_asking(shown);
+    let word = match outage {
+        Some(outage) if places.cards.len() < places.seating.homes.len() => {
+            Some(("state", outage.word(page.language)))
+        }
+        _ => is_victim.then(|| ("victim-word on-body", tr!(page.language, "victim"))),
     };
-    let lit = locks.cycle.contains(&client.name).then_some("lit");
-    let class = classes!("locker", "glides", state(client), lit, is_victim.then_some("victim"));
-    Some(node(shown, page, client.node, (class, seats[nth]), content))
+    let font = Font::BOLD.sized(if radius >= 28.0 { 20.0 } else { 15.0 });
+    let at = Point::new(0.0, if word.is_some() { -0.45 * font.size } else { 0.0 });
+    let below = Point::new(0.0, radius * 0.2 + 2.0);
+    let content = [
+        title(format!("{} {}", client.name, card::doing(page.language, client))),
+        text("name on-body", at, font, &client.name.to_string()),
+        word.map(|(class, word)| text(class, below, Font::PLAIN, word)).into(),
+    ];
+    let lit = if locks.cycle.contains(&client.name) { "lit" } else { "" };
+    let class = ["locker glides", state(client), lit, if is_victim { "victim" } else { "" }];
+    let node = Node::new(client.node, Outline::Disc(radius), outage);
+    Some(shown.node(page, node, content).class(class).at(seats[nth]))
 }
 
 /// Tells whether a client is about to be aborted, or has been and has not tried again.

@@ -1,17 +1,14 @@
 //! The inside of a deadlock's circle: its title, the reason for its victim, and Abort.
 
 use lockstep_core::lab::NodeName;
-use yew::prelude::*;
 
-use crate::labs::figure::rounded;
 use crate::labs::locks::keys;
 use crate::labs::locks::picture::{cycle, index};
 use crate::labs::locks::seating::Circle;
-use crate::labs::locks::view::shapes::Button;
-use crate::labs::locks::view::text::{LINE, bold, bold_width, centred, plain, width};
-use crate::labs::locks::view::{Drawing, badge};
-use crate::player::stage::drawn::word;
+use crate::labs::locks::view::shapes::{LINE, pill};
+use crate::labs::locks::view::{Drawing, badge, is_asking};
 use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::picture::{Font, Item, group, list, text};
 use crate::shared::words::number::real;
 use crate::shared::words::{say, tr};
 
@@ -19,10 +16,10 @@ use crate::shared::words::{say, tr};
 pub(super) fn inscription(
     drawing: &Drawing<'_>,
     Circle { centre, radius }: Circle,
-) -> (Html, Area) {
+) -> (Item, Area) {
     let Drawing { shown, page, locks, places, .. } = *drawing;
-    let room = 2.0 * (radius - places.seating.radius) - 6.0;
-    let victim = keys::victim(locks).map(|(victim, _)| victim);
+    let room = 2.0 * (radius - places.seating.radius) - 4.0;
+    let victim = keys::victim(locks).map(|(victim, _)| victim).filter(|_| !is_asking(shown));
     let abort = keys::abort(shown.run).zip(victim);
     let button_height = match shown.run.scene.layout.form {
         _ if abort.is_none() => 0.0,
@@ -30,48 +27,36 @@ pub(super) fn inscription(
         Form::Narrow => 45.0,
     };
     let title = tr!(page.language, "Deadlock");
-    let is_large = bold_width(title) * 1.7 + 24.0 <= room;
-    let head = if is_large { 28.0 } else { 20.0 };
+    let font = Font::BOLD.sized(20.0).shrunk(title, room - 26.0);
+    let (font, head) = (Font { is_bold: font.fits(title, room), ..font }, 1.4 * font.size);
     // Without cards, only the circle can show the ages that decide the victim.
-    let shows_ages = places.cards.len() < locks.clients.len() && locks.cycle.len() == 2;
+    let shows_ages = places.cards.len() < places.seating.homes.len() && locks.cycle.len() == 2;
     let mut notes = match shows_ages && abort.is_none() {
         true => ages(drawing),
         false => victim.and_then(|victim| reason(drawing, victim)).into_iter().collect(),
     };
     let lines = |notes: &[(_, String)]| LINE * real(notes.len() as u64);
-    let is_too_wide = notes.iter().any(|(_, note)| width(note) > room * 1.1);
+    let is_too_wide = notes.iter().any(|(_, note)| !Font::PLAIN.fits(note, room));
     if is_too_wide || head + lines(&notes) + button_height > room {
         notes.clear();
     }
     let gap = if notes.is_empty() || abort.is_none() { 0.0 } else { 7.0 };
-    let size = (room.min(if is_large { 110.0 } else { 76.0 }), head + lines(&notes) + gap);
+    let widths = notes.iter().map(|(_, note)| Font::PLAIN.width(note));
+    let size = (widths.fold(font.width(title), f64::max), head + lines(&notes) + gap);
     let area = Area::around(centre, (size.0, size.1 + button_height));
     let at = |down: f64| Point::new(centre.x, area.top + down);
-    let title = match is_large {
-        true => word("huge bad", at(20.0), title),
-        false if bold_width(title) * 1.25 + 24.0 <= room => word("medium bad", at(15.0), title),
-        false => bold("bad", at(head / 2.0), title, room),
-    };
-    let note = |(nth, (class, text)): (u8, &(&'static str, String))| {
-        plain(class, at(head + LINE * (f64::from(nth) + 0.5)), text, room)
+    let note = |(nth, (class, note)): (u8, &(&'static str, String))| {
+        text(*class, at(head + LINE * (f64::from(nth) + 0.5)), Font::PLAIN, note)
     };
     let button = abort.map(|(action, victim)| {
         let label = say!(page.language, "Abort {victim}");
-        let across = (bold_width(&label) + 24.0).min(room);
+        let least = Font::PLAIN.width(&label) + 6.0;
+        let across = room.clamp(least, least + 26.0);
         let area = Area::around(at(size.1 + button_height / 2.0), (across, button_height));
-        let content =
-            html! { <>{ rounded("", area, area.height / 2.0) }{ centred("", area, &label) }</> };
-        Button { class: classes!("abort"), label, action: Some(action), ..Button::default() }
-            .draw(page, content)
+        pill(page, area, &label, Some(action)).class("abort").named(label)
     });
-    let html = html! {
-        <g class="inscription">
-            { title }
-            <g>{ for (0..).zip(&notes).map(note) }</g>
-            <g>{ for button }</g>
-        </g>
-    };
-    (html, area)
+    let title = text("bad", at(head / 2.0), font, title);
+    (group("inscription", [title, list((0..).zip(&notes).map(note)), button.into()]), area)
 }
 
 /// Lists the ages of the deadlock's clients, each with its class.

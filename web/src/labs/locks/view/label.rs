@@ -5,6 +5,7 @@ use lockstep_core::labs::locks::protocol::setting::Features;
 
 use crate::labs::Shown;
 use crate::labs::locks::own;
+use crate::labs::locks::view::{is_asking, is_shop_story};
 use crate::shared::words::{Language, say, tr};
 
 /// The most messages in flight at which they have labels outside stories and the manual mode.
@@ -14,7 +15,7 @@ const MAX_LABELLED: usize = 6;
 /// question, which it might answer.
 pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
     let (run, language) = (shown.run, shown.language);
-    let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+    let is_asking = is_asking(shown);
     let view = &run.scene.view;
     let is_calm = shown.is_still && (view.manual || view.messages.len() <= MAX_LABELLED);
     let name = match message.kind {
@@ -35,6 +36,7 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
     match message.kind {
         MessageKind::Request => {
             let lease_us = own(view).situation.features.lease_us;
+            let text = text.strip_suffix(" x").filter(|_| is_shop_story(shown)).unwrap_or(text);
             request(language, text, lease_us != Features::default().lease_us)
         }
         MessageKind::Answer => reply(language, text),

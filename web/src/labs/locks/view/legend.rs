@@ -5,12 +5,13 @@ use yew::prelude::*;
 use crate::labs::Action;
 use crate::labs::locks::view::shapes::padlock;
 use crate::shared::geometry::Area;
+use crate::shared::picture::svg;
 use crate::shared::ui::Page;
 use crate::shared::words::{text, tr};
 
 /// Draws the legend.
 pub(crate) fn legend(page: &Page<Action>) -> Html {
-    let lock = |class: &'static str| padlock(classes!(class), Area::new(4.0, 7.0, 11.0, 9.0), 6.0);
+    let lock = |class: &'static str| svg(padlock(class, Area::new(4.0, 7.0, 11.0, 9.0), 6.0));
     let waiter = html! { <g class="lock-seat waits"><circle cx="11" cy="8" r="6.5" /></g> };
     let line = |class: &'static str| {
         html! {

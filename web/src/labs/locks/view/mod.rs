@@ -1,11 +1,11 @@
 //! The lock lab's picture, and its pages of the side panel.
 //!
 //! - `table`: the padlocks with their holders and lines;
-//! - `graph`, `deadlock`, `client`: the wait-for graph's arrows, circle and nodes;
+//! - `graph`, `reasons`, `deadlock`, `client`: the wait-for graph's arrows, labels, circle and nodes;
 //! - `card`, `badge`, `keys`: the texts and the buttons of a client;
 //! - `vault`, `strip`: the store, and Raft with the collector;
 //! - `label`: the labels of messages;
-//! - `shapes`, `text`: the parts that all of these are made of;
+//! - `shapes`: the parts that all of these are made of;
 //! - `inspect`: a client, the vault, the collector or a table from the inside;
 //! - `figures`: the outcomes of transactions, and their durations.
 
@@ -19,17 +19,16 @@ pub(crate) mod inspect;
 mod keys;
 pub(crate) mod label;
 pub(crate) mod legend;
+mod reasons;
 pub(crate) mod script;
 pub(crate) mod shapes;
 mod strip;
 pub(crate) mod table;
-mod text;
 pub(crate) mod vault;
 
 use std::fmt::Display;
 
 use lockstep_core::labs::locks::LocksView;
-use yew::prelude::*;
 
 pub(crate) use crate::labs::locks::view::figures::panel;
 pub(crate) use crate::labs::locks::view::inspect::{of_node, of_table};
@@ -40,6 +39,7 @@ use crate::labs::locks::picture::cycle;
 use crate::labs::locks::seating::Circle;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Item, group, list};
 use crate::shared::run::Selection;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, say, tr};
@@ -60,48 +60,56 @@ struct Drawing<'a> {
 impl Drawing<'_> {
     /// Pairs rooms with the indexes of their clients. A single room goes to the selected client.
     fn owners<'b>(&self, rooms: &'b [Area]) -> impl Iterator<Item = (usize, Area)> + use<'b> {
-        let clients = &self.locks.clients;
-        let selection = self.shown.run.selection.filter(|_| rooms.len() < clients.len());
+        let (clients, hidden) = (&self.locks.clients, usize::from(self.places.cast.hidden()));
+        let selection = self.shown.run.selection.filter(|_| hidden + rooms.len() < clients.len());
         let first = clients.iter().position(|it| selection == Some(Selection::Node(it.node)));
-        (first.unwrap_or(0)..clients.len()).zip(rooms.iter().copied())
+        (first.unwrap_or(hidden)..clients.len()).zip(rooms.iter().copied())
     }
+}
+
+/// Tells whether the step has a question, whose answer the picture must not show.
+fn is_asking(shown: &Shown<'_>) -> bool {
+    shown.step.is_some_and(|step| step.ask.is_some())
+}
+
+/// Tells whether this is a story of the shop, whose reader has seen no script.
+fn is_shop_story(shown: &Shown<'_>) -> bool {
+    shown.run.is_told() && shown.run.scene.lab != shown.run.scene.layout.lab
 }
 
 fn draw(
     shown: &Shown<'_>,
     page: &Page<Action>,
     locks: &LocksView,
-    part: fn(&Drawing<'_>) -> Html,
-) -> Html {
-    let Some(places) = shown.run.scene.layout.locks() else { return Html::default() };
-    let (seats, circle) = places.seating.seats(&cycle(locks));
+    part: fn(&Drawing<'_>) -> Item,
+) -> Item {
+    let Some(places) = shown.run.scene.layout.locks() else { return Item::default() };
+    let (seats, circle) = places.seats(&cycle(locks));
     let drawing = Drawing { shown, page, locks, places, seats: &seats, circle };
-    html! { <g class="locks">{ part(&drawing) }</g> }
+    group("locks", [part(&drawing)])
 }
 
 /// Draws the parts below servers and messages: the table, Raft's strips and the graph's arrows.
-pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Html {
+pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Item {
     draw(shown, page, locks, |drawing| {
-        html! { <>{ table::table(drawing) }{ strip::strips(drawing) }{ graph::graph(drawing) }</> }
+        list([table::table(drawing), strip::strips(drawing), graph::graph(drawing)])
     })
 }
 
 /// Draws the clients with their cards and keys, the store and the collector.
-pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Html {
+pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Item {
     draw(shown, page, locks, |drawing| {
-        let LockPlaces { cards, keys, .. } = drawing.places;
+        let LockPlaces { cast, cards, keys, .. } = drawing.places;
         let card = |(place, (nth, room)): (usize, (usize, Area))| {
             card::card(drawing, nth, room, keys.get(place).copied())
         };
-        html! {
-            <>
-                <g>{ for (0..drawing.seats.len()).filter_map(|nth| client::disc(drawing, nth)) }</g>
-                <g>{ for drawing.owners(cards).enumerate().map(card) }</g>
-                <g>{ keys::keys(drawing) }</g>
-                <g>{ vault::vault(drawing) }</g>
-                <g>{ for strip::collector(drawing) }</g>
-            </>
-        }
+        let clients = usize::from(cast.hidden())..drawing.seats.len();
+        list([
+            list(drawing.owners(cards).enumerate().map(card)),
+            list(clients.filter_map(|nth| client::disc(drawing, nth))),
+            keys::keys(drawing),
+            list([vault::vault(drawing), strip::collector(drawing).into()]),
+        ])
     })
 }
 

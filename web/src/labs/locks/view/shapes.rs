@@ -1,16 +1,20 @@
-//! The shapes of the lock lab: the padlock, and plain boxes and buttons.
+//! The shapes of the lock lab: the padlock, headings and buttons.
 
-use yew::prelude::*;
+use yew::Classes;
 
 use crate::labs::Action;
-use crate::labs::figure::rounded;
-use crate::shared::geometry::Area;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Handlers, Item, Role, fitted, group, list, path, rect};
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
 
+/// The distance between two lines of text.
+pub(super) const LINE: f64 = 15.0;
+
 /// Draws a padlock with this `body`, below a shackle of this height. With the class `free` it is
 /// open, and with `shared` it has the colour of readers.
-pub(crate) fn padlock(class: Classes, body: Area, shackle: f64) -> Html {
+pub(crate) fn padlock(class: impl Into<Classes>, body: Area, shackle: f64) -> Item {
+    let class: Classes = class.into();
     let thickness = body.height * 0.15;
     let half = body.height * 0.36;
     let bend = half.min(shackle - thickness / 2.0);
@@ -22,47 +26,26 @@ pub(crate) fn padlock(class: Classes, body: Area, shackle: f64) -> Html {
         if is_free { (2.0 * half, 1, leg * 0.2) } else { (-2.0 * half, 0, leg) };
     let [half, bend, leg, across, end] = [half, bend, leg, across, end].map(tenths);
     let d = format!("M{x} {y}v-{leg}a{half} {bend} 0 0 {sweep} {across} 0v{end}");
-    html! {
-        <g class={classes!("padlock", class)}>
-            <path class="shackle" {d} stroke-width={tenths(thickness)} />
-            { rounded("case", body, body.height * 0.12) }
-            if is_free {
-                { rounded("keyhole", Area::around(body.centre(), keyhole), keyhole.0 / 2.0) }
-            }
-        </g>
-    }
+    let keyhole = || rect("keyhole", Area::around(body.centre(), keyhole), thickness / 2.0);
+    let shackle = path("shackle", d).with("stroke-width", tenths(thickness));
+    let case = rect("case", body, body.height * 0.12).role(Role::Sign);
+    group("padlock", [shackle, case, is_free.then(keyhole).into()]).class(class)
 }
 
-/// The attributes of a button in the drawing.
-#[derive(Default)]
-pub(crate) struct Button {
-    pub(crate) class: Classes,
-    /// Its accessible name.
-    pub(crate) label: String,
-    /// The action of a tap. Without one, the button is disabled.
-    pub(crate) action: Option<Action>,
-    pub(crate) is_pressed: Option<bool>,
-    /// The client and the resource of a client's key.
-    pub(crate) key: Option<String>,
+/// Writes a line that loses its size, and then its weight, before it is cut to fit `room`.
+pub(crate) fn heading(class: &'static str, at: Point, font: Font, line: &str, room: f64) -> Item {
+    let font = font.shrunk(line, room);
+    let is_bold = font.is_bold && font.fits(line, room);
+    fitted(class, at, Font { is_bold, ..font }, &[line], room)
 }
 
-impl Button {
-    pub(crate) fn draw(self, page: &Page<Action>, content: Html) -> Html {
-        let Self { class, label, action, is_pressed, key } = self;
-        html! {
-            <g
-                {class}
-                role="button"
-                tabindex="0"
-                aria-label={label}
-                aria-disabled={action.is_none().then_some("true")}
-                aria-pressed={is_pressed.map(|it| it.to_string())}
-                data-key={key}
-                onclick={action.clone().map(|action| page.on::<MouseEvent>(action))}
-                onkeydown={action.map(|action| page.on_key(action))}
-            >
-                { content }
-            </g>
-        }
+/// Draws a button with round ends. Without an action, it is disabled.
+pub(super) fn pill(page: &Page<Action>, area: Area, label: &str, action: Option<Action>) -> Item {
+    let font = Font { is_bold: action.is_some(), ..Font::PLAIN };
+    let face = rect("", area, area.height / 2.0).role(Role::Sign);
+    let pill = list([face, heading("", area.centre(), font, label, area.width - 6.0)]);
+    match action {
+        Some(action) => pill.button(page, action),
+        None => pill.button_with(Handlers::default()).with("aria-disabled", "true"),
     }
 }

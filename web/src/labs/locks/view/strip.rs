@@ -2,50 +2,44 @@
 
 use lockstep_core::labs::locks::situation::is_undecided;
 use lockstep_core::labs::locks::view::TableView;
-use yew::prelude::*;
 
 use crate::labs::Action;
-use crate::labs::figure::{node, rounded};
 use crate::labs::locks::strips::Strip;
 use crate::labs::locks::view::Drawing;
-use crate::labs::locks::view::shapes::Button;
-use crate::labs::locks::view::text::{bold, plain, width};
-use crate::shared::geometry::{Area, Point};
+use crate::labs::locks::view::shapes::heading;
+use crate::player::stage::node::{Node, Outline};
+use crate::shared::geometry::Point;
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, left_out, list, path, rect, text};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{say, tr};
 
 /// Draws a strip for each table. A tap opens or folds all of them.
-pub(super) fn strips(drawing: &Drawing<'_>) -> Html {
+pub(super) fn strips(drawing: &Drawing<'_>) -> Item {
     let Drawing { page, locks, places, .. } = *drawing;
     let is_open = places.cast.is_open;
     let strip = |(group, (table, strip)): (u8, (&TableView, &Strip))| {
         let Strip { area, summary } = *strip;
         let y = summary.centre().y;
         let texts = summaries(drawing, group, table);
-        let fitting = texts.iter().find(|text| width(text) <= summary.width * 1.06);
+        let fitting = texts.iter().find(|text| Font::PLAIN.fits(text, summary.width));
         let is_bad = table.diverged.is_some() || is_undecided(&table.raft);
-        let class = if is_bad { "whose bad start" } else { "whose quiet start" };
-        let text = fitting.map(|it| plain(class, Point::new(summary.left, y), it, summary.width));
+        let class = if is_bad { "whose bad" } else { "whose quiet" };
+        let (at, font) = (Point::new(summary.left, y), Font { is_bold: is_bad, ..Font::PLAIN });
+        let line = match fitting {
+            Some(line) => heading(class, at, font.start(), line, summary.width),
+            None => left_out(&texts[0]),
+        };
         let sign = if is_open { "m-5-2.5l5 5 5-5" } else { "m-5 2.5l5-5 5 5" };
-        let d = format!("M{} {}{sign}", tenths(area.left + area.width - 16.0), tenths(y));
-        let content = html! {
-            <>
-                { rounded("plate", area, 8.0) }
-                { bold("name start", Point::new(area.left + 10.0, y), "Raft", 34.0) }
-                <g>{ for text }</g>
-                <path class="chevron" {d} />
-            </>
-        };
-        let button = Button {
-            class: classes!("raft-strip"),
-            label: format!("Raft {}", fitting.unwrap_or(&texts[0])),
-            action: Some(Action::ShowRaft(!is_open)),
-            is_pressed: Some(is_open),
-            key: None,
-        };
-        button.draw(page, content)
+        let d = format!("M{} {}{sign}", tenths(area.right() - 16.0), tenths(y));
+        let name = text("", Point::new(area.left + 9.0, y), Font::BOLD.start(), "Raft");
+        list([rect("plate", area, 8.0), name, line, path("chevron", d)])
+            .class("raft-strip")
+            .button(page, Action::ShowRaft(!is_open))
+            .named(format!("Raft {}", fitting.unwrap_or(&texts[0])))
+            .pressed(is_open)
     };
-    html! { <g>{ for (0..).zip(locks.tables.iter().zip(&places.strips)).map(strip) }</g> }
+    list((0..).zip(locks.tables.iter().zip(&places.strips)).map(strip))
 }
 
 /// Lists descriptions of a table's cluster, from the longest to the shortest.
@@ -85,22 +79,25 @@ fn summaries(drawing: &Drawing<'_>, group: u8, table: &TableView) -> [String; 2]
 }
 
 /// Draws the collector, with the number of edges that it knows.
-pub(super) fn collector(drawing: &Drawing<'_>) -> Option<Html> {
+pub(super) fn collector(drawing: &Drawing<'_>) -> Option<Item> {
     let Drawing { shown, page, locks, .. } = *drawing;
     let (collector, language) = (locks.collector.as_ref()?, page.language);
     let card = shown.run.scene.layout.card(collector.node.index());
     let edges: usize = collector.gathered.iter().map(|(_, edges)| edges.len()).sum();
-    let (state, status) = match (collector.up, collector.paused) {
-        (false, _) => ("down", tr!(language, "down").to_owned()),
-        (_, true) => ("paused", tr!(language, "paused").to_owned()),
-        _ => ("", say!(language, "edges: {edges}", context = "of a graph")),
+    let outage = Outage::of(collector.up, collector.paused);
+    let known = say!(language, "edges: {edges}", context = "of a graph");
+    let line = |class, down, font, line| {
+        heading(class, card.centre().shifted(0.0, down), font, line, card.width - 6.0)
     };
-    let content = html! {
-        <>
-            { rounded("body", Area::around(Point::new(0.0, 0.0), (card.width, card.height)), 8.0) }
-            { bold("value", Point::new(0.0, -7.5), tr!(language, "collector"), card.width - 6.0) }
-            { plain("quiet", Point::new(0.0, 7.5), &status, card.width - 6.0) }
-        </>
-    };
-    Some(node(shown, page, collector.node, (classes!("collector", state), card.centre()), content))
+    let content = [
+        line("", -6.0, Font::BOLD, tr!(language, "collector")),
+        line(
+            "state quiet",
+            8.5,
+            Font::PLAIN,
+            outage.map_or(known.as_str(), |it| it.word(language)),
+        ),
+    ];
+    let node = Node::new(collector.node, Outline::Card(card), outage);
+    Some(shown.node(page, node, content).class("collector"))
 }

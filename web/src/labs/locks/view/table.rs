@@ -4,15 +4,16 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
-use yew::prelude::*;
+use yew::classes;
 
-use crate::labs::figure::{gliding, rounded};
 use crate::labs::locks::geometry::{GUTTER, Slot};
-use crate::labs::locks::view::shapes::padlock;
-use crate::labs::locks::view::text::{LINE, bold, bold_width, plain, width, wrapped};
+use crate::labs::locks::view::shapes::{LINE, heading, padlock};
 use crate::labs::locks::view::{Drawing, held_lock, mode_name};
-use crate::player::stage::drawn::{arrow, word};
-use crate::shared::geometry::{Area, Form, Point};
+use crate::player::stage::drawn::arrow;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{
+    Font, Handlers, Item, Role, disc, fitted, group, list, paragraph, path, rect, text, title,
+};
 use crate::shared::run;
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say, tr};
@@ -23,35 +24,29 @@ const MIN_PITCH: f64 = 25.0;
 const EMPTY_PLACES: usize = 3;
 
 /// Draws the table.
-pub(super) fn table(drawing: &Drawing<'_>) -> Html {
-    let Drawing { locks, places, .. } = *drawing;
-    let is_wide = drawing.shown.run.scene.layout.form == Form::Wide;
-    let lock =
-        |(lock, slot): (&ResourceView, &Slot)| Lock::new(drawing, lock, *slot, is_wide).draw();
-    html! {
-        <g class="lock-table">
-            <g>{ for places.slots.first().map(|first| heads(drawing, *first, is_wide)) }</g>
-            <g>{ for locks.resources.iter().zip(&places.slots).map(lock) }</g>
-        </g>
-    }
+pub(super) fn table(drawing: &Drawing<'_>) -> Item {
+    let (locks, slots) = (drawing.locks, &drawing.places.table.slots);
+    let lock = |(lock, slot): (&ResourceView, &Slot)| Lock::new(drawing, lock, *slot).draw();
+    let heads = slots.first().map(|first| heads(drawing, *first));
+    group("lock-table", [heads.into(), list(locks.resources.iter().zip(slots).map(lock))])
 }
 
-/// Names the columns of a wide table, or the rows of a narrow one.
-fn heads(drawing: &Drawing<'_>, Slot { body, line, .. }: Slot, is_wide: bool) -> Html {
-    let language = drawing.page.language;
-    if is_wide {
-        let y = (body.top - drawing.places.shackle - 16.0).max(14.0);
+/// Names the places of holders and of waiters.
+fn heads(drawing: &Drawing<'_>, Slot { body, line, .. }: Slot) -> Item {
+    let (language, table) = (drawing.page.language, &drawing.places.table);
+    if table.has_rows {
+        let top = body.top - table.shackle - 2.0 * LINE - 1.0;
         let head = |area: Area, text| {
-            bold("column-head", Point::new(area.middle(), y), text, area.width + 10.0)
+            paragraph("quiet", Area { top, height: 2.0 * LINE, ..area }, Font::BOLD, &[text])
         };
         let waiting = head(line, tr!(language, "Waiting, in order"));
-        return html! { <>{ head(body, tr!(language, "Held by")) }{ waiting }</> };
+        return list([head(body, tr!(language, "Held by")), waiting]);
     }
     let head = |area: Area, text| {
-        plain("quiet start", Point::new(3.0, area.centre().y), text, GUTTER - 2.0)
+        fitted("quiet", Point::new(3.0, area.centre().y), Font::PLAIN.start(), &[text], GUTTER)
     };
     let holds = head(body, tr!(language, "holds", context = "legend of locks"));
-    html! { <>{ holds }{ head(line, tr!(language, "waits", context = "legend of locks")) }</> }
+    list([holds, head(line, tr!(language, "waits", context = "legend of locks"))])
 }
 
 /// Explains why a client does not believe that it holds `resource`, although the table says so.
@@ -91,7 +86,8 @@ impl Bench {
         let count = real(places as u64);
         let pitch = (area.width / count).min((area.height * 0.84).max(MIN_PITCH));
         let first = Point::new(area.middle() - pitch * (count - 1.0) / 2.0, area.centre().y);
-        Self { first, pitch, radius: pitch * 0.45, places, seated, folded: clients - seated }
+        let radius = (pitch * 0.45).min(area.height / 2.0 - 1.0);
+        Self { first, pitch, radius, places, seated, folded: clients - seated }
     }
 
     fn place(self, nth: usize) -> Point {
@@ -99,9 +95,9 @@ impl Bench {
     }
 
     /// Draws the number of clients without a disc, if there are any.
-    fn rest(self, class: &'static str) -> Option<Html> {
+    fn rest(self, class: &'static str) -> Item {
         let at = self.place(self.seated);
-        (self.folded > 0).then(|| bold(class, at, &format!("+{}", self.folded), f64::INFINITY))
+        (self.folded > 0).then(|| text(class, at, Font::BOLD, &format!("+{}", self.folded))).into()
     }
 }
 
@@ -110,22 +106,23 @@ struct Lock<'a> {
     drawing: &'a Drawing<'a>,
     lock: &'a ResourceView,
     slot: Slot,
-    is_wide: bool,
+    is_row: bool,
     holders: Bench,
     waiters: Bench,
 }
 
 impl<'a> Lock<'a> {
-    fn new(drawing: &'a Drawing<'a>, lock: &'a ResourceView, slot: Slot, is_wide: bool) -> Self {
+    fn new(drawing: &'a Drawing<'a>, lock: &'a ResourceView, slot: Slot) -> Self {
+        let is_row = drawing.places.table.has_rows;
         let Slot { body, line, .. } = slot;
         let inside = Area::around(body.centre(), (body.width - 4.0, body.height));
         let holders = Bench::new(inside, lock.holders.len(), 1);
-        let line = if is_wide { line } else { Area::around(line.centre(), (line.width, 36.0)) };
-        let waiters = Bench::new(line, lock.queue.len(), if is_wide { EMPTY_PLACES } else { 1 });
-        Self { drawing, lock, slot, is_wide, holders, waiters }
+        let line = if is_row { line } else { Area::around(line.centre(), (line.width, 36.0)) };
+        let waiters = Bench::new(line, lock.queue.len(), if is_row { EMPTY_PLACES } else { 1 });
+        Self { drawing, lock, slot, is_row, holders, waiters }
     }
 
-    fn draw(&self) -> Html {
+    fn draw(&self) -> Item {
         let Self { drawing, lock, slot, holders, waiters, .. } = *self;
         let filled = holders.pitch * real(holders.places as u64) + slot.body.height * 0.2;
         let across = filled.max(slot.body.height * 1.22).min(slot.body.width);
@@ -138,16 +135,16 @@ impl<'a> Lock<'a> {
         };
         // The order of the clients is fixed, so that a disc glides from the line to the padlock.
         let discs = drawing.locks.clients.iter().flat_map(|client| self.discs(client)).flatten();
-        html! {
-            <g key={lock.name.clone()} class="lock-row" data-resource={lock.name.clone()}>
-                { padlock(classes!(class), body, drawing.places.shackle) }
-                <g>{ self.line(body) }</g>
-                <g>{ self.name() }</g>
-                <g>{ for self.notes().into_iter().flatten() }</g>
-                <g>{ for discs }</g>
-                <g>{ for holders.rest("rest on-case").into_iter().chain(waiters.rest("rest")) }</g>
-            </g>
-        }
+        let parts = [
+            padlock(class, body, drawing.places.table.shackle),
+            self.line(body),
+            self.name(),
+            self.notes(),
+            list(discs),
+            holders.rest("rest on-case"),
+            waiters.rest("rest"),
+        ];
+        group("lock-row", parts).key(lock.name.clone()).with("data-resource", lock.name.clone())
     }
 
     /// Lists the holders' modes. Only a bug makes them more than one.
@@ -157,30 +154,23 @@ impl<'a> Lock<'a> {
     }
 
     /// Draws the line's walls and free places, and the arrow from a waiter to the padlock.
-    fn line(&self, body: Area) -> Html {
+    fn line(&self, body: Area) -> Item {
         let (line, waiters) = (self.slot.line, self.waiters);
         let mut dots = String::new();
         for at in (self.lock.queue.len()..waiters.places).map(|nth| waiters.place(nth)) {
             dots += &format!("M{} {}h.1", tenths(at.x), tenths(at.y));
         }
-        let dots = html! { <path class="places" d={dots} /> };
-        if !self.is_wide {
+        let dots = path("places", dots);
+        if !self.is_row {
             return dots;
         }
         let [x, y, across, down] = [line.left, line.top, line.width, line.height].map(tenths);
-        let ends = [line.left - 3.0, body.left + body.width + 4.0];
+        let ends = [line.left - 3.0, body.right() + 4.0];
         let [from, to] = ends.map(|x| Point::new(x, line.centre().y));
         let (way, head) = arrow([from, from, to], (9.0, 5.0));
-        html! {
-            <>
-                { rounded("floor", line, 0.0) }
-                <path class="walls" d={format!("M{x} {y}h{across}m0 {down}h-{across}")} />
-                { dots }
-                if !self.lock.queue.is_empty() {
-                    <path class="onward" d={way + &head} />
-                }
-            </>
-        }
+        let walls = path("walls", format!("M{x} {y}h{across}m0 {down}h-{across}"));
+        let onward = (!self.lock.queue.is_empty()).then(|| path("onward", way + &head));
+        list([rect("floor", line, 0.0), walls, dots, onward.into()])
     }
 
     /// Lists the mode and the tokens of the holders, or says that there are none.
@@ -201,34 +191,29 @@ impl<'a> Lock<'a> {
         facts
     }
 
-    /// Draws the resource's name, and in a wide table as many facts below it as have room.
-    fn name(&self) -> Html {
+    /// Draws the resource's name, and in a row as many facts below it as have room.
+    fn name(&self) -> Item {
         let (area, name) = (self.slot.name, &self.lock.name);
-        if !self.is_wide {
-            return match bold_width(name) * 1.25 <= area.width {
-                true => word("resource medium", Point::new(area.middle(), area.top + 13.0), name),
-                false => bold("resource", area.centre(), name, area.width),
-            };
+        if !self.is_row {
+            return heading("resource", area.centre(), Font::BOLD.sized(15.0), name, area.width);
         }
-        let room = if self.drawing.places.has_notes { area.height / LINE + 0.9 } else { 1.0 };
-        let mut lines: Vec<String> = Vec::new();
-        for fact in self.facts().iter().map(|fact| wrapped(fact, area.width)) {
-            if real((lines.len() + fact.len()) as u64) <= room.max(1.0) {
+        let (font, mut lines) = (Font::PLAIN.start(), Vec::new());
+        for fact in self.facts().iter().map(|fact| font.fit(&[fact], area.width, 3)) {
+            if LINE * real((1 + lines.len() + fact.len()) as u64) <= area.height {
                 lines.extend(fact);
             }
         }
-        let top = area.centre().y - real(lines.len() as u64) * LINE / 2.0;
+        let below = LINE * real(lines.len() as u64);
+        let top = (self.slot.body.centre().y - below / 2.0).min(area.bottom() - below - 7.0);
         let at = |nth: u8| Point::new(area.left, top + LINE * f64::from(nth));
-        let name = match bold_width(name) * 1.5 <= area.width && room > 1.0 {
-            true => word("resource large start", Point::new(area.left, top + 2.0), name),
-            false => bold("resource start", at(0), name, area.width),
-        };
-        let line = |(nth, text): (u8, &String)| plain("quiet start", at(nth), text, area.width);
-        html! { <>{ name }<g>{ for (1..).zip(&lines).map(line) }</g></> }
+        let large = Font::BOLD.sized((area.height * 0.27).clamp(13.0, 18.0)).start();
+        let above = at(0).shifted(0.0, (15.0 - large.size) / 2.0);
+        let lines = (1..).zip(&lines).map(|(nth, line)| text("quiet", at(nth), font, line));
+        list([heading("resource", above, large, name, area.width), list(lines)])
     }
 
     /// Draws the notes below the padlock and the line: a holder's doubt, and an unusual request.
-    fn notes(&self) -> [Option<Html>; 2] {
+    fn notes(&self) -> Item {
         let Self { drawing, lock, slot: Slot { body, line, .. }, .. } = *self;
         let language = drawing.page.language;
         let doubt = lock.holders.iter().find(|it| !it.believed).map(|holder| {
@@ -238,10 +223,10 @@ impl<'a> Lock<'a> {
                 doubt(language, drawing.locks, holder.client, &lock.name)
             )
         });
-        // A narrow table has no other place for the facts.
-        let mut facts = if self.is_wide { Vec::new() } else { self.facts() };
+        // A column has no other place for the facts.
+        let mut facts = if self.is_row { Vec::new() } else { self.facts() };
         facts.extend(doubt);
-        while facts.len() > 1 && width(&facts.join(" · ")) > body.width {
+        while facts.len() > 1 && !Font::PLAIN.fits(&facts.join(" · "), body.width) {
             facts.pop();
         }
         let seated = || lock.queue.iter().take(self.waiters.seated);
@@ -252,29 +237,26 @@ impl<'a> Lock<'a> {
             None if readers.is_empty() => String::new(),
             None => format!("{readers}: {}", mode_name(language, "s")),
         };
-        let note = |class, area: Area, text: &str| {
-            let (at, room) = (Point::new(area.middle(), area.bottom() + 8.5), area.width + 4.0);
-            let room = if self.is_wide { room + 16.0 } else { room };
-            let fits = drawing.places.has_notes && !text.is_empty() && width(text) < room * 1.1;
-            fits.then(|| plain(class, at, text, room))
+        let note = |class, area: Area, forms: &[&str]| {
+            let at = Point::new(area.middle(), area.bottom() + 8.5);
+            let room = area.width + if self.is_row { 12.0 } else { 4.0 };
+            let is_shown = drawing.places.table.has_notes && !forms[0].is_empty();
+            Item::from(is_shown.then(|| fitted(class, at, Font::PLAIN, forms, room)))
         };
-        [note("quiet", body, &facts.join(" · ")), note("wish", line, &wish)]
+        let wish = note("wish", line, &[&wish, mode_name(language, "s")]);
+        list([note("quiet", body, &[&facts.join(" · ")]), wish])
     }
 
     /// Draws a client in the padlock and in the line. It is in both while it waits for an upgrade.
-    fn discs(&self, client: &LockerView) -> [Option<Html>; 2] {
+    fn discs(&self, client: &LockerView) -> [Option<Item>; 2] {
         let Self { drawing, lock, holders, waiters, .. } = *self;
         let (Drawing { locks, page, .. }, name) = (*drawing, client.name);
-        let disc = |key: String, class: Classes, (bench, nth): (Bench, usize), title: String| {
-            let size = if bench.radius >= 17.0 { "medium" } else { "" };
-            let content = html! {
-                <g onclick={page.act::<MouseEvent>(run::Action::Touch(client.node))}>
-                    <title>{ title }</title>
-                    <circle r={tenths(bench.radius)} />
-                    { word(size, Point::new(0.0, 4.6), &name.to_string()) }
-                </g>
-            };
-            gliding(key, classes!("lock-seat", class), bench.place(nth), content)
+        let seat = |key: String, class, (bench, nth): (Bench, usize), tooltip: String| {
+            let font = Font::BOLD.sized(if bench.radius >= 17.0 { 15.0 } else { 12.0 });
+            let face = disc("", Point::ORIGIN, bench.radius).role(Role::Sign);
+            let parts = [title(tooltip), face, text("", Point::ORIGIN, font, &name.to_string())];
+            let touch = Handlers::acting(page, run::Action::Touch(client.node));
+            group("lock-seat glides", parts).class(class).on(touch).key(key).at(bench.place(nth))
         };
         let held = lock.holders.iter().take(holders.seated).position(|it| it.client == name);
         let holder = held.map(|nth| {
@@ -285,7 +267,7 @@ impl<'a> Lock<'a> {
             });
             let flags = [is_awaited.then_some("lit"), (!holder.believed).then_some("unaware")];
             let title = held_lock(page.language, name, holder.mode, holder.token);
-            disc(name.to_string(), classes!("holds", flags[0], flags[1]), (holders, nth), title)
+            seat(name.to_string(), classes!("holds", flags[0], flags[1]), (holders, nth), title)
         });
         let queued = lock.queue.iter().take(waiters.seated).position(|it| it.client == name);
         let waiter = queued.map(|nth| {
@@ -294,7 +276,7 @@ impl<'a> Lock<'a> {
                 [locks.cycle.contains(&name).then_some("lit"), (mode == "s").then_some("shared")];
             let key = if held.is_some() { format!("{name} again") } else { name.to_string() };
             let title = format!("{name} {}", mode_name(page.language, mode));
-            disc(key, classes!("waits", flags[0], flags[1]), (waiters, nth), title)
+            seat(key, classes!("waits", flags[0], flags[1]), (waiters, nth), title)
         });
         [holder, waiter]
     }
