@@ -196,7 +196,8 @@ fn a_crashed_client_has_the_shared_sign_and_word_in_both_pictures() {
 #[test]
 fn the_shop_s_deadlock_has_only_those_who_take_part_and_no_script() {
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Visit(None, "story=system-demo&step=13".into()))]);
+    model.run.window.reduced_motion = true;
+    act(&mut model, [Action::Open(Open::Visit(None, "story=system-tour-6a&step=1".into()))]);
     settle(&mut model);
     let page = Rendered::of(&model);
     assert_eq!(page.texts(".locker .name"), ["c1 ", "c2 "]);

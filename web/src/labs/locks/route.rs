@@ -80,7 +80,12 @@ impl Route {
     }
 
     fn middle(self) -> Point {
-        self.inwards(self.depth() - self.radius)
+        self.beside(0.0)
+    }
+
+    /// Returns the point at this distance outside the arc's middle.
+    pub(crate) fn beside(self, distance: f64) -> Point {
+        self.inwards(self.depth() - self.radius - distance)
     }
 
     /// Returns about the arc's length.

@@ -46,6 +46,7 @@ impl Seating {
         let radius = match clients {
             ..=2 => (size * 0.125).clamp(21.0, 36.0),
             3 | 4 => (size * 0.095).clamp(20.0, 31.0),
+            5 | 6 => (size * 0.07).clamp(20.0, 24.0),
             _ => (size * 0.07).clamp(19.0, 24.0),
         };
         let (across, down) = (zone.width / 2.0 - radius - 5.0, zone.height / 2.0 - radius - 3.0);

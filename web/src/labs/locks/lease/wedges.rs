@@ -128,10 +128,11 @@ pub(super) fn draw(chart: &Chart<'_>, canvas: &mut Canvas) {
 /// Labels the expiries, the tokens, the wedges and the first renewal.
 pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     let (language, lease, grants) = (chart.language, chart.places.lease, grants(chart));
-    for Point { x, y } in grants.iter().filter_map(|grant| grant.expiry(chart)) {
+    for (nth, Point { x, y }) in grants.iter().filter_map(|it| it.expiry(chart)).enumerate() {
         let text = tr!(language, "the lease expires");
         let room = Area::around(Point::new(x, y - 9.0), (2.0 * Font::BOLD.width(text), LINE));
-        if !canvas.label((Font::BOLD, BAD), text, room, &[0.5, 0.75, 0.25, 1.0, 0.0]) {
+        // The first label explains the later lines too.
+        if !canvas.label((Font::BOLD, BAD), text, room, &[0.5, 0.75, 0.25, 1.0, 0.0]) && nth == 0 {
             canvas.miss(text);
         }
     }

@@ -27,7 +27,7 @@ pub(super) fn inscription(
         Form::Narrow => 45.0,
     };
     let title = tr!(page.language, "Deadlock");
-    let font = Font::BOLD.sized(20.0).shrunk(title, room - 26.0);
+    let font = Font::BOLD.sized(20.0).shrunk(title, room - 32.0);
     let (font, head) = (Font { is_bold: font.fits(title, room), ..font }, 1.4 * font.size);
     // Without cards, only the circle can show the ages that decide the victim.
     let shows_ages = places.cards.len() < places.seating.homes.len() && locks.cycle.len() == 2;

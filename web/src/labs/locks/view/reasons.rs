@@ -19,7 +19,7 @@ const MIN_WORDY_RADIUS: f64 = 84.0;
 const MIN_VISIBLE: f64 = 60.0;
 /// The costs of covering a text or a client, and a piece of an arrow, as distances.
 const TEXT_COST: f64 = 200.0;
-const ARROW_COST: f64 = 30.0;
+const ARROW_COST: f64 = 50.0;
 
 /// Labels the arrows, clear of the area that is `inscribed` in a deadlock.
 pub(super) fn labels(drawing: &Drawing<'_>, arrows: &[Arrow<'_>], inscribed: Option<Area>) -> Item {
@@ -48,7 +48,8 @@ pub(super) fn labels(drawing: &Drawing<'_>, arrows: &[Arrow<'_>], inscribed: Opt
         let pieces = avoided.flat_map(|(.., route)| route.points());
         let mut obstacles = taken.clone();
         obstacles.extend(pieces.map(|at| round(at, 8.0, ARROW_COST)));
-        let area = place(Area::around(route.points()[0], size), None, &obstacles, seating.zone);
+        let home = route.beside(if is_short { 13.0 } else { 0.0 });
+        let area = place(Area::around(home, size), None, &obstacles, seating.zone);
         if taken.iter().any(|it| it.is_covered_by(area)) {
             return Some(left_out(&line));
         }

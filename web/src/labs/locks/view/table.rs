@@ -12,7 +12,7 @@ use crate::labs::locks::view::{Drawing, held_lock, mode_name};
 use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{
-    Font, Handlers, Item, Role, disc, fitted, group, list, paragraph, path, rect, text, title,
+    Font, Handlers, Item, Role, disc, fitted, group, list, path, rect, text, title,
 };
 use crate::shared::run;
 use crate::shared::words::number::{real, tenths};
@@ -35,12 +35,13 @@ pub(super) fn table(drawing: &Drawing<'_>) -> Item {
 fn heads(drawing: &Drawing<'_>, Slot { body, line, .. }: Slot) -> Item {
     let (language, table) = (drawing.page.language, &drawing.places.table);
     if table.has_rows {
-        let top = body.top - table.shackle - 2.0 * LINE - 1.0;
-        let head = |area: Area, text| {
-            paragraph("quiet", Area { top, height: 2.0 * LINE, ..area }, Font::BOLD, &[text])
+        let y = body.top - table.shackle - 14.0;
+        let head = |area: Area, forms: &[&str]| {
+            fitted("quiet", Point::new(area.middle(), y), Font::BOLD, forms, area.width + 6.0)
         };
-        let waiting = head(line, tr!(language, "Waiting, in order"));
-        return list([head(body, tr!(language, "Held by")), waiting]);
+        let short = tr!(language, "Waiting", context = "the clients in a lock's queue");
+        let waiting = head(line, &[tr!(language, "Waiting, in order"), short]);
+        return list([head(body, &[tr!(language, "Held by")]), waiting]);
     }
     let head = |area: Area, text| {
         fitted("quiet", Point::new(3.0, area.centre().y), Font::PLAIN.start(), &[text], GUTTER)
