@@ -115,7 +115,7 @@ impl Canvas {
 
     /// Writes a text at a free place within `room`, and tells whether there was one.
     pub(super) fn label(&mut self, pen: Pen, text: &str, room: Area, along: &[f64]) -> bool {
-        let found = self.find(room, (pen.0.width(text) + MARGIN, LINE), along);
+        let found = self.find(room, (pen.0.width(text) + 1.0, LINE), along);
         found.inspect(|area| self.text(pen, area.centre(), text)).is_some()
     }
 

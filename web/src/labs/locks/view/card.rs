@@ -18,7 +18,7 @@ type Remark = (&'static str, String, f64);
 /// Draws the card of the `nth` client. `keys` is the part of its room that its keys take.
 pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<Area>) -> Item {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
-    let Area { left, width, .. } = room.inset(if room.width < 108.0 { 4.0 } else { 6.0 }, 0.0);
+    let Area { left, width, .. } = room.inset(if room.width < 108.0 { 4.0 } else { 5.0 }, 0.0);
     let mut top = keys.map_or(room.top + CARD_HEAD - 3.0, Area::bottom);
     let (font, mut drawn) = (Font::PLAIN.start(), Vec::new());
     for (class, remark, filled) in remarks(drawing, nth, keys.is_some(), width) {
