@@ -1,7 +1,5 @@
 //! The shapes of the lock lab: the padlock, headings and buttons.
 
-use yew::Classes;
-
 use crate::labs::Action;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Handlers, Item, Role, fitted, group, list, path, rect};
@@ -13,14 +11,13 @@ pub(super) const LINE: f64 = 15.0;
 
 /// Draws a padlock with this `body`, below a shackle of this height. With the class `free` it is
 /// open, and with `shared` it has the colour of readers.
-pub(crate) fn padlock(class: impl Into<Classes>, body: Area, shackle: f64) -> Item {
-    let class: Classes = class.into();
+pub(crate) fn padlock(class: &'static str, body: Area, shackle: f64) -> Item {
     let thickness = body.height * 0.15;
     let half = body.height * 0.36;
     let bend = half.min(shackle - thickness / 2.0);
     let leg = shackle - thickness / 2.0 - bend + 2.0;
     let [x, y] = [body.middle() + half, body.top + 2.0].map(tenths);
-    let (is_free, keyhole) = (class.contains("free"), (thickness, body.height * 0.4));
+    let (is_free, keyhole) = (class == "free", (thickness, body.height * 0.4));
     // An open shackle has swung round its right leg, and its left leg ends above the body.
     let (across, sweep, end) =
         if is_free { (2.0 * half, 1, leg * 0.2) } else { (-2.0 * half, 0, leg) };

@@ -52,13 +52,7 @@ impl Picture<'_> {
             let height = 0.62 * area.height.min(40.0);
             Area::new(left + 3.0, area.bottom() - height, pitch - 6.0, height)
         };
-        let draw = |class: &'static str, left| {
-            crate::shared::picture::raw(padlock(
-                class.into(),
-                body(left),
-                0.36 * area.height.min(40.0),
-            ))
-        };
+        let draw = |class, left| padlock(class, body(left), 0.36 * area.height.min(40.0));
         let mut spare =
             area.width - pitch * real(count as u64) - if hidden > 0 { COUNT } else { 0.0 };
         let (mut left, mut parts) = (area.left, Vec::new());
