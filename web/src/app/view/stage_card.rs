@@ -152,7 +152,7 @@ fn drawn(
     // A diagram has no inboxes, so only a story keeps it in the manual mode.
     let may_be_diagram = !shown.run.scene.view.manual || model.is_none_or(|it| it.story.is_some());
     if let Some(diagram) =
-        viewer().filter(|_| may_be_diagram).and_then(|it| it.diagram(shown.run, page))
+        viewer().filter(|_| may_be_diagram).and_then(|it| it.diagram(shown, page))
     {
         return diagram;
     }
@@ -166,6 +166,9 @@ fn drawn(
 /// Returns the open run's picture, and its bounds.
 #[cfg(test)]
 pub(crate) fn picture_of(model: &Model, page: &Context) -> (Item, Area) {
+    if let Some(diagram) = stage::space_time::Diagram::of(&model.run) {
+        return diagram.picture(&model.per_run.interventions, &page.of(Action::Interventions));
+    }
     composed(Some(model), &model.shown(), page, [marked(model, page), Item::default()]).1
 }
 

@@ -59,7 +59,7 @@ pub trait Viewer: Sync {
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
 
     /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
-    fn diagram(&self, run: &Run, page: &Context) -> Option<Html>;
+    fn diagram(&self, shown: &Shown<'_>, page: &Context) -> Option<Html>;
 
     /// Draws the buttons that show and hide the log table and the map, where there are any.
     fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -191,8 +191,8 @@ impl Viewer for WholeViewer {
         details
     }
 
-    fn diagram(&self, run: &Run, page: &Context) -> Option<Html> {
-        Some(Diagram::of(run)?.draw(&page.of(Action::Interventions)))
+    fn diagram(&self, shown: &Shown<'_>, page: &Context) -> Option<Html> {
+        Some(Diagram::of(shown.run)?.draw(shown.interventions, &page.of(Action::Interventions)))
     }
 
     fn switches(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -47,7 +47,7 @@ impl Layout {
 
     /// Returns the arc between two cards of a row, on the side of the homes.
     fn arc(&self, one: Area, other: Area, beside: f64) -> Lane {
-        let homes = self.card(self.cache().map_or(0, |places| places.caches));
+        let homes = self.card((0..self.bodies()).rfind(|card| self.shows(*card)).unwrap_or(0));
         let flight = self.cache().map_or(FLIGHT, |places| places.flight);
         let below = one.top < homes.top;
         let (y, down) = if below { (one.bottom(), 1.0) } else { (one.top, -1.0) };
@@ -71,8 +71,9 @@ impl Layout {
             Form::Narrow => (0.0, self.width),
             Form::Wide => {
                 let caches = self.cache().map_or(1, |places| places.caches);
-                let last = self.card(caches - 1);
-                (self.card(0).left, last.left + last.width)
+                let cards = (0..caches).filter(|it| self.shows(*it)).map(|it| self.card(it));
+                let row = cards.reduce(Area::union).unwrap_or(self.bounds());
+                (row.left, row.right())
             }
         }
     }

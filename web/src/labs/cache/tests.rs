@@ -233,7 +233,8 @@ fn the_lease_of_a_crashed_cache_runs_on_until_it_expires_at_the_home() {
     let file = r#"{ "lockstep": 1, "lab": "cache", "until": "300ms",
         "config": { "features": { "cache_lease": 100 }, "network": { "delay": ["5ms", "5ms"] } },
         "choices": [ { "at": "50ms", "crash": "n1" } ] }"#;
-    let left = |time_us| lease::share_left(&view_at(file, time_us).caches[0]).expect("leases");
+    let left =
+        |time_us| lease::share_left(&view_at(file, time_us).caches[0], |_| true).expect("leases");
     assert!(left(60_000) > left(90_000) && left(90_000) > 0.0);
     assert!(left(160_000) <= 0.0);
 }
@@ -295,7 +296,7 @@ fn moving_tokens(model: &Model) -> Vec<String> {
     tokens::of(&model.run, cache).into_iter().filter_map(describe).collect()
 }
 
-fn told(link: &str) -> Model {
+pub(crate) fn told(link: &str) -> Model {
     let mut model = page();
     act(&mut model, [Action::Open(Open::Link(link.to_owned()))]);
     settle(&mut model);
@@ -373,13 +374,13 @@ fn the_tour_and_a_phone_show_the_four_states() {
     assert_eq!(shown_picture(&model), Picture::Transient);
     let mut phone = told("tour=6c&step=4");
     act(&mut phone, [Action::Page(Page::Window(Window::Form(Form::Narrow)))]);
-    assert_eq!((shown_picture(&phone), phone.run.scene.layout.bodies()), (Picture::States, 0));
+    assert_eq!(shown_picture(&phone), Picture::States);
     let mut phone = told("story=cache-read-modified&step=2");
-    for (height_px, cards_and_messages) in [(250, (0, 0)), (450, (4, 2))] {
+    for height_px in [250, 450] {
         let window = [Window::Form(Form::Narrow), Window::Stage([390, height_px])];
         act(&mut phone, window.map(|change| Action::Page(Page::Window(change))));
         let scene = &phone.run.scene;
-        assert_eq!((scene.layout.bodies(), scene.view.messages.len()), cards_and_messages);
+        assert_eq!((scene.layout.bodies(), scene.view.messages.len()), (4, 2));
     }
 }
 

@@ -18,6 +18,9 @@ pub(super) const GUTTER: f64 = 140.0;
 const GUTTER_FROM: f64 = 780.0;
 /// The most height that the picture needs. A higher room enlarges it instead.
 const AMPLE_HEIGHT: f64 = 330.0;
+/// The height of the laboratory's picture on a phone, and the least height of a pair's two charts.
+const NARROW_HEIGHT: f64 = 430.0;
+const LEAST_CHARTS: f64 = 194.0;
 /// The width of the column of verdicts.
 const VERDICTS: f64 = 200.0;
 /// The least height of a row of truth, and that of a verdict below the chart.
@@ -48,18 +51,22 @@ pub(super) struct Places {
 }
 
 /// Lays out a run's picture of `subject`.
-pub(super) fn lay_out(session: &Session, subject: Subject, room: Room) -> Layout {
-    of_nodes(session.names().servers, subject, room)
+pub(super) fn lay_out(session: &Session, subject: Subject, room: Room, told: bool) -> Layout {
+    of_nodes(session.names().servers, subject, room, told)
 }
 
-fn of_nodes(nodes: u8, mut subject: Subject, room: Room) -> Layout {
+fn of_nodes(nodes: u8, mut subject: Subject, room: Room, told: bool) -> Layout {
     // A run beside another one takes over its subject, but may have fewer nodes.
     if subject.pair.0.0.max(subject.pair.1.0) >= nodes {
         subject.pair = (NodeId(0), NodeId(1));
     }
     let frame = Layout::frame(nodes, room.form);
     let is_narrow = room.form == Form::Narrow;
-    let (width, height) = if is_narrow { (frame.width, 0.0) } else { wide_size(room) };
+    let (width, height) = match room.form {
+        Form::Wide => wide_size(room),
+        Form::Narrow if told => room.upright(),
+        Form::Narrow => (frame.width, NARROW_HEIGHT),
+    };
     let has_gutter = width >= GUTTER_FROM;
     let whole = Area::new(0.0, 0.0, width, if has_gutter { height } else { height.max(290.0) });
     let mut places = Places {
@@ -78,6 +85,7 @@ fn of_nodes(nodes: u8, mut subject: Subject, room: Room) -> Layout {
         false => places.place_everyone(nodes),
     };
     Layout {
+        told,
         width,
         height: places.whole.height,
         others: cards.into_iter().map(|card| card.map_or(OFF_STAGE, Area::card)).collect(),
@@ -173,13 +181,10 @@ impl Places {
         let width = (self.whole.width - left - 6.0).min(count * 240.0);
         let side = (width / count - 6.0).min(if is_few { 40.0 } else { 32.0 });
         let arcs = match self.is_narrow {
-            true => 56.0,
+            true => self.whole.height * 0.2,
             false => self.whole.height * if is_few { 0.19 } else { 0.12 },
         };
         let line = self.head() + arcs + side + 22.0;
-        if self.is_narrow {
-            self.whole.height = line + self.neck() + (count * 64.0).min(236.0) + 6.0;
-        }
         self.divide((left, width), line, self.whole.height - 6.0);
         let y = line - 22.0 - side / 2.0;
         let centre = |node| Point::new(self.truth.column(node, nodes).middle(), y);
@@ -189,7 +194,8 @@ impl Places {
     fn place_pair(&mut self, nodes: u8) -> Vec<Option<Area>> {
         let has_probes = self.subject.group().is_some();
         let has_curves = self.subject.curves().next().is_some();
-        let line = self.head() + self.truth_height(nodes, has_curves);
+        let charts = if self.is_narrow { self.place_verdicts_below() } else { 0.0 };
+        let line = self.head() + self.truth_height(nodes, has_curves, charts);
         let left = if self.has_gutter {
             GUTTER + 56.0
         } else if has_probes {
@@ -198,23 +204,7 @@ impl Places {
             54.0
         };
         if self.is_narrow {
-            let below = if has_probes {
-                70.0
-            } else if has_curves {
-                146.0
-            } else {
-                104.0
-            };
-            let bottom = line + self.neck() + below;
-            let height = match u8::try_from(self.subject.listed.len()).unwrap_or(0) {
-                ..=1 => 50.0,
-                2 => 78.0,
-                count => f64::from(count.div_ceil(2)) * VERDICT,
-            };
-            self.verdicts =
-                Area::new(8.0, bottom + AXIS, self.whole.width - 12.0, HEADING + height);
-            self.whole.height = self.verdicts.bottom() + 2.0;
-            self.divide((left, self.whole.width - left - 8.0), line, bottom);
+            self.divide((left, self.whole.width - left - 8.0), line, self.verdicts.top - AXIS);
         } else {
             let (right, height) = (self.whole.width - VERDICTS - 4.0, self.whole.height);
             self.verdicts = Area::new(right, line + 4.0, VERDICTS, height - line - 4.0);
@@ -236,27 +226,35 @@ impl Places {
         (0..nodes).map(NodeId).map(card).collect()
     }
 
-    /// Returns the height of a pair's truth, and sets the number of its rows.
-    fn truth_height(&mut self, nodes: u8, has_curves: bool) -> f64 {
+    /// Puts the verdicts at the foot of a phone's picture. Returns the height left for the charts.
+    fn place_verdicts_below(&mut self) -> f64 {
+        let height = HEADING
+            + match u8::try_from(self.subject.listed.len()).unwrap_or(0) {
+                ..=1 => VERDICT,
+                2 => 64.0,
+                count => f64::from(count.div_ceil(2)) * VERDICT,
+            };
+        let fixed = self.head() + self.neck() + AXIS + height;
+        self.whole.height = self.whole.height.max(fixed + LEAST_CHARTS);
+        self.verdicts = Area::new(8.0, self.whole.height - height, self.whole.width - 12.0, height);
+        self.whole.height - fixed
+    }
+
+    /// Returns the height of a pair's truth, and sets the number of its rows. On a phone, truth and
+    /// belief share the height `charts`.
+    fn truth_height(&mut self, nodes: u8, has_curves: bool, charts: f64) -> f64 {
         let (height, is_two) = (self.whole.height, nodes == 2);
         if self.subject.group().is_some() {
             return match self.is_narrow {
-                true if is_two => 170.0,
-                true => 206.0,
+                true => charts * if is_two { 0.7 } else { 0.76 },
                 false => height * if is_two { 0.5 } else { 0.57 } - self.head(),
             };
         }
         let room = match self.is_narrow {
-            true => {
-                if has_curves {
-                    100.0
-                } else {
-                    154.0
-                }
-            }
+            true => charts * if has_curves { 0.43 } else { 0.62 },
             false => height * if has_curves { 0.35 } else { 0.46 } - self.head(),
         };
-        let least = if self.is_narrow { 48.0 } else { ROW };
+        let least = if self.is_narrow { 40.0 } else { ROW };
         let fits = |rows: &u8| f64::from(*rows) * least + 4.0 <= room;
         self.rows = (2..=self.subject.branches).rfind(fits).unwrap_or(1);
         let single = if has_curves { 66.0 } else { 104.0 };
@@ -280,7 +278,9 @@ pub(super) fn arc(layout: &Layout, from: usize, to: usize, beside: f64) -> Optio
     }
     let longest = layout.place(layout.bodies() - 1).x - layout.place(0).x;
     let share = (start.middle() - end.middle()).abs() / longest;
-    let rise = (start.top - places.truth.top - 10.0) * (0.2 + 0.8 * share);
+    // On a phone, the label of a cut needs a line of its own between the title and the arc.
+    let headroom = if places.is_narrow { 30.0 } else { 10.0 };
+    let rise = (start.top - places.truth.top - headroom) * (0.2 + 0.8 * share);
     let [from, to] = [start, end].map(|card| Point::new(card.middle(), card.top - 2.0));
     let via = Point::new(f64::midpoint(from.x, to.x), from.y - 2.0 * rise + aside);
     Some(Lane { from, to, via: Some(via) })
@@ -304,7 +304,7 @@ mod tests {
                 let (by, usual) = (by.to_vec(), Subject::of_config(&session));
                 let subject = Subject { is_pair, branches, listed: by.clone(), by, ..usual };
                 let what = format!("{nodes} {subject:?} {room:?}");
-                let layout = of_nodes(nodes, subject, room);
+                let layout = of_nodes(nodes, subject, room, branches > 1);
                 let places = Places::of(&layout).expect("the layout has places");
                 let shown = (0..layout.bodies()).filter(|node| layout.shows(*node));
                 let mut areas: Vec<Area> = shown.map(|node| layout.card(node)).collect();

@@ -31,7 +31,7 @@ use crate::labs::detectors::subject::Subject;
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
-use crate::shared::picture::{Item, raw};
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::Group;
@@ -58,18 +58,18 @@ impl LabStage for DetectorsPage {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        geometry::lay_out(session, Subject::of_config(session), room)
+        geometry::lay_out(session, Subject::of_config(session), room, false)
     }
 
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
-        Layout { told: true, ..self.layout(session, room) }
+        geometry::lay_out(session, Subject::of_config(session), room, true)
     }
 
     /// Keeps the subject of the picture.
     fn resized(&self, session: &Session, shown: &Layout, room: Room) -> Layout {
         let subject = Places::of(shown).map(|places| places.subject.clone());
         let subject = subject.unwrap_or_else(|| Subject::of_config(session));
-        Layout { told: shown.told, ..geometry::lay_out(session, subject, room) }
+        geometry::lay_out(session, subject, room, shown.told)
     }
 
     /// Removes the messages of the nodes that a pair's picture leaves out.
@@ -122,11 +122,11 @@ impl LabPage for DetectorsPage {
     }
 
     fn backdrop(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::backdrop(shown, page).unwrap_or_default())
+        view::backdrop(shown, page).into()
     }
 
     fn cast(&self, shown: &Shown<'_>, page: &Page<Action>) -> Item {
-        raw(view::cast(shown, page).unwrap_or_default())
+        view::cast(shown, page).into()
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {

@@ -84,7 +84,7 @@ pub(super) fn stage(layout: &Layout, view: &mut LabView) {
     if !lab.has_raft() {
         view.servers.clear();
     }
-    if matches!(lab, Lab::Locks | Lab::Detectors) {
+    if matches!(lab, Lab::Locks | Lab::Cache | Lab::Detectors) {
         STAGES.of(lab).stage(layout, view);
     }
 }

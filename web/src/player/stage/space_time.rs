@@ -11,9 +11,13 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
-use crate::player::interventions::{Action, condition};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Form, Point};
+use crate::player::interventions::{Action, Interventions, condition};
+use crate::player::stage::node::{Node, Outline};
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::picture::signs::{Outage, hatching};
+use crate::shared::picture::{
+    Font, Handlers, Item, Role, disc, group, list, path, rect, svg, text,
+};
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::number::{fraction, real, tenths};
@@ -25,8 +29,9 @@ const LETTERS: [&str; 12] = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "
 const MAX_NODES: u8 = 3;
 /// The radius of an event's dot.
 const RADIUS: f64 = 12.0;
-/// The width of a character of a clock.
-const CHARACTER: f64 = 8.5;
+/// The types of a clock and of a name.
+const CLOCK: Font = Font::BOLD.sized(16.0);
+const NAME: Font = Font::BOLD.sized(15.0);
 
 /// The contents of a diagram.
 pub(crate) struct Diagram<'a> {
@@ -53,26 +58,39 @@ impl<'a> Diagram<'a> {
         (ticks.len() <= LETTERS.len()).then_some(Self { run, clock, ticks })
     }
 
-    /// Draws the events up to the cursor, and the messages in flight.
-    pub(crate) fn draw(&self, page: &Page<Action>) -> Html {
-        let (form, view_box) =
-            if self.is_wide() { ("wide", "0 0 860 320") } else { ("narrow", "-10 0 380 430") };
+    /// Draws the diagram as the stage.
+    pub(crate) fn draw(&self, interventions: &Interventions, page: &Page<Action>) -> Html {
+        let (picture, bounds) = self.picture(interventions, page);
+        let class = if self.is_wide() { "stage wide" } else { "stage narrow" };
+        let view_box = format!("0 0 {} {}", tenths(bounds.width), tenths(bounds.height));
+        html! {
+            <svg {class} viewBox={view_box} role="group" aria-label={tr!(page.language, "Stage")}>
+                { svg(picture) }
+            </svg>
+        }
+    }
+
+    /// Returns the picture of the events up to the cursor and of the messages, and its bounds.
+    pub(crate) fn picture(
+        &self,
+        interventions: &Interventions,
+        page: &Page<Action>,
+    ) -> (Item, Area) {
         let nodes = self.run.session.names().nodes();
         let past = || self.past().iter().enumerate();
         let flights = self.run.scene.view.messages.iter();
-        html! {
-            <svg
-                class={classes!("stage", "space-time", form)}
-                viewBox={view_box}
-                role="group"
-                aria-label={tr!(page.language, "Stage")}
-            >
-                <g>{ for nodes.map(|(node, name)| self.node(node, name, page)) }</g>
-                <g>{ for past().filter_map(|(index, tick)| self.delivery(index, tick)) }</g>
-                <g>{ for past().map(|(index, tick)| self.event(index, tick, page)) }</g>
-                <g>{ for flights.filter_map(|message| self.flight(message, page)) }</g>
-            </svg>
-        }
+        let parts = [
+            list(nodes.map(|(node, name)| self.node(node, name, interventions, page))),
+            list(past().filter_map(|(index, tick)| self.delivery(index, tick))),
+            list(past().map(|(index, tick)| self.event(index, tick, page))),
+            list(flights.filter_map(|message| self.flight(message, page))),
+        ];
+        let (width, height) = self.size();
+        (list([hatching(), group("space-time", parts)]), Area::new(0.0, 0.0, width, height))
+    }
+
+    fn size(&self) -> (f64, f64) {
+        if self.is_wide() { (860.0, 320.0) } else { self.run.window.room().upright() }
     }
 
     fn is_wide(&self) -> bool {
@@ -89,7 +107,8 @@ impl<'a> Diagram<'a> {
         if self.is_wide() {
             Point::new(110.0 + 740.0 * share, 50.0 + 110.0 * line)
         } else {
-            Point::new(80.0 + 100.0 * line, 54.0 + 372.0 * share)
+            let (width, height) = self.size();
+            Point::new(84.0 + (width / 2.0 - 84.0) * line, 57.0 + (height - 61.0) * share)
         }
     }
 
@@ -99,37 +118,39 @@ impl<'a> Diagram<'a> {
     }
 
     /// Draws a node's line, headed by its name and its present clock.
-    fn node(&self, node: NodeId, name: NodeName, page: &Page<Action>) -> Html {
+    fn node(
+        &self,
+        node: NodeId,
+        name: NodeName,
+        interventions: &Interventions,
+        page: &Page<Action>,
+    ) -> Item {
         let (start, end) = (self.point(node, 0.0), self.point(node, 1.0));
         let (dx, dy) = if self.is_wide() { (-44.0, 0.0) } else { (0.0, -25.0) };
         let clock = self.clock.text(self.run.session.names(), &stamp_of(self.past(), node));
         let (is_up, is_paused) = condition(&self.run.scene.view, node);
-        let class = classes!("process", (!is_up || is_paused).then_some("stopped"));
-        let card = html! {
-            <>
-                <rect x="-44" y="-25" width="88" height="50" rx="10" />
-                <text class="process-name" y="-6">{ name.to_string() }</text>
-                <text class="reading" y="15">{ clock.clone() }</text>
-            </>
-        };
-        let (at, label) = (Point::new(start.x + dx, start.y + dy), format!("{name}: {clock}"));
-        html! {
-            <g key={node.0} {class}>
-                { arrow("lifeline", start, end, 0.0) }
-                { self.button(Selection::Node(node), at, label, card, page) }
-            </g>
-        }
+        let outage = Outage::of(is_up, is_paused);
+        let content = [
+            text("process-name", Point::new(0.0, -11.0), NAME, &name.to_string()),
+            text("reading", Point::new(0.0, 10.0), CLOCK, &clock),
+        ];
+        let card =
+            Node::new(node, Outline::Card(Area::around(Point::ORIGIN, (88.0, 50.0))), outage)
+                .draw(self.run, interventions, page, content)
+                .on(Handlers::acting(page, run::Action::Select(Some(Selection::Node(node)))))
+                .named(format!("{name}: {clock}"))
+                .at(start.shifted(dx, dy));
+        group(outage.map(|_| "stopped"), [arrow("lifeline", start, end, 0.0), card])
     }
 
     /// Draws the arrow of a received message.
-    fn delivery(&self, index: usize, tick: &Tick) -> Option<Html> {
+    fn delivery(&self, index: usize, tick: &Tick) -> Option<Item> {
         let from = self.place(tick.message.from, tick.sent_at?);
-        let arrow = arrow("delivery", from, self.place(tick.node, index), RADIUS + 2.0);
-        Some(html! { <g key={index}>{ arrow }</g> })
+        Some(arrow("delivery", from, self.place(tick.node, index), RADIUS + 2.0))
     }
 
     /// Draws an event. Its clock stands on the side of the line that its arrow leaves free.
-    fn event(&self, index: usize, tick: &Tick, page: &Page<Action>) -> Html {
+    fn event(&self, index: usize, tick: &Tick, page: &Page<Action>) -> Item {
         let names = self.run.session.names();
         let (name, clock) = (names.name(tick.node), self.clock.text(names, &tick.stamp));
         let is_lower = tick.node == tick.message.from.max(tick.message.to);
@@ -137,22 +158,21 @@ impl<'a> Diagram<'a> {
         let (x, y) = if self.is_wide() {
             (0.0, side * (RADIUS + 14.0))
         } else {
-            (side * (RADIUS + 5.0 + half_width(&clock)), 0.0)
+            (side * (RADIUS + 5.0 + CLOCK.width(&clock) / 2.0), 0.0)
         };
         let send = tick.sent_at.map(|send| LETTERS[send]);
         let label = page.language.diagram_event([LETTERS[index], &name.to_string(), &clock], send);
-        let transform = translate(self.place(tick.node, index));
-        html! {
-            <g key={index} class="tick" {transform} role="img" aria-label={label}>
-                <circle r={tenths(RADIUS)} />
-                <text class="letter" y="5">{ LETTERS[index] }</text>
-                <text class="reading" x={tenths(x)} y={tenths(y + 5.5)}>{ clock }</text>
-            </g>
-        }
+        let at = self.place(tick.node, index);
+        let parts = [
+            disc("", at, RADIUS).role(Role::Sign),
+            text("letter", at, NAME, LETTERS[index]),
+            text("reading", at.shifted(x, y), CLOCK, &clock),
+        ];
+        group("tick", parts).with("role", "img").named(label)
     }
 
     /// Draws a message in flight with its stamp, on a dashed arrow to its receiver.
-    fn flight(&self, message: &MessageView, page: &Page<Action>) -> Option<Html> {
+    fn flight(&self, message: &MessageView, page: &Page<Action>) -> Option<Item> {
         let (id, ticks) = (message.id, &self.ticks);
         let send = ticks.iter().position(|tick| tick.message == id && tick.sent_at.is_none())?;
         let receipt = ticks.iter().position(|tick| tick.message == id && tick.sent_at.is_some());
@@ -160,58 +180,24 @@ impl<'a> Diagram<'a> {
         let to = self.place(id.to, receipt.unwrap_or(ticks.len()));
         // The stamp keeps clear of both ends.
         let flown = fraction(message.sent_us, message.due_us, self.run.scene.view.time_us);
-        let share = 0.35 + 0.25 * flown;
-        let at = Point::new(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+        let at = from.towards(to, 0.35 + 0.25 * flown);
         let stamp = self.clock.text(self.run.session.names(), &ticks[send].stamp);
-        let (half, names) = (half_width(&stamp) + 10.0, self.run.session.names());
+        let names = self.run.session.names();
         let label =
             page.language.message_between(&stamp, [id.from, id.to].map(|it| names.name(it)));
-        let pill = html! {
-            <>
-                <rect x={tenths(-half)} y="-13" width={tenths(2.0 * half)} height="26" rx="13" />
-                <text class="reading" y="5.5">{ stamp }</text>
-            </>
-        };
-        Some(html! {
-            <g key={message.name.to_string()} class="in-flight">
-                { arrow("delivery", from, to, RADIUS + 2.0) }
-                { self.button(Selection::Message(id), at, label, pill, page) }
-            </g>
-        })
+        let pill = rect("", Area::around(at, (CLOCK.width(&stamp) + 16.0, 26.0)), 13.0);
+        let selection = Some(Selection::Message(id));
+        let button = list([pill.role(Role::Sign), text("reading", at, CLOCK, &stamp)])
+            .button_with(Handlers::acting(page, run::Action::Select(selection)))
+            .named(label)
+            .pressed(self.run.selection == selection);
+        let parts = [arrow("delivery", from, to, RADIUS + 2.0), button];
+        Some(group("in-flight", parts).key(message.name.to_string()))
     }
-
-    /// Wraps a shape in a button that selects a node or a message.
-    fn button(
-        &self,
-        selection: Selection,
-        at: Point,
-        label: String,
-        shape: Html,
-        page: &Page<Action>,
-    ) -> Html {
-        let select = run::Action::Select(Some(selection));
-        html! {
-            <g
-                transform={translate(at)}
-                role="button"
-                tabindex="0"
-                aria-label={label}
-                aria-pressed={(self.run.selection == Some(selection)).to_string()}
-                onclick={page.act::<MouseEvent>(select)}
-                onkeydown={page.act_on_key(select)}
-            >
-                { shape }
-            </g>
-        }
-    }
-}
-
-fn half_width(clock: &str) -> f64 {
-    real(clock.len() as u64) * CHARACTER / 2.0
 }
 
 /// Draws an arrow that leaves a `gap` at both ends.
-fn arrow(class: &'static str, from: Point, to: Point, gap: f64) -> Html {
+fn arrow(class: &'static str, from: Point, to: Point, gap: f64) -> Item {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let length = (dx * dx + dy * dy).sqrt();
     let point = |along: f64, aside: f64| {
@@ -219,12 +205,8 @@ fn arrow(class: &'static str, from: Point, to: Point, gap: f64) -> Html {
         format!("{} {}", tenths(from.x + x), tenths(from.y + y))
     };
     let (tip, back) = (point(length - gap, 0.0), length - gap - 9.0);
-    html! {
-        <g {class}>
-            <path class="shaft" d={format!("M{}L{tip}", point(gap, 0.0))} />
-            <path d={format!("M{}L{tip}L{}", point(back, -5.0), point(back, 5.0))} />
-        </g>
-    }
+    let head = format!("M{}L{tip}L{}", point(back, -5.0), point(back, 5.0));
+    group(class, [path("shaft", format!("M{}L{tip}", point(gap, 0.0))), path("", head)])
 }
 
 #[cfg(test)]

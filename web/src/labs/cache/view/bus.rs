@@ -3,26 +3,26 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::view::{BusView, CacheNodeView};
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::cache::bus::BusPlace;
+use crate::labs::cache::view::card::{NAME, PLAIN};
 use crate::labs::cache::words::bus::shown_name;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, width, word};
-use crate::player::stage::links::line;
 use crate::shared::geometry::{Lane, Point};
+use crate::shared::picture::{Handlers, Item, disc, fitted, group, line, list, path, text};
 use crate::shared::run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr};
 
-/// The distance from the line to the baseline of its label, which passing messages leave free.
-const LABEL_DROP: f64 = 28.0;
+/// The distance from the line to its label, which passing messages leave free.
+const LABEL_DROP: f64 = 24.0;
 /// The distance by which the trunk between two lines stands out at the left.
 const TRUNK: f64 = 6.0;
 
 /// Draws the bus, if there is one. It lies below the cards, the messages and the marks of faults.
-pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Option<Html> {
+pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Option<Item> {
     let (layout, view) = (&shown.run.scene.layout, &shown.run.scene.view);
     let (place, bus) = (layout.bus()?, cache.bus.as_ref()?);
     let BusPlace { left, right, taps: [tap, lower_tap], memory } = place;
@@ -38,12 +38,12 @@ pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> 
         let ways = [(one.name, NodeName::Bus), (NodeName::Bus, one.name)];
         let is_cut = ways.iter().all(|way| view.cuts.contains(way));
         let class = if is_served { "stub served" } else { "stub" };
-        (!is_cut).then(|| tapped(class, stub_of(one), one.name.to_string()))
+        (!is_cut).then(|| tapped(class, stub_of(one)))
     };
-    let of_memory = |x: f64, edge: f64, y: f64, key: &str| {
-        tapped("stub", Lane::straight(Point::new(x, edge), Point::new(x, y)), key.to_owned())
+    let of_memory = |x: f64, edge: f64, y: f64| {
+        tapped("stub", Lane::straight(Point::new(x, edge), Point::new(x, y)))
     };
-    let below = has_branch.then(|| of_memory(lower_tap, memory.bottom(), lower, "below"));
+    let below = has_branch.then(|| of_memory(lower_tap, memory.bottom(), lower));
     let stubs = cache.caches.iter().filter_map(stub).chain(below);
     let at = |x: f64| Point::new(x, upper + LABEL_DROP);
     let (language, room) = (page.language, right - tap - 10.0);
@@ -54,25 +54,21 @@ pub(crate) fn bus(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> 
         (is_running && bus.serving.is_some()).then_some("busy"),
         (!is_running).then_some("stopped"),
     );
-    Some(html! {
-        <g {class} onclick={page.act::<MouseEvent>(run::Action::Touch(bus.node))}>
-            <path class="wire" d={wire} />
-            <g>{ for stubs.chain([of_memory(tap, memory.top, upper, "above")]) }</g>
-            { word("name", at(left + 2.0), "bus") }
-            { fitted("beside", at(left + 36.0), &serving(language, bus), tap - left - 44.0) }
-            { fitted("aside", at(right - 2.0), &queue(language, bus, room), room) }
-        </g>
-    })
+    let serving = serving(language, bus);
+    let request = serving.rsplit([':', '：']).next().unwrap_or(&serving);
+    let parts = [
+        path("wire", wire),
+        list(stubs.chain([of_memory(tap, memory.top, upper)])),
+        text("name", at(left + 2.0), NAME, "bus"),
+        fitted("aside", at(left + 36.0), PLAIN, &[&serving, request], tap - left - 44.0),
+        fitted("aside", at(right - 2.0), PLAIN.end(), &[&queue(language, bus, room)], room),
+    ];
+    Some(group(class, parts).on(Handlers::acting(page, run::Action::Touch(bus.node))))
 }
 
 /// Draws a stub, with a dot where it meets the line.
-fn tapped(class: &'static str, stub: Lane, key: String) -> Html {
-    html! {
-        <g {key} {class}>
-            { line("lead", stub, String::new()) }
-            <circle cx={tenths(stub.to.x)} cy={tenths(stub.to.y)} r="5.5" />
-        </g>
-    }
+fn tapped(class: &'static str, stub: Lane) -> Item {
+    group(class, [line("lead", stub), disc("", stub.to, 5.5)])
 }
 
 /// Names the request that holds the bus.
@@ -95,7 +91,7 @@ fn queue(language: Language, bus: &BusView, room: f64) -> String {
     let listed = |label: &str, names: &[NodeName]| {
         let names: Vec<String> = names.iter().map(ToString::to_string).collect();
         let text = language.with_label(label, &names.join(" "));
-        (!names.is_empty() && width(&text) <= room).then_some(text)
+        (!names.is_empty() && PLAIN.fits(&text, room)).then_some(text)
     };
     let waiting = tr!(language, "waiting");
     match bus.waiting.len() {

@@ -16,19 +16,18 @@ use lockstep_core::labs::cache::protocol::table::{
     Cell, Interconnect, Variant, cache_cell, directory_cell,
 };
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::cache::coherence::{LineState, Look, state_named, states, variant};
 use crate::labs::cache::moves_of;
-use crate::labs::cache::view::{state_class, tile};
+use crate::labs::cache::view::{bar, state_class, tile};
 use crate::labs::cache::words::bus::shown_name;
 use crate::labs::{Action, Shown};
 use crate::player::stage::drawn::arrow;
-use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::picture::{Font, Item, Role, group, list, path, rect, text, title};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Text, columns, say, text};
+use crate::shared::words::{Language, say, tr};
 
 /// The diagram of the chosen line.
 pub(crate) fn diagram(
@@ -36,11 +35,9 @@ pub(crate) fn diagram(
     page: &Page<Action>,
     cache: &CacheView,
     chosen: NodeId,
-) -> Html {
+    area: Area,
+) -> Item {
     let layout = &shown.run.scene.layout;
-    let Some(area) = layout.cache().map(|places| places.diagram) else {
-        return Html::default();
-    };
     let line = shown.run.focus.line;
     let of_directory = shown.run.focus.second_table && !cache.variant.bus;
     let (node, current, here) =
@@ -51,24 +48,19 @@ pub(crate) fn diagram(
     let head = if layout.form == Form::Wide { 10.0 } else { 26.0 };
     let drawn = Area { top: area.top + head, height: area.height - head, ..area };
     let switch = (!cache.variant.bus).then(|| switch(page, of_directory, area, layout.form));
-    html! {
-        <g class="diagram">
-            <StateDiagram
-                page={page.clone()}
-                variant={variant(&cache.variant)}
-                {of_directory}
-                area={drawn}
-                {line}
-                node={shown.run.session.names().name(node)}
-                {here}
-                {current}
-                last={last.map(|one| (one.from, one.event, one.to))}
-                recovered={last.and_then(|one| one.recovered)}
-                earlier={last.is_some_and(|one| one.step < shown.run.scene.steps())}
-            />
-            <g>{ for switch }</g>
-        </g>
-    }
+    let contents = Contents {
+        variant: variant(&cache.variant),
+        of_directory,
+        area: drawn,
+        line,
+        node: shown.run.session.names().name(node),
+        here,
+        current,
+        last: last.map(|one| (one.from, one.event, one.to)),
+        recovered: last.and_then(|one| one.recovered),
+        earlier: last.is_some_and(|one| one.step < shown.run.scene.steps()),
+    };
+    group("diagram", [draw(page.language, &contents), switch.into()])
 }
 
 /// Whose diagram it is, that one's state, and who is in which.
@@ -106,37 +98,20 @@ fn at_home(shown: &Shown<'_>, cache: &CacheView) -> Situation {
 }
 
 /// Two buttons beside the head: whose states are shown.
-fn switch(page: &Page<Action>, of_directory: bool, area: Area, form: Form) -> Html {
-    let words = [(text!("Directory"), true), (text!("Cache"), false)];
-    let (height, gap) = if form == Form::Wide { (22.0, 4.0) } else { (44.0, 8.0) };
-    let mut right = area.left + area.width;
-    let one = |(word, directory): (Text, bool)| {
-        let text = page.language.translate(word);
-        let width = (real(columns(text) as u64) * 7.0 + 14.0).max(height);
-        right -= width + gap;
-        let look = Action::from(Look::Table { of_directory: directory });
-        html! {
-            <g
-                key={text}
-                class="switch"
-                role="button"
-                tabindex="0"
-                aria-pressed={(directory == of_directory).to_string()}
-                transform={translate(Point::new(right + gap, area.top - 2.0))}
-                onclick={page.on::<MouseEvent>(look.clone())}
-                onkeydown={page.on_key(look)}
-            >
-                <rect width={tenths(width)} height={tenths(height)} rx="8" />
-                <text x={tenths(width / 2.0)} y={tenths(height / 2.0 + 4.0)}>{ text }</text>
-            </g>
-        }
+fn switch(page: &Page<Action>, of_directory: bool, area: Area, form: Form) -> Item {
+    let sides = [(tr!(page.language, "Cache"), false), (tr!(page.language, "Directory"), true)];
+    let height = if form == Form::Wide { 22.0 } else { 44.0 };
+    let width: f64 = sides.iter().map(|(name, _)| bar::switch_width(name, height)).sum();
+    let mut free = Area::new(area.right() - width, area.top - 2.0, width, height);
+    let side = |(name, is_directory)| {
+        let look = Look::Table { of_directory: is_directory };
+        bar::switch(page, &mut free, name, is_directory == of_directory, look)
     };
-    html! { <g role="group">{ for words.map(one) }</g> }
+    list(sides.map(side)).with("role", "group")
 }
 
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct Props {
-    page: Page<Action>,
+/// The contents of a diagram.
+struct Contents {
     variant: Variant,
     of_directory: bool,
     area: Area,
@@ -237,20 +212,18 @@ fn half(state: LineState) -> (f64, f64) {
     if state.is_stable() {
         (13.0, 13.0)
     } else {
-        (real(state.name().len() as u64) * 3.6 + 4.0, 9.0)
+        (Font::PLAIN.width(state.name()) / 2.0 + 4.0, 9.0)
     }
 }
 
-/// The diagram. It is drawn again only where a state has changed.
-#[component]
-fn StateDiagram(props: &Props) -> Html {
-    let page = &props.page;
-    let Props { variant, of_directory, area, line, node, here, current, last, .. } = props;
+/// Draws the states and their transitions.
+fn draw(language: Language, contents: &Contents) -> Item {
+    let Contents { variant, of_directory, area, line, node, here, current, last, .. } = contents;
     let is_bus = variant.interconnect == Interconnect::Bus;
-    let earlier = props.earlier.then_some("earlier");
+    let earlier = contents.earlier.then_some("earlier");
     let head = format!("{} · {node}: {}", Line(*line), current.name());
     // Translators: {head} is a line, a node and its state, such as "x · n1: M".
-    let label = say!(page.language, "states of {head}");
+    let label = say!(language, "states of {head}");
     let vertices = vertices(*variant, *of_directory);
     let spot = |state: LineState| {
         let (x, y) = place(state);
@@ -267,16 +240,9 @@ fn StateDiagram(props: &Props) -> Html {
         let (line, tip) = arrow(way, HEAD);
         let names: Vec<_> = events.iter().map(|event| shown_name(event, is_bus)).collect();
         let names = names.join(", ");
-        html! {
-            <g
-                key={format!("{}>{}", from.name(), to.name())}
-                class={classes!("transition", lit.then_some("lit"), lit.then_some(earlier))}
-            >
-                <title>{ format!("{} → {}: {names}", from.name(), to.name()) }</title>
-                <path class="way" d={line} />
-                <path class="head" d={tip} />
-            </g>
-        }
+        let tooltip = title(format!("{} → {}: {names}", from.name(), to.name()));
+        let class = classes!("transition", lit.then_some("lit"), lit.then_some(earlier));
+        group(class, [tooltip, path("way", line), path("head", tip)])
     };
     let state = |state: LineState| {
         let names = here.iter().find(|(other, _)| *other == state).map(|(_, names)| names);
@@ -284,35 +250,30 @@ fn StateDiagram(props: &Props) -> Html {
     };
     let happened = last.map(|(from, event, to)| {
         let [begin, via, end] = bent((spot(from), half(from)), (spot(to), half(to)));
-        let text = props.recovered.unwrap_or_else(|| shown_name(event, is_bus));
-        let room = real(columns(text) as u64) * 3.7;
+        let said = contents.recovered.unwrap_or_else(|| shown_name(event, is_bus));
+        let room = Font::BOLD.width(said) / 2.0;
         let tiles = vertices.iter().map(|state| (spot(*state), half(*state)));
         let names = here.iter().map(|(state, names)| {
-            let letters = named(names).chars().count() as u64;
             let (at, below) = (spot(*state), half(*state).1 + 6.5);
-            (Point::new(at.x, at.y + below), (real(letters) * 3.7, 6.0))
+            (Point::new(at.x, at.y + below), (Font::BOLD.width(&named(names)) / 2.0, 6.0))
         });
         let taken: Vec<_> = tiles.chain(names).collect();
         let within = (area.left + room, area.left + area.width - room);
         let above = (from == to).then(|| Point::new(via.x, via.y - 19.0));
         let at = above.unwrap_or_else(|| free([begin, via, end], room, &taken));
         let x = at.x.clamp(within.0, within.1);
-        html! {
-            <text class={classes!("happened", earlier)} x={tenths(x)} y={tenths(at.y + 4.0)}>
-                { text }
-            </text>
-        }
+        text(classes!("happened", earlier), Point::new(x, at.y), Font::BOLD, said)
     });
-    html! {
-        <g class="state-diagram" role="img" aria-label={label} data-current={current.name()}>
-            <text class="column-head" x={tenths(area.left)} y={tenths(area.top + 12.0)}>
-                { head }
-            </text>
-            <g>{ for edges(*variant, *of_directory).into_iter().map(edge) }</g>
-            <g>{ for vertices.iter().copied().map(state) }</g>
-            <g>{ for happened }</g>
-        </g>
-    }
+    let parts = [
+        text("aside", Point::new(area.left, area.top + 8.0), Font::BOLD.start(), &head),
+        list(edges(*variant, *of_directory).into_iter().map(edge)),
+        list(vertices.iter().copied().map(state)),
+        happened.into(),
+    ];
+    group("state-diagram", parts)
+        .with("role", "img")
+        .named(label)
+        .with("data-current", current.name())
 }
 
 /// Where an event can be written beside its line, given how much room it takes to either side, so
@@ -360,45 +321,18 @@ fn named(names: &[NodeName]) -> String {
 }
 
 /// A state, and who is in it.
-fn state(state: LineState, at: Point, names: Option<&Vec<NodeName>>, current: bool) -> Html {
+fn state(state: LineState, at: Point, names: Option<&Vec<NodeName>>, current: bool) -> Item {
     let (width, height) = half(state);
+    let area = Area::around(at, (2.0 * width, 2.0 * height));
     let body = if state.is_stable() {
-        tile(state.name(), "-10", "-10")
+        tile(state.name(), at)
     } else {
-        html! {
-            <g class={state_class(state.name())}>
-                <rect
-                    x={tenths(-width)}
-                    y={tenths(-height)}
-                    width={tenths(width * 2.0)}
-                    height={tenths(height * 2.0)}
-                    rx="6"
-                />
-                <text y="4.2">{ state.name() }</text>
-            </g>
-        }
+        let face = rect("", area, 6.0).role(Role::Sign);
+        group(state_class(state.name()), [face, text("", at, Font::PLAIN, state.name())])
     };
-    let names = names.map(|names| {
-        html! { <text class="here" y={tenths(height + 11.0)}>{ named(names) }</text> }
-    });
-    html! {
-        <g
-            key={state.name()}
-            class={classes!("state", current.then_some("current"))}
-            transform={translate(at)}
-        >
-            <rect
-                class="ring"
-                x={tenths(-width - 3.0)}
-                y={tenths(-height - 3.0)}
-                width={tenths(width * 2.0 + 6.0)}
-                height={tenths(height * 2.0 + 6.0)}
-                rx="8"
-            />
-            { body }
-            <g>{ for names }</g>
-        </g>
-    }
+    let ring = rect("ring", area.inset(-3.0, -3.0), 8.0).role(Role::Hollow);
+    let names = names.map(|it| text("here", at.shifted(0.0, height + 7.0), Font::BOLD, &named(it)));
+    group(classes!("state", current.then_some("current")), [ring, body, names.into()])
 }
 
 #[cfg(test)]

@@ -4,6 +4,8 @@ use yew::prelude::*;
 
 use crate::labs::Action;
 use crate::labs::cache::view::tile;
+use crate::shared::geometry::Point;
+use crate::shared::picture::svg;
 use crate::shared::ui::Page;
 use crate::shared::words::{text, tr};
 
@@ -21,7 +23,7 @@ pub(crate) fn legend(page: &Page<Action>) -> Html {
             { for items.into_iter().map(|(state, word)| html! {
                 <li key={state}>
                     <svg class="swatch" viewBox="0 0 20 20" aria-hidden="true">
-                        { tile(state, "0", "0") }
+                        { svg(tile(state, Point::new(10.0, 10.0))) }
                     </svg>
                     { page.language.translate(word) }
                 </li>

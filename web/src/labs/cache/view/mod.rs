@@ -1,5 +1,6 @@
 //! The cache lab's picture and its tabs in the side panel.
 //!
+//! - `card`, `values`: the frame, the rows and the words of any card;
 //! - `node`: a cache's card, with a lettered tile for each line;
 //! - `lease`: the bars below a cache;
 //! - `home`: the card of a home, or of the memory on a bus;
@@ -17,6 +18,7 @@
 pub(crate) mod access;
 mod bar;
 pub(crate) mod bus;
+mod card;
 pub(crate) mod diagram;
 pub(crate) mod figures;
 pub(crate) mod home;
@@ -27,15 +29,16 @@ pub(crate) mod legend;
 pub(crate) mod mesi;
 pub(crate) mod node;
 pub(crate) mod table;
+#[cfg(test)]
+mod tests;
 pub(crate) mod text;
 pub(crate) mod trail;
 pub(crate) mod transactions;
-
-use std::rc::Rc;
+mod values;
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::labs::cache::CacheView;
-use lockstep_core::labs::cache::protocol::address::Word;
+use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::sim::process::NodeId;
@@ -49,60 +52,64 @@ pub(crate) use crate::labs::cache::view::trail::followed;
 
 use crate::labs::cache::coherence::{LineState, Move};
 use crate::labs::cache::moves_of;
+use crate::labs::cache::view::card::Card;
 use crate::labs::cache::words::bus::message_name;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::shortened;
-use crate::player::stage::links::line;
-use crate::shared::geometry::{Area, Layout};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, Role, group, line, list, rect, text};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths};
-use crate::shared::words::{Language, columns, tr};
+use crate::shared::words::{Language, tr};
 
 /// Draws the cards, the state diagram and the list of transactions.
-pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView) -> Html {
-    let layout = &shown.run.scene.layout;
-    let flags = |node: NodeId| {
-        let selected = shown.run.selection == Some(Selection::Node(node));
-        (selected, shown.interventions.concerns(shown.run, node))
-    };
-    let chosen = chosen_node(shown, cache);
+pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, view: &CacheView) -> Option<Item> {
+    let (run, layout) = (shown.run, &shown.run.scene.layout);
+    let (places, chosen) = (layout.cache()?, chosen_node(shown, view));
     // The lanes of the highlighted transaction's messages are drawn.
     let lit = shown.lit_transaction();
-    let messages = shown.run.scene.view.messages.iter();
-    let of_lit = messages.filter(|message| lit.is_some() && transaction(shown.run, message) == lit);
-    let way = |message: &MessageView| {
-        let lane = layout.way(message);
-        line("way-of", lane, message.name.to_string())
-    };
-    let states = layout.cache().map(|places| places.states).filter(|area| area.height > 0.0);
-    let card = |one| node::card(shown, page, cache, one, flags, chosen);
-    html! {
-        <g class="coherence">
-            <g>{ for layout.cache().map(|places| bar::bar(shown, page, cache, places)) }</g>
-            <g>{ for states.map(|area| mesi::diagram(shown, page, cache, area)) }</g>
-            <g>{ for of_lit.map(way) }</g>
-            if layout.bodies() > 0 {
-                <g>{ for cache.caches.iter().map(card) }</g>
-                <g>{ home::cards(shown, page, cache, flags) }</g>
-            }
-            if let Some(places) = layout.cache().filter(|places| places.key.height > 0.0) {
-                { key::key(shown, cache, places) }
-            }
-            if layout.cache().is_some_and(|places| places.diagram.height > 0.0) {
-                { diagram::diagram(shown, page, cache, chosen) }
-                { transactions::list(shown, page, cache, Rc::clone(layout)) }
-            }
-        </g>
-    }
+    let messages = run.scene.view.messages.iter();
+    let of_lit = messages.filter(|message| lit.is_some() && transaction(run, message) == lit);
+    let lines = view.lines.iter().filter(|it| places.folding.shows_line(it.line));
+    let name_width = lines.map(|it| Font::BOLD.width(&line_name(run, it.line))).fold(0.0, f64::max);
+    let card =
+        |node, area, outage| Card { shown, page, view, places, node, area, outage, name_width };
+    let caches = view.caches.iter().filter(|it| layout.shows(it.node.index())).map(|it| {
+        let card = card(it.node, layout.card(it.node.index()), Outage::of(it.up, it.paused));
+        node::draw(&card, it, it.node == chosen)
+    });
+    let home = |node, up, paused| card(node, layout.home_card(node), Outage::of(up, paused));
+    let homes = view.homes.iter().filter(|it| !places.folding.homes.contains(&it.node.0));
+    let homes = homes.map(|it| home::draw(&home(it.node, it.up, it.paused), Some(it)));
+    let memory = view.bus.iter().map(|it| home::draw(&home(it.node, it.up, it.paused), None));
+    let within =
+        |area: Area, draw: &dyn Fn(Area) -> Item| (area.height > 0.0).then(|| draw(area)).into();
+    let parts = [
+        within(places.bar, &|_| bar::bar(shown, page, view, places)),
+        within(places.states, &|area| mesi::diagram(shown, page, view, area)),
+        list(of_lit.map(|message| line("way-of", layout.way(message)))),
+        list(caches),
+        list(homes.chain(memory)),
+        within(places.key, &|_| key::key(shown, view, places)),
+        within(places.diagram, &|area| diagram::diagram(shown, page, view, chosen, area)),
+        within(places.transactions, &|area| transactions::draw(shown, page, view, area)),
+    ];
+    Some(group("coherence", parts))
+}
+
+/// Names a line. A story of the shop calls it by the item whose price it holds.
+fn line_name(run: &Run, line: u8) -> String {
+    let system = run.scene.view.system().filter(|_| run.is_told());
+    let item = system.and_then(|system| system.shop.stock.get(usize::from(line)));
+    item.map_or_else(|| Line(line).to_string(), |item| item.name.clone())
 }
 
 /// The most messages that all have labels. Beyond it, only the highlighted transaction's do.
 const MAX_SAYING: usize = 14;
 /// The most words in a message's label.
 const MAX_WORDS_SAID: u8 = 2;
-/// The number of letters that a line's first word may always take.
-const MIN_LETTERS: usize = 4;
+/// The greatest width of a message's label, without its receiver.
+const MAX_LABEL: f64 = 150.0;
 /// The card width from which neighbouring messages have room to name their receivers.
 const ROOMY_CARD: f64 = 200.0;
 /// The card width below which a story's messages have room only for their kind and line.
@@ -126,7 +133,7 @@ pub(crate) fn says(
     if many && (lit.is_none() || transaction(shown.run, message) != lit) {
         return None;
     }
-    let card_width = layout.card(0).width;
+    let card_width = layout.card_width;
     let is_roomy = layout.told && card_width >= ROOMY_CARD;
     let Some(about) = message.coherence() else {
         // With several homes, renewals are too many to label.
@@ -137,16 +144,17 @@ pub(crate) fn says(
     let is_tight = layout.told && card_width < TIGHT_CARD;
     let is_short = !is_tight && view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
     let says = message_name(about.says, about.words.is_some(), shown.run.session.names().bus);
+    let name = line_name(shown.run, about.line);
     let mut text = match &about.words {
         // More words would cover the neighbouring messages. The inspector has them all.
-        Some(words) if is_short => format!("{says} {}={words}", about.name),
-        _ => format!("{says} {}", about.name),
+        Some(words) if is_short => format!("{says} {name}={words}"),
+        _ => format!("{says} {name}"),
     };
     if layout.told && !is_tight && about.acks > 0 {
         let acks = shown.language.awaited(CacheState::SM_A, Some(about.acks));
         text = shown.language.with_clause(&if is_roomy { &text } else { says }, &acks);
     }
-    text = shortened(&text, 22);
+    text = Font::PLAIN.fit(&[&text, says], MAX_LABEL, 1).concat();
     if is_roomy {
         text = format!("{text} → {}", message.to);
     }
@@ -190,74 +198,15 @@ fn state_class(state: &str) -> Classes {
     classes!("tile", from, to)
 }
 
-/// Draws a state as a lettered tile, with its upper left corner at `x` and `y`.
-fn tile(state: &'static str, x: &str, y: &str) -> Html {
-    let (x, y) = (x.to_owned(), y.to_owned());
-    let letter = state.get(..1).unwrap_or("I");
-    html! {
-        <svg class={state_class(state)} {x} {y} width="20" height="20">
-            <rect x="1" y="1" width="18" height="18" rx="4" />
-            <text x="10" y="14.6">{ format!("{letter} ") }</text>
-        </svg>
-    }
+/// Draws a state as a lettered tile round a point.
+fn tile(state: &str, at: Point) -> Item {
+    let face = rect("", Area::around(at, (18.0, 18.0)), 4.0).role(Role::Sign);
+    group(state_class(state), [face, text("", at, Font::BOLD, state.get(..1).unwrap_or("I"))])
 }
 
 /// Draws a state's tile within a text.
 fn state_text(state: &str, label: &str) -> Html {
     html! { <code class={classes!(state_class(state), "text")}>{ label }</code> }
-}
-
-/// Draws a line's words, in at most `room` letters.
-fn words(language: Language, words: &[Word], stale: &[bool], room: usize) -> Html {
-    let parts = worded(language, words, stale, room);
-    let part = |(nth, (text, class)): (usize, (String, &'static str))| {
-        html! { <tspan key={nth} {class}>{ text }</tspan> }
-    };
-    html! { <>{ for parts.into_iter().enumerate().map(part) }<tspan key="end">{ " " }</tspan></> }
-}
-
-/// Splits a line's words into parts, each with its class. The last stale word is followed by
-/// "(stale)". Without room for that, stale words are struck out.
-fn worded(
-    language: Language,
-    words: &[Word],
-    stale: &[bool],
-    room: usize,
-) -> Vec<(String, &'static str)> {
-    let is_stale = |nth: usize| stale.get(nth).copied().unwrap_or(false);
-    let sign = language.with_aside("", tr!(language, "stale"));
-    let first = words.first().map_or(0, |word| word.to_string().len());
-    let says = stale.contains(&true) && first + columns(&sign) <= room;
-    let mut left = if says { room - columns(&sign) } else { room };
-    let mut parts = Vec::new();
-    // The last part that is stale, or that stands for a stale word.
-    let mut last = None;
-    for (nth, word) in words.iter().enumerate() {
-        let text = word.to_string();
-        let more = nth + 1 < words.len();
-        let free = if nth == 0 { room.max(MIN_LETTERS) } else { left };
-        if text.len() + usize::from(more) * 2 > free {
-            let hides = (nth..words.len()).any(is_stale);
-            last = if hides { Some(parts.len()) } else { last };
-            parts.push(("…".to_owned(), if hides { "stale" } else { "" }));
-            break;
-        }
-        left = left.saturating_sub(text.len() + 1);
-        let class = match (is_stale(nth), says) {
-            (false, _) => "",
-            (true, true) => "stale",
-            (true, false) => "stale struck",
-        };
-        last = if is_stale(nth) { Some(parts.len()) } else { last };
-        parts.push((text, class));
-        if more {
-            parts.push((" ".to_owned(), ""));
-        }
-    }
-    if let Some(place) = last.filter(|_| says) {
-        parts[place].0.push_str(&sign);
-    }
-    parts
 }
 
 /// Returns a line's words as plain text, with "(stale)" after each stale one.
@@ -269,57 +218,4 @@ fn words_said(language: Language, words: &[Word], stale: &[bool]) -> String {
         format!("{word}{sign}")
     };
     words.iter().enumerate().map(word).collect::<Vec<_>>().join(" ")
-}
-
-/// Draws the number of lines that a card leaves out, at its foot.
-fn more(page: &Page<Action>, layout: &Layout, left_out: usize, area: Area) -> Option<Html> {
-    if left_out == 0 || !layout.cache()?.counts_hidden_lines() {
-        return None;
-    }
-    let (all, short) = page.language.left_out(left_out);
-    let letters = real(columns(&all) as u64);
-    let text = if letters * 6.7 <= area.width - 18.0 { &all } else { &short };
-    Some(html! {
-        <text class="more" x="10" y={tenths(area.height - 5.0)}>
-            <title>{ all.clone() }</title>
-            { format!("{text} ") }
-        </text>
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn text(words: &[Word], stale: &[bool], room: usize) -> String {
-        worded(Language::ENGLISH, words, stale, room).into_iter().map(|(text, _)| text).collect()
-    }
-
-    #[test]
-    fn a_stale_word_is_labelled_where_there_is_room() {
-        assert_eq!(text(&[0], &[true], 20), "0 (stale)");
-        assert_eq!(text(&[7], &[false], 20), "7");
-        assert_eq!(text(&[1, 2, 3], &[true, false, false], 20), "1 (stale) 2 3");
-        assert_eq!(text(&[1, 2, 3], &[true, true, true], 20), "1 2 3 (stale)");
-        let narrow = worded(Language::ENGLISH, &[0], &[true], 6);
-        assert_eq!(narrow, [("0".to_owned(), "stale struck")], "no room for more");
-    }
-
-    #[test]
-    fn a_word_that_does_not_fit_is_left_out() {
-        assert_eq!([6, 8].map(|room| text(&[380_888, 12], &[], room)), ["…", "380888 …"]);
-    }
-
-    #[test]
-    fn a_stale_word_has_the_brackets_of_the_language() {
-        let parts = worded(Language::of_tag("zh"), &[0], &[true], 20);
-        assert_eq!(parts, [("0（过期）".to_owned(), "stale")]);
-    }
-
-    #[test]
-    fn a_hidden_stale_word_is_labelled_too() {
-        let words = [141, 122, 173, 144];
-        assert_eq!(text(&words, &[false, false, false, true], 18), "141 122 … (stale)");
-        assert_eq!(text(&words, &[true, false, false, false], 18), "141 (stale) 122 …");
-    }
 }

@@ -1,184 +1,103 @@
 //! A cache on the stage: its processor, and its lines as lettered tiles.
 
-use std::rc::Rc;
-
-use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::state::CacheState;
-use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView, VariantView};
+use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
 use lockstep_core::sim::order::arrange;
-use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
-use crate::labs::cache::coherence::Look;
-use crate::labs::cache::geometry::SLIM;
+use crate::labs::Action;
+use crate::labs::cache::geometry::{FINGER, HEAD};
 use crate::labs::cache::picture::names_transient_states;
-use crate::labs::cache::view::{lease, more, tile, words, words_said};
+use crate::labs::cache::view::card::{BOLD, Card, NAME, PLAIN};
+use crate::labs::cache::view::values::Values;
+use crate::labs::cache::view::{lease, line_name, words_said};
 use crate::labs::cache::words::transient::ends;
-use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, fitted_bold, letters, width};
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::run;
+use crate::shared::geometry::Point;
+use crate::shared::picture::{Item, fitted, left_out, list, text};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say, text, tr};
 
 /// The number of accesses from which a card counts hits and misses.
 const MIN_ACCESSES_COUNTED: u64 = 10;
 
-/// Draws a cache's card.
-pub(crate) fn card(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    cache: &CacheView,
-    one: &CacheNodeView,
-    flags: impl Fn(NodeId) -> (bool, bool),
-    chosen: NodeId,
-) -> Html {
-    let (selected, armed) = flags(one.node);
-    // A lease at a home without lines, such as one whose lines have moved, is of no concern.
-    let mut drawn = one.clone();
-    drawn.leases.retain(|lease| cache.lines.iter().any(|line| line.home == Some(lease.home)));
-    html! {
-        <CacheCard
-            key={one.name.to_string()}
-            page={page.clone()}
-            cache={drawn}
-            layout={Rc::clone(&shown.run.scene.layout)}
-            lines={u8::try_from(cache.lines.len()).unwrap_or(u8::MAX)}
-            line={shown.run.focus.line}
-            write_back={lease::write_back_left(shown.run, one.node)}
-            variant={cache.variant}
-            is_named={names_transient_states(shown.run)}
-            {selected}
-            {armed}
-            chosen={one.node == chosen}
-        />
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct Props {
-    page: Page<Action>,
-    cache: CacheNodeView,
-    layout: Rc<Layout>,
-    /// The number of lines in memory.
-    lines: u8,
-    /// The chosen line.
-    line: u8,
-    /// The share that is left of the write-back timer, if it runs.
-    write_back: Option<f64>,
-    variant: VariantView,
-    /// Whether transient states are shown by their names.
-    is_named: bool,
-    selected: bool,
-    armed: bool,
-    /// Whether the state diagram is about this cache.
-    chosen: bool,
-}
-
-impl Props {
-    /// Lists the lines to show, in order. If not all fit, these are the chosen line and the most
-    /// recently used copies.
-    fn shown(&self) -> Vec<u8> {
-        let rows = self.layout.cache().map_or(0, |places| places.rows);
-        if usize::from(self.lines) <= rows {
-            return (0..self.lines).collect();
-        }
-        let mut copies: Vec<&CopyView> =
-            self.cache.copies.iter().filter(|copy| copy.line != self.line).collect();
-        arrange(&mut copies, |copy| (u64::MAX - u64::from(copy.age), 0));
-        let mut shown: Vec<u8> = copies.iter().take(rows - 1).map(|copy| copy.line).collect();
-        shown.push(self.line);
-        arrange(&mut shown, |line| ((*line).into(), 0));
-        shown
-    }
-}
-
-/// Draws a cache. Its head and each of its lines are buttons, named by their visible texts.
-#[component]
-fn CacheCard(props: &Props) -> Html {
-    let page = &props.page;
-    let Props { cache, layout, selected, armed, .. } = props;
-    let area = layout.card(cache.node.index());
-    let is_compact = area.width < SLIM;
-    let [operation, answer] = operation(page.language, cache);
-    let lease_left = lease::share_left(cache);
-    let expired = cache.up && lease_left.is_some_and(|share| share <= 0.0);
-    let class = classes!(
-        "cache-card",
-        is_compact.then_some("compact"),
-        (!cache.up).then_some("down"),
-        cache.paused.then_some("paused"),
-        selected.then_some("selected"),
-        armed.then_some("armed"),
-        (props.chosen && !layout.told).then_some("chosen"),
-        expired.then_some("expired"),
-    );
-    let row = |(nth, line): (usize, u8)| line_row(page, props, nth, line, is_compact);
-    let (room, right) = (area.width - 16.0, area.width - 8.0);
-    let trouble = trouble(page.language, cache);
-    // The answer stands beside the name; on a slim card, below the operation.
-    let usage = usage(page.language, cache, props.lines, room - width(&operation) - 6.0);
-    let rate = hit_rate(page.language, cache).filter(|_| is_compact).unwrap_or_default();
-    let usage = if is_compact { None } else { usage };
-    let usage = usage.map(|text| fitted("aside usage", Point::new(right, 35.0), &text, room));
-    let (beside, below) = match trouble {
-        _ if is_compact => (trouble.unwrap_or(&rate), without_long_value(&answer, room)),
-        Some(trouble) => (trouble, ""),
-        None => (answer.as_str(), ""),
+/// Draws a cache's card. The state diagram is about the one that `is_chosen`.
+pub(super) fn draw(card: &Card<'_>, cache: &CacheNodeView, is_chosen: bool) -> Item {
+    let (places, lines) = (card.places, shown_lines(card, cache));
+    let is_hidden =
+        |it: &&CopyView| places.folding.shows_line(it.line) && !lines.contains(&it.line);
+    let mut parts = head(card, cache);
+    parts.extend([
+        card.more(cache.copies.iter().filter(is_hidden).count()),
+        lease::bars(card, cache),
+    ]);
+    let row = |(nth, line): (u8, u8)| {
+        let copy = cache.copies.iter().find(|copy| copy.line == line);
+        let texts = copy.map(|copy| texts(card, cache, copy)).into();
+        card.row(line, Some(copy.map_or("I", |copy| copy.state)), places.row, texts)
+            .with_some("tabindex", is_chosen.then_some("0"))
+            .at(Point::new(0.0, places.head + places.row * (f64::from(nth) + 0.5)))
     };
-    let aside = if trouble.is_some() || is_compact { "aside" } else { "aside was-told" };
-    let shown = props.shown();
-    // Hidden lines count only if the cache has a copy.
-    let left_out = cache.copies.iter().filter(|copy| !shown.contains(&copy.line)).count();
-    let more = more(page, layout, left_out, area);
-    let write_back =
-        |share| lease::write_back_bar(page.language, share, area, lease_left.is_some());
-    html! {
-        <g {class} transform={format!("translate({} {})", tenths(area.left), tenths(area.top))}>
-            <g
-                class="face"
-                role="button"
-                tabindex="0"
-                aria-pressed={selected.to_string()}
-                data-node={cache.name.to_string()}
-                onclick={page.act::<MouseEvent>(run::Action::Touch(cache.node))}
-                onkeydown={page.act_on_key(run::Action::Touch(cache.node))}
-            >
-                <rect
-                    class="body"
-                    width={tenths(area.width)}
-                    height={tenths(area.height)}
-                    rx="10"
-                />
-                <text class="name" x="8" y="18">{ format!("{} ", cache.name) }</text>
-                { fitted(aside, Point::new(right, 18.0), beside, room - 22.0) }
-                { fitted("operation", Point::new(8.0, 35.0), &operation, room) }
-                { fitted_bold("was-told", Point::new(8.0, 51.0), below, room) }
-                <g>{ for usage }</g>
-                <g>{ for more }</g>
-                <g>{ for lease_left.map(|share| lease::bar(page.language, share, area)) }</g>
-                <g>{ for props.write_back.map(write_back) }</g>
-            </g>
-            <g>{ for shown.into_iter().enumerate().map(row) }</g>
-        </g>
-    }
+    card.draw(cache.name.to_string(), parts, list((0..).zip(lines).map(row)))
+        .class("cache-card")
+        .class((is_chosen && !card.shown.run.is_told()).then_some("chosen"))
 }
 
-/// Shortens a result such as "miss → 123456" to its first word, if it is wider than `room`.
-fn without_long_value(answer: &str, room: f64) -> &str {
-    let parts = answer.split_once('→').filter(|_| width(answer) > room * 1.15);
-    parts.map_or(answer, |(said, _)| said.trim_end())
+/// Lists the lines to show, in order. If not all fit, these are the chosen line and the most
+/// recently used copies.
+fn shown_lines(card: &Card<'_>, cache: &CacheNodeView) -> Vec<u8> {
+    let rows = card.places.rows;
+    if card.view.lines.len() <= rows {
+        return card.view.lines.iter().map(|it| it.line).collect();
+    }
+    let chosen = card.places.folding.only_line.unwrap_or(card.shown.run.focus.line);
+    let mut copies: Vec<&CopyView> = cache.copies.iter().filter(|it| it.line != chosen).collect();
+    arrange(&mut copies, |copy| (u64::MAX - u64::from(copy.age), 0));
+    let mut shown: Vec<u8> = copies.iter().take(rows - 1).map(|copy| copy.line).collect();
+    shown.push(chosen);
+    arrange(&mut shown, |line| ((*line).into(), 0));
+    shown
 }
 
-/// Says that a cache is down or paused.
-fn trouble(language: Language, cache: &CacheNodeView) -> Option<&'static str> {
-    match (cache.up, cache.paused) {
-        (false, _) => Some(tr!(language, "down")),
-        (_, true) => Some(tr!(language, "paused")),
-        _ => None,
-    }
+/// Writes a cache's name, its operation, the result or its outage, and its usage.
+fn head(card: &Card<'_>, cache: &CacheNodeView) -> Vec<Item> {
+    let (language, name) = (card.shown.language, cache.name.to_string());
+    let [operation, answer] = operation(language, cache);
+    let (class, result) =
+        card.outage.map_or(("was-told", &*answer), |it| ("state", it.word(language)));
+    let (first, end) = (Point::new(card.padding(), 13.0), card.area.width - card.padding());
+    let last = Point::new(first.x, card.places.head - 9.0);
+    // Each free stretch of a line is its start and its end.
+    let beside_name = (first.shifted(NAME.width(&name) + first.x, 0.0), card.head_end());
+    let [(at, operation_end), (free, usage_end)] = match card.places.head > HEAD {
+        true => [(first.shifted(0.0, 16.0), end), beside_name],
+        false => [beside_name, (last.shifted(BOLD.width(result) + 6.0, 0.0), end)],
+    };
+    let lines = u8::try_from(card.view.lines.len()).unwrap_or(u8::MAX);
+    let usage = usage(language, cache, lines, usage_end - free.x);
+    let [long, short] = operation_forms(card, cache, &operation);
+    let brief = result.split(['→', '…']).next().unwrap_or(result);
+    let font = if BOLD.fits(brief.trim_end(), end - last.x) { BOLD } else { PLAIN };
+    vec![
+        text("name", first, NAME, &name),
+        fitted("operation", at, PLAIN, &[&long, &short], operation_end - at.x + 2.0),
+        fitted(class, last, font, &[result, brief], end - last.x + 2.0),
+        usage.map(|it| text("aside usage", Point::new(usage_end, free.y), PLAIN.end(), &it)).into(),
+    ]
+}
+
+/// Returns an operation with its line's name, and a short form: without a line that is shown
+/// alone, or else without values.
+fn operation_forms(card: &Card<'_>, cache: &CacheNodeView, operation: &str) -> [String; 2] {
+    let Some(line) = cache.operation.as_ref().or(cache.last.as_ref()).map(|it| it.line) else {
+        return [operation; 2].map(str::to_owned);
+    };
+    let letter = format!(" {}", Line(line));
+    let long = operation.replacen(&letter, &format!(" {}", line_name(card.shown.run, line)), 1);
+    let short = match card.places.folding.only_line == Some(line) {
+        true => operation.replacen(&letter, "", 1),
+        false => long.split_inclusive(' ').take(2).collect(),
+    };
+    [long, short]
 }
 
 /// Returns the hit rate, once there were enough accesses for it to mean something.
@@ -202,7 +121,7 @@ pub(crate) fn usage(
     let rate = hit_rate(language, cache);
     let counts = rate.is_some().then(|| language.hits_and_misses(cache.hits, cache.misses));
     let slots = is_full.then(|| language.slots_used(taken(cache), cache.capacity));
-    [counts, rate, slots].into_iter().flatten().find(|text| width(text) <= room)
+    [counts, rate, slots].into_iter().flatten().find(|text| PLAIN.fits(text, room))
 }
 
 /// Counts the slots in use. A copy that is being evicted takes none.
@@ -247,106 +166,52 @@ pub(crate) fn answer(language: Language, one: &OperationView) -> String {
     say!(language, "{said} → {value}", context = "result of a cache access")
 }
 
-/// Draws a line's row: its name, its tile and its texts.
-fn line_row(page: &Page<Action>, props: &Props, nth: usize, line: u8, is_compact: bool) -> Html {
-    let Props { cache, layout, .. } = props;
-    let area = layout.card(cache.node.index());
-    let (head, pitch) = layout.cache().map_or((0.0, 0.0), |places| (places.head, places.row));
-    let top = head + pitch * real(nth as u64);
-    let copy = cache.copies.iter().find(|copy| copy.line == line);
-    let state = copy.map_or("I", |copy| copy.state);
-    let name = Line(line).to_string();
-    let chosen = (line == props.line).then_some("chosen");
-    let is_full = taken(cache) >= usize::from(cache.capacity);
-    let is_next_out = is_full && copy.is_some_and(|copy| copy.age == 0 && !state.contains('_'));
-    let choose = Action::from(Look::Line(line));
-    let (name_x, tile_x, text_x) = if is_compact { ("6", 17.0, 40.0) } else { ("10", 24.0, 49.0) };
-    // Beyond the alphabet, lines have names of two letters.
-    let indent = if props.lines > 26 { 7.0 } else { 0.0 };
-    let (tile_x, text_x, middle) = (tile_x + indent, text_x + indent, pitch / 2.0);
-    // The next line to be evicted is marked only on a wide card.
-    let next_out = (is_next_out && area.width >= 240.0).then(|| {
-        let text = tr!(page.language, "next to evict");
-        fitted("aside", Point::new(area.width - 8.0, middle + 4.0), text, area.width - 120.0)
-    });
-    let room = if next_out.is_some() { 60.0 } else { area.width - text_x - 4.0 };
-    html! {
-        <g
-            key={line}
-            class={classes!("line-row", chosen)}
-            transform={format!("translate(0 {})", tenths(top))}
-            role="button"
-            tabindex={props.chosen.then_some("0")}
-            aria-pressed={chosen.is_some().to_string()}
-            data-line={name.clone()}
-            data-state={state}
-            onclick={page.on::<MouseEvent>(choose.clone())}
-            onkeydown={page.on_key(choose)}
-        >
-            <rect
-                class="row-body"
-                x="3"
-                width={tenths(area.width - 6.0)}
-                height={tenths(pitch - 1.0)}
-                rx="5"
-            />
-            <text class="line-name" x={name_x} y={tenths(middle + 4.0)}>
-                { format!("{name} ") }
-            </text>
-            { tile(state, &tenths(tile_x), &tenths(middle - 10.0)) }
-            { for copy.map(|copy| texts(props, copy, (text_x, middle), room)) }
-            <g>{ for next_out }</g>
-        </g>
+/// Writes a copy's words. A wide card also marks the next copy to be evicted.
+fn texts(card: &Card<'_>, cache: &CacheNodeView, copy: &CopyView) -> Item {
+    let (language, at) = (card.shown.language, Point::new(card.indent(), 0.0));
+    let room = card.area.width - at.x - 2.0;
+    if !copy.status.is_stable() {
+        return transient(card, copy, room);
     }
+    let words = Values::of(language, &copy.words, &copy.stale, room);
+    let note = tr!(language, "next to evict");
+    let is_next = taken(cache) >= usize::from(cache.capacity) && copy.age == 0;
+    let is_marked = is_next && PLAIN.fits(note, room - words.width() - 16.0);
+    let end = Point::new(card.area.width - card.padding(), 0.0);
+    list([words.draw(at), is_marked.then(|| text("aside", end, PLAIN.end(), note)).into()])
 }
 
-/// Draws the texts beside a tile: the words and, in a transient state, its ends and the awaited
-/// messages.
-fn texts(props: &Props, copy: &CopyView, (x, middle): (f64, f64), room: f64) -> Html {
-    let Props { page, layout, .. } = props;
-    let held = |y: f64, room: f64| {
-        let words = words(page.language, &copy.words, &copy.stale, letters(room * 0.96));
-        html! { <text class="words" x={tenths(x)} y={tenths(y)}>{ words }</text> }
-    };
-    if copy.status.is_stable() {
-        return held(middle + 4.0, room);
+/// Writes a transient copy's words, the ends of its transition, and the awaited messages.
+fn transient(card: &Card<'_>, copy: &CopyView, room: f64) -> Item {
+    let (language, variant, x) = (card.shown.language, card.view.variant, card.indent());
+    if !PLAIN.fits("Data", room) {
+        return left_out(copy.state);
     }
-    // On the slimmest cards, the dashed tile is all that fits.
-    if room < 24.0 {
-        return Html::default();
-    }
-    let (from, to) = ends(copy.status, props.variant.exclusive);
-    let lacks_key = layout.told && layout.cache().is_some_and(|places| places.key.height <= 0.0);
-    let name = match room {
-        _ if !props.is_named && from == to => String::new(),
-        70.0.. if !props.is_named => format!("{from} → {to}"),
-        33.0.. if !props.is_named => format!("{from}→{to}"),
-        // The tile shows the state that it comes from.
-        _ if !props.is_named => format!("→{to}"),
-        110.0.. if from != to => format!("{}: {from} → {to}", copy.state),
-        _ if lacks_key && from != to => format!("{from}→{to}"),
-        _ => copy.state.to_owned(),
+    let (from, to) = ends(copy.status, variant.exclusive);
+    // The tile shows the state that it comes from.
+    let [long, short, end] = [format!("{from} → {to}"), format!("{from}→{to}"), format!("→{to}")];
+    let both = format!("{}: {long}", copy.state);
+    let forms: &[&str] = match (names_transient_states(card.shown.run), from == to) {
+        (false, true) => &[],
+        (false, false) => &[&long, &short, &end],
+        (true, true) => &[copy.state],
+        (true, false) => &[&both, copy.state, &short, &end],
     };
-    let wanted = match copy.stale.contains(&true) {
-        true => 76.0,
-        false => copy.words.iter().map(|word| width(&format!("{word} ")) + 1.0).sum(),
-    };
-    let for_words = wanted.min(room - width(&name) - 8.0);
-    let for_words = if for_words < 14.0 { 0.0 } else { for_words };
-    let indent = if for_words > 0.0 { for_words + 6.0 } else { 0.0 };
+    let name = PLAIN.fit(forms, room, 1).concat();
+    let free = room - PLAIN.width(&name) - 4.0;
+    let words = Values::of(language, &copy.words, &copy.stale, free - 4.0);
+    let words = Some(words).filter(|it| !copy.words.is_empty() && it.width() <= free);
+    let indent = words.as_ref().map_or(0.0, |words| words.width() + 4.0);
     // A row for a finger has room for a whole line below its tile.
-    let (first, below) = match middle > 20.0 {
-        true => (middle + 2.0, Point::new(6.0, middle + 21.0)),
-        false => (middle - 2.0, Point::new(x, middle + 10.0)),
+    let (first, below) = match card.places.row >= FINGER {
+        true => (Point::new(x, 0.0), Point::new(card.padding(), 16.0)),
+        false => (Point::new(x, -6.5), Point::new(x, 6.5)),
     };
-    let awaited = waiting(page.language, copy, props.variant.bus, room + x - below.x);
-    html! {
-        <g>
-            <g>{ for (for_words > 0.0).then(|| held(first, for_words)) }</g>
-            { fitted("transient", Point::new(x + indent, first), &name, room - indent) }
-            { fitted("transient", below, &awaited, room + x - below.x) }
-        </g>
-    }
+    list([
+        words.map(|words| words.draw(first)).into(),
+        text("transient", first.shifted(indent, 0.0), PLAIN, &name),
+        text("transient", below, PLAIN, &waiting(language, copy, variant.bus, room + x - below.x)),
+    ])
 }
 
 /// Says what a transient copy waits for and which request it stalls, as fully as `room` allows.
@@ -356,12 +221,10 @@ fn waiting(language: Language, copy: &CopyView, is_bus: bool, room: f64) -> Stri
     let bare = language.awaited(state, copy.acks);
     // Translators: {bare} names messages, such as "2 Acks".
     let awaited = say!(language, "awaits {bare}");
-    let last = if copy.status.awaits_data() { "Data".to_owned() } else { bare.clone() };
-    let texts = match copy.stalled.first().map(|request| language.stalls(request)) {
-        Some(stalls) => [language.with_semicolons([&awaited, &stalls]), stalls],
-        None => [awaited, bare],
-    };
-    texts.into_iter().find(|text| width(text) <= room * 1.15).unwrap_or(last)
+    let last = if copy.status.awaits_data() { "Data" } else { "Ack" };
+    let stalls = copy.stalled.first().map(|request| language.stalls(request));
+    let all = language.with_semicolons([&awaited].into_iter().chain(&stalls));
+    PLAIN.fit(&[&all, stalls.as_ref().unwrap_or(&bare), &bare, last], room, 1).concat()
 }
 
 /// Describes a copy for the inspector, after `head`.

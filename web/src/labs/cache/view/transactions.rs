@@ -1,42 +1,32 @@
 //! What is under way: each open transaction, with its messages; and those that have lately come to
 //! their end. One that is pressed is followed.
 
-use std::rc::Rc;
-
 use lockstep_core::analysis::trail;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::view::TransactionView;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::geometry::FINGER;
-use crate::labs::cache::view::shortened;
+use crate::labs::cache::view::card::{BOLD, PLAIN};
 use crate::labs::cache::view::trail::{is_open, name};
 use crate::labs::cache::words::bus::message_name;
 use crate::labs::{Action, Shown};
-use crate::shared::geometry::{Area, Form, Layout};
+use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::picture::{Handlers, Item, fitted, group, list, rect, text};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths, whole};
-use crate::shared::words::{columns, tr};
+use crate::shared::words::number::{real, whole};
+use crate::shared::words::tr;
 use crate::tools::search::followed::hops;
 
 /// How many of those that have come to their end are listed.
 const FINISHED: usize = 8;
-/// How wide a letter is, in pixels.
-const LETTER: f64 = 7.25;
 
-/// The list, as long as there is room.
-pub(crate) fn list(
-    shown: &Shown<'_>,
-    page: &Page<Action>,
-    cache: &CacheView,
-    layout: Rc<Layout>,
-) -> Html {
-    let Some(places) = layout.cache() else { return Html::default() };
-    let area = places.transactions;
-    let pitch = if layout.form == Form::Wide { 21.0 } else { FINGER };
+/// Draws as much of the list as fits into `area`.
+pub(crate) fn draw(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, area: Area) -> Item {
+    let pitch = if shown.run.scene.layout.form == Form::Wide { 21.0 } else { FINGER };
     let head = tr!(page.language, "in progress");
     let rows = usize::try_from(whole((area.height - 20.0) / pitch - 0.49)).unwrap_or(1).max(1);
     let over = lately(shown);
@@ -50,23 +40,16 @@ pub(crate) fn list(
         let requester = shown.run.session.names().id(one.requester)?;
         let transaction = Transaction { requester, number: one.number };
         let place = Area { top: top(nth), height: pitch - 1.0, ..area };
-        let room = usize::try_from(whole((area.width - 12.0) / 7.2)).unwrap_or(20);
-        let text = shortened(&said(shown, one), room);
-        Some(button(shown, page, (transaction, one.line), place, text))
+        Some(button(shown, page, (transaction, one.line), place, &said(shown, one)))
     };
     let more = if left_out > 0 { format!(" · +{left_out}") } else { String::new() };
     let none = all.is_empty().then(|| tr!(page.language, "nothing"));
     let count = none.map_or_else(|| format!("{}{more}", all.len()), str::to_owned);
     let left = Area { top: top(drawn), height: pitch * real((rows - drawn) as u64), ..area };
-    html! {
-        <g class="transactions">
-            <text class="column-head" x={tenths(area.left)} y={tenths(area.top + 12.0)}>
-                { page.language.with_label(&head, &count) }
-            </text>
-            <g>{ for all.iter().take(drawn).enumerate().filter_map(row) }</g>
-            { finished(shown, page, &over, left, pitch) }
-        </g>
-    }
+    let head = page.language.with_label(&head, &count);
+    let head = text("aside", Point::new(area.left, area.top + 8.0), BOLD, &head);
+    let open = list(all.iter().take(drawn).enumerate().filter_map(row));
+    group("transactions", [head, open, finished(shown, page, &over, left, pitch)])
 }
 
 /// Those that came to their end last before the cursor, the last first, as far as the timeline has
@@ -93,31 +76,25 @@ fn finished(
     over: &[(Transaction, u8)],
     area: Area,
     pitch: f64,
-) -> Html {
+) -> Item {
     if over.is_empty() || area.height < pitch {
-        return Html::default();
+        return Item::default();
     }
     let head = page.language.with_label(tr!(page.language, "finished"), "").trim_end().to_owned();
-    let mut at = (area.left + LETTER * real(columns(&head) as u64) + 4.0, area.top);
+    let mut at = (area.left + BOLD.width(&head) + 4.0, area.top);
     let place = |one: &(Transaction, u8)| {
         let text = format!("{} {}", name(shown, one.0), Line(one.1));
-        let width = (LETTER * real(text.chars().count() as u64) + 11.0).max(pitch);
+        let width = (PLAIN.width(&text) + 12.0).max(pitch);
         if at.0 + width > area.left + area.width {
             at = (area.left, at.1 + pitch);
         }
         let place = Area { left: at.0, top: at.1, width, height: pitch - 1.0 };
         at.0 += width + 2.0;
-        (at.1 + pitch <= area.top + area.height + 0.5).then_some((*one, place, text))
+        (at.1 + pitch <= area.top + area.height + 0.5)
+            .then(|| button(shown, page, *one, place, &text))
     };
-    let all: Vec<_> = over.iter().map_while(place).collect();
-    let one = |(one, place, text)| button(shown, page, one, place, text);
-    let y = area.top + pitch / 2.0 + 4.0;
-    html! {
-        <g class="finished">
-            <text class="column-head" x={tenths(area.left)} y={tenths(y)}>{ head }</text>
-            <g>{ for all.into_iter().map(one) }</g>
-        </g>
-    }
+    let head = text("aside", Point::new(area.left, area.top + pitch / 2.0), BOLD, &head);
+    group("finished", [head, list(over.iter().map_while(place))])
 }
 
 /// A transaction about a line: pressing it follows it.
@@ -126,36 +103,21 @@ fn button(
     page: &Page<Action>,
     (transaction, line): (Transaction, u8),
     place: Area,
-    text: String,
-) -> Html {
+    said: &str,
+) -> Item {
     let follow = Action::from(Look::Follow(transaction, line));
     let followed = shown.run.focus.followed == Some(transaction);
     let lit = shown.lit_transaction() == Some(transaction);
-    let point = |point| page.on::<PointerEvent>(Action::from(Look::Point(point)));
+    let point = |point| Some(page.on(Action::from(Look::Point(point))));
     let name = name(shown, transaction);
-    html! {
-        <g
-            key={name.clone()}
-            class={classes!("transaction", lit.then_some("lit"))}
-            transform={format!("translate({} {})", tenths(place.left), tenths(place.top))}
-            role="button"
-            tabindex="0"
-            aria-pressed={followed.to_string()}
-            data-transaction={name}
-            onclick={page.on::<MouseEvent>(follow.clone())}
-            onkeydown={page.on_key(follow)}
-            onpointerover={point(Some(transaction))}
-            onpointerout={point(None)}
-        >
-            <rect
-                class="row-body"
-                width={tenths(place.width)}
-                height={tenths(place.height)}
-                rx="5"
-            />
-            <text x="6" y={tenths(place.height / 2.0 + 4.5)}>{ text }</text>
-        </g>
-    }
+    let (over, out) = (point(Some(transaction)), point(None));
+    let at = Point::new(place.left + 6.0, place.centre().y);
+    let parts = [rect("row-body", place, 5.0), fitted("", at, PLAIN, &[said], place.width - 12.0)];
+    group(classes!("transaction", lit.then_some("lit")), parts)
+        .key(name.clone())
+        .button_with(Handlers { over, out, ..Handlers::sending(page, follow) })
+        .pressed(followed)
+        .with("data-transaction", name)
 }
 
 /// A transaction in a line: who asked, about what, and what is on its way.

@@ -16,13 +16,13 @@ pub(crate) fn state_name(language: Language, state: CacheState) -> &'static str 
 }
 
 impl Language {
-    /// Explains a stable state.
-    pub(crate) fn state_meaning(self, state: CacheState) -> &'static str {
+    /// Explains a stable state, in a long and a short form.
+    pub(crate) fn state_meaning(self, state: CacheState) -> [&'static str; 2] {
         match state {
-            M => tr!(self, "only copy, changed"),
-            E => tr!(self, "only copy, clean"),
-            S => tr!(self, "read-only copy"),
-            _ => tr!(self, "no copy"),
+            M => [tr!(self, "only copy, changed"), tr!(self, "changed copy")],
+            E => [tr!(self, "only copy, clean"), tr!(self, "sole copy")],
+            S => [tr!(self, "read-only copy"); 2],
+            _ => [tr!(self, "no copy"); 2],
         }
     }
 

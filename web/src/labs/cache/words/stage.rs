@@ -50,16 +50,15 @@ impl Language {
         say!(self, "owner {owner}", context = "of a cache line")
     }
 
-    /// Labels the memory of a line that holds the price of an item in the shop.
+    /// Counts the caches and the homes that a picture leaves out.
     #[must_use]
-    pub fn price_of(self, item: &str) -> String {
-        say!(self, "{item} price")
-    }
-
-    /// Labels a directory that runs on the same machine as a cache.
-    #[must_use]
-    pub fn directory_on(self, machine: NodeName) -> String {
-        say!(self, "directory on {machine}")
+    pub fn folded_cards(self, caches: usize, homes: usize) -> String {
+        let counts = [
+            (caches > 0)
+                .then(|| plural!(self, caches, "{caches} other cache", "{caches} other caches")),
+            (homes > 0).then(|| plural!(self, homes, "{homes} other home", "{homes} other homes")),
+        ];
+        self.with_label(tr!(self, "Not shown"), &self.enumerated(counts.into_iter().flatten()))
     }
 
     /// Says that an operation is in progress, and how many wait behind it.

@@ -3,22 +3,23 @@
 use lockstep_core::labs::detectors::protocol::message::Group;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::update::Regard;
-use crate::labs::detectors::view::{Trust, opinion_classes};
+use crate::labs::detectors::view::{STRONG, Trust, opinion_classes};
 use crate::labs::detectors::{own, subject};
-use crate::labs::figure::rounded;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, fitted_bold, width, word};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, rect, text};
 use crate::shared::ui::Page;
 
 /// The least width of a cell with a word, and the least height of one with two lines.
 const WORD_FROM: f64 = 64.0;
-const TWO_LINES_FROM: f64 = 36.0;
+const TWO_LINES_FROM: f64 = 32.0;
+/// The greatest width of a row's head.
+const HEAD_WIDTH: f64 = 84.0;
 
 /// The inputs of the grid's cells.
 struct Grid<'a> {
@@ -29,7 +30,7 @@ struct Grid<'a> {
 }
 
 /// Draws the grid.
-pub(super) fn grid(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> Html {
+pub(super) fn grid(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> Item {
     let (view, count) = (own(&shown.run.scene.view), shown.run.session.names().servers);
     let running = || view.metrics.iter().map(|metrics| metrics.by);
     let mut by: Vec<Detector> = running().filter(|by| places.subject.by.contains(by)).collect();
@@ -50,30 +51,28 @@ pub(super) fn grid(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> H
             }
         };
         let first = places.cell(observer.node.0, 0, count);
-        let at = Point::new(first.left - 4.0, first.centre().y + 4.5);
+        let at = Point::new(first.left - 4.0, first.centre().y);
         let name = observer.name.to_string();
         let head =
             if places.has_gutter { shown.language.thinks(observer.name) } else { name.clone() };
-        html! {
-            <g key={name}>
-                { word(if observer.up { "row-head end" } else { "quiet end" }, at, &head) }
-                <g>{ for view.nodes.iter().map(cell) }</g>
-            </g>
-        }
+        let (class, font) = if observer.up { ("", Font::BOLD) } else { ("quiet", Font::PLAIN) };
+        let head = fitted(class, at, font.end(), &[&head, &name], HEAD_WIDTH);
+        list([head, list(view.nodes.iter().map(cell))]).key(name)
     };
-    html! { <g class="everyone">{ for view.nodes.iter().map(row) }</g> }
+    group("everyone", view.nodes.iter().map(row))
 }
 
 impl Grid<'_> {
     /// Draws an opinion as a button that opens its pair.
-    fn cell(&self, [observer, about]: [&NodeView; 2], thought: &ThoughtView, area: Area) -> Html {
+    fn cell(&self, [observer, about]: [&NodeView; 2], thought: &ThoughtView, area: Area) -> Item {
         let (language, page, centre) = (self.shown.language, self.page, area.centre());
         let (worst, trust, holders) = summary(thought, &self.by);
         let opinion = language.detector_opinion(worst);
         let remark = holders.map(|(some, all)| language.some_of(some, all));
         let remark = remark.or_else(|| self.remark(thought, about, trust));
-        let fits =
-            |text: &String| area.height >= TWO_LINES_FROM && width(text) <= area.width * 1.08;
+        let fits = |text: &String| {
+            area.height >= TWO_LINES_FROM && Font::PLAIN.fits(text, area.width - 2.0)
+        };
         let remark = remark.filter(fits);
         // A cell of one line shows a disagreement as the share of the worst opinion.
         let share = holders.filter(|_| remark.is_none()).map(|(some, all)| format!("{some}/{all}"));
@@ -82,43 +81,33 @@ impl Grid<'_> {
             Trust::Some => classes!(trust.class()),
             _ => opinion_classes(worst),
         };
-        let has_word = area.width >= WORD_FROM;
-        let has_sign = !has_word || area.width >= width(said) * 1.25 + 28.0;
+        let font = STRONG.shrunk(said, area.width - 6.0);
+        let has_word = area.width >= WORD_FROM && font.fits(said, area.width - 2.0);
+        let has_sign = !has_word || font.fits(said, area.width - 28.0);
         let y = centre.y - if remark.is_some() { 7.0 } else { 0.0 };
         let mut sign = String::new();
         if has_sign {
-            let shift = if has_word { width(said) * 0.55 + 3.0 } else { 0.0 };
+            let shift = if has_word { font.width(said) / 2.0 + 1.0 } else { 0.0 };
             strokes::mark(&mut sign, (centre.x - shift, y), trust.sign());
         }
-        let at = Point::new(centre.x + if has_sign { 9.0 } else { 0.0 }, y + 4.5);
-        let below = Point::new(centre.x, y + 19.0);
+        let at = Point::new(centre.x + if has_sign { 9.0 } else { 0.0 }, y);
+        let below = Point::new(centre.x, y + 15.0);
         let thinks = language.thinks_that(observer.name, about.name);
         let label = match share.as_ref().or(remark.as_ref()) {
             Some(detail) => format!("{thinks} {opinion} {detail}"),
             None => format!("{thinks} {opinion}"),
         };
-        let open = || Action::from(Regard::Pair(observer.node, about.node));
-        html! {
-            <g
-                key={about.node.0}
-                class={classes!("opinion", class)}
-                role="button"
-                tabindex="0"
-                aria-label={label}
-                data-pair={pair_name(observer, about)}
-                onclick={page.on::<MouseEvent>(open())}
-                onkeydown={page.on_key(open())}
-            >
-                { rounded("tile", area, 8.0) }
-                <path class="sign" d={sign} />
-                if has_word {
-                    { fitted_bold("said middle", at, said, area.width - 6.0) }
-                }
-                if let Some(remark) = remark {
-                    { fitted("second-line middle", below, &remark, area.width - 4.0) }
-                }
-            </g>
-        }
+        let parts = [
+            rect("tile", area, 8.0).role(Role::Sign),
+            path("sign", sign),
+            has_word.then(|| text("said", at, font, said)).into(),
+            remark.map(|it| text("second-line", below, Font::PLAIN, &it)).into(),
+        ];
+        group(classes!("opinion", class), parts)
+            .key(about.node.0)
+            .button(page, Action::from(Regard::Pair(observer.node, about.node)))
+            .named(label)
+            .with("data-pair", pair_name(observer, about))
     }
 
     /// Returns the second line of a cell: the time left on a suspicion, or the opposite truth.
@@ -133,11 +122,11 @@ impl Grid<'_> {
     }
 
     /// Draws a cell without an opinion. A node's own cell has its health penalty or incarnation.
-    fn blank(&self, [observer, about]: [&NodeView; 2], area: Area) -> Html {
+    fn blank(&self, [observer, about]: [&NodeView; 2], area: Area) -> Item {
         let (run, language, centre) = (self.shown.run, self.shown.language, area.centre());
         let has_penalty = observer.score > 0 && self.by.contains(&Detector::Lifeguard);
-        let group = Group::ALL.into_iter().find(|group| self.by.contains(&group.detector()));
-        let lines = match group {
+        let gossip = Group::ALL.into_iter().find(|group| self.by.contains(&group.detector()));
+        let lines = match gossip {
             _ if observer.node != about.node || !observer.up => None,
             _ if has_penalty && subject::shows_penalty(run) => {
                 Some(language.penalty(observer.score))
@@ -148,19 +137,14 @@ impl Grid<'_> {
             _ => None,
         };
         let lines = lines.filter(|_| area.width >= WORD_FROM && area.height >= TWO_LINES_FROM);
-        let line = |class, drop: f64, text: &str| {
-            fitted(class, Point::new(centre.x, centre.y + drop), text, area.width)
+        let parts = match lines {
+            Some((name, value)) => vec![
+                fitted("quiet", centre.shifted(0.0, -7.0), Font::PLAIN, &[name], area.width + 6.0),
+                fitted("", centre.shifted(0.0, 9.0), Font::BOLD, &[&value], area.width),
+            ],
+            None => vec![rect("dash", Area::around(centre, (10.0, 1.5)), 0.0)],
         };
-        html! {
-            <g key={about.node.0} class="no-opinion" data-pair={pair_name(observer, about)}>
-                if let Some((name, value)) = lines {
-                    { line("quiet middle", -3.0, name) }
-                    { line("row-head middle", 13.0, &value) }
-                } else {
-                    { rounded("dash", Area::around(centre, (10.0, 1.5)), 0.0) }
-                }
-            </g>
-        }
+        group("no-opinion", parts).key(about.node.0).with("data-pair", pair_name(observer, about))
     }
 }
 

@@ -38,10 +38,13 @@ pub(super) use crate::labs::detectors::view::labels::label;
 pub(super) use crate::labs::detectors::view::opinions::opinions;
 
 use crate::labs::Action;
-use crate::labs::figure::rounded;
 use crate::shared::geometry::Area;
+use crate::shared::picture::{Font, rect, svg};
 use crate::shared::ui::Page;
 use crate::shared::words::{Text, text, tr};
+
+/// The type of names, facts and opinions.
+const STRONG: Font = Font::BOLD.sized(13.5);
 
 /// How much a node trusts another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +121,7 @@ pub(super) fn legend(page: &Page<Action>) -> Html {
             <li key={text}>
                 <svg class="mark" viewBox="0 0 26 18" aria-hidden="true">
                     <g class={classes!("opinion", trust.class())}>
-                        { rounded("tile", Area::new(1.0, 1.0, 24.0, 16.0), 8.0) }
+                        { svg(rect("tile", Area::new(1.0, 1.0, 24.0, 16.0), 8.0)) }
                         <path class="sign" d={format!("M13 9{}", trust.sign())} />
                     </g>
                 </svg>

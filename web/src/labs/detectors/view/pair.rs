@@ -4,7 +4,6 @@ use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use lockstep_core::sim::time::Moment;
-use yew::prelude::*;
 
 use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::history::log::{Hop, Log, Stamp};
@@ -15,14 +14,13 @@ use crate::labs::detectors::{history, own};
 use crate::labs::{Action, Shown};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Lane, Point, flight};
+use crate::shared::picture::{Item, group, list, path};
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
 use crate::shared::words::number::{fraction, real};
 
 /// The least distance between two ticks of the time axis.
 const TICKS_APART: f64 = 56.0;
-/// The width of the belief's title and subtitle, where they stand in the chart.
-const TITLE_WIDTH: f64 = 200.0;
 /// The share of its way at which a lost message is crossed out. No lane lies there.
 const LOST_AT: f64 = 0.8;
 /// The least past in a story's chart of probes, so that it shows the events that a caption names.
@@ -56,8 +54,13 @@ pub(super) struct Span {
     pub(super) opinion: Opinion,
 }
 
-/// Draws the chart and the verdicts.
-pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> Option<Html> {
+/// Draws the chart and the verdicts. Their labels keep off the `titles`.
+pub(super) fn draw(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    places: &Places,
+    titles: &Item,
+) -> Option<Item> {
     let (run, subject) = (shown.run, &places.subject);
     let (view, now_us) = (own(&run.scene.view), run.scene.moment.time_us);
     let has_probes = subject.group().is_some();
@@ -91,26 +94,18 @@ pub(super) fn draw(shown: &Shown<'_>, page: &Page<Action>, places: &Places) -> O
         to_us: from_us + past_us + ahead_us,
     };
     let mut labels = Annotations::new(places.belief);
-    if !places.has_gutter {
-        labels.reserve(Area::new(0.0, places.truth.bottom() + 6.0, TITLE_WIDTH, 19.0));
-    }
+    labels.reserve_parts(titles);
     let axis = pair.axis(&mut labels);
     let parts = match has_probes {
         true => probes::draw(&pair, &mut labels),
         false => {
             let (rows, sent_y) = truth::rows(&pair, &logs, &mut labels);
             let heard = silence::draw(&pair, sent_y, &mut labels);
-            html! { <>{ rows }{ heard }{ phi::draw(&pair, &mut labels).unwrap_or_default() }</> }
+            list([rows, heard, phi::draw(&pair, &mut labels).into()])
         }
     };
-    Some(html! {
-        <g class="watch" data-watch={format!("{}>{}", observer.name, watched.name)}>
-            { parts }
-            { axis }
-            { labels.draw() }
-            { verdicts::draw(&pair) }
-        </g>
-    })
+    let all = group("watch", [parts, axis, labels.draw(), verdicts::draw(&pair)]);
+    Some(all.with("data-watch", format!("{}>{}", observer.name, watched.name)))
 }
 
 impl Pair<'_> {
@@ -201,7 +196,7 @@ impl Pair<'_> {
         bar: Area,
         text: &str,
         labels: &mut Annotations,
-    ) -> Html {
+    ) -> Item {
         let (x, mut line) = (self.x(due_us), String::new());
         let above = [Point::new(x, bar.top - 14.0)];
         if due_us > self.to_us {
@@ -211,11 +206,11 @@ impl Pair<'_> {
             labels.reserve(Area::around(Point::new(x, bar.centre().y), (2.0, bar.height)));
             strokes::line(&mut line, (x, bar.top - 5.0), (x, bar.bottom() + 5.0));
         }
-        html! { <path class="deadline" d={line} /> }
+        path("deadline", line)
     }
 
     /// Draws the time axis, and the line of the present.
-    fn axis(&self, labels: &mut Annotations) -> Html {
+    fn axis(&self, labels: &mut Annotations) -> Item {
         let (chart, now) = (self.places.belief, self.x(self.now_us));
         let (y, unit) = (chart.bottom(), real(self.unit_us) / real(self.to_us - self.from_us));
         let is_apart = |units: &u64| real(*units) * unit * chart.width >= TICKS_APART;
@@ -229,8 +224,8 @@ impl Pair<'_> {
         {
             let at = Point::new(self.x(time_us), y + 12.0);
             strokes::mark(&mut axis, (at.x, y), "v4");
-            labels.put("quiet", &[at], &format!("{} s", self.language.brief(time_us)));
+            labels.offer("quiet", &[at], &format!("{} s", self.language.brief(time_us)));
         }
-        html! { <g><path class="watch-axis" d={axis} /><path class="now" d={present} /></g> }
+        list([path("watch-axis", axis), path("now", present)])
     }
 }

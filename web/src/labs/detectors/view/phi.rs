@@ -1,7 +1,6 @@
 //! The curves of φ, which climb towards their threshold while no heartbeat comes.
 
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use yew::prelude::*;
 
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::chart::{Plot, TOP, features_of, share};
@@ -9,13 +8,14 @@ use crate::labs::detectors::view::pair::Pair;
 use crate::labs::detectors::view::{class, frame};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::picture::{Item, group, list, path};
 use crate::shared::words::number::real;
 
 /// The number of silences that are tried to find the place of a curve's name.
 const SAMPLES: u64 = 48;
 
 /// Draws the curves below the observer's lane, if a φ detector is shown.
-pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
+pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Item> {
     let (places, thought) = (pair.places, pair.thought?);
     let shown = || places.subject.curves().filter(|by| thought.by(*by).is_some());
     shown().next()?;
@@ -55,28 +55,19 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Option<Html> {
         if let Some(silent_us) = silences.find(|silent_us| level(*silent_us) >= named_at) {
             let name = pair.language.detector_name(by);
             let x = pair.x((pair.now_us + silent_us).saturating_sub(thought.silent_us));
-            let side = half_width(name) + 6.0;
+            let side = half_width(name_class, name) + 6.0;
             let places = [(-side, -5.0), (side, 6.0), (-side - 30.0, -5.0)];
             let places = places.map(|(side, drop)| Point::new(x + side, y(named_at) + drop));
             labels.put(name_class, &places, name);
         }
         let mut tip = String::new();
         strokes::mark(&mut tip, (pair.x(pair.now_us), y(level(thought.silent_us))), "h0");
-        curves.push(html! {
-            <g key={by.name()}>
-                <path class={classes!("curve", class(by))} d={plot.curve(by)} />
-                <path class={classes!("tip", class(by))} d={tip} />
-            </g>
-        });
+        curves.extend(
+            [path("curve", plot.curve(by)), path("tip", tip)].map(|it| it.class(class(by))),
+        );
     }
-    let at = Point::new(8.0, area.top + 18.0);
+    let at = Point::new(8.0, area.top + 13.0);
     let subtitle = if places.has_gutter { pair.language.phi_subtitle() } else { "" };
-    Some(html! {
-        <g class="phi">
-            { frame::title(places, at, ["φ", subtitle], 0.0) }
-            <path class="limit" d={limit} />
-            <g>{ for curves }</g>
-            <path class="alarms" d={alarms} />
-        </g>
-    })
+    let title = frame::title(places, at, ["φ", subtitle], 0.0);
+    Some(group("phi", [title, path("limit", limit), list(curves), path("alarms", alarms)]))
 }

@@ -2,7 +2,7 @@
 //! the observer's opinion with its suspicion timer.
 
 use lockstep_core::labs::detectors::protocol::message::Group;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::detectors::geometry::MAX_LANES;
 use crate::labs::detectors::history::log::Hop;
@@ -10,10 +10,10 @@ use crate::labs::detectors::subject;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
 use crate::labs::detectors::view::{Trust, opinion_classes, truth};
-use crate::labs::figure::rounded;
-use crate::player::stage::drawn::{arrow, fitted};
+use crate::player::stage::drawn::arrow;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Lane, Point};
+use crate::shared::picture::{Font, Item, fitted, group, list, path, rect};
 
 /// The importance of a message, from the greatest to the least.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,15 +34,22 @@ struct Arrow<'a> {
 }
 
 /// Draws the lanes, the messages and the opinion.
-pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Html {
-    let Some(group) = pair.places.subject.group() else { return Html::default() };
+pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Item {
+    let Some(by) = pair.places.subject.group() else { return Item::default() };
     let (places, count) = (pair.places, pair.shown.run.session.names().servers);
-    let band = opinion(pair, group, labels);
+    let top = places.lane(pair.watched.node, count);
+    let row = match places.is_narrow {
+        true => places.truth,
+        false => Area::around(Point::new(0.0, top), (0.0, 0.0)),
+    };
+    let facts = list([truth::state(pair, row), incarnation(pair, by, top).into()]);
+    labels.reserve_parts(&facts);
+    let band = opinion(pair, by, labels);
     let layout = &pair.shown.run.scene.layout;
     let mut lanes = Vec::new();
     for node in pair.view.nodes.iter().filter(|node| layout.shows(node.node.index())) {
         let lane = truth::faults(pair, pair.log, node, places.lane(node.node, count), labels);
-        lanes.push(html! { <g key={node.node.0}>{ lane }</g> });
+        lanes.push(lane);
     }
     let mut shared = String::new();
     if let Some(other) = pair.view.nodes.iter().find(|node| !layout.shows(node.node.index())) {
@@ -50,39 +57,23 @@ pub(super) fn draw(pair: &Pair<'_>, labels: &mut Annotations) -> Html {
         strokes::level(&mut shared, places.truth.left, pair.x(pair.now_us), y);
         labels.put("tag", &[Point::new(0.0, y)], &pair.language.shared_lane(count - 2));
     }
-    let top = places.lane(pair.watched.node, count);
-    let row = match places.is_narrow {
-        true => places.truth,
-        false => Area::around(Point::new(0.0, top), (0.0, 0.0)),
-    };
     let arrows = arrows(pair, count, labels);
     let roles = [Role::News, Role::Probe, Role::Aside];
     let [news, probes, aside] = roles.map(|role| messages(pair, &arrows, role, labels));
-    html! {
-        <g class="probes">
-            <g>{ for lanes }</g>
-            <path class="life" d={shared} />
-            { aside }
-            { probes }
-            { news }
-            { band }
-            { truth::state(pair, row) }
-            { incarnation(pair, group, top).unwrap_or_default() }
-        </g>
-    }
+    group("probes", [list(lanes), path("life", shared), aside, probes, news, band, facts])
 }
 
 /// Writes the watched node's own incarnation below its state, if the run is about incarnations.
-fn incarnation(pair: &Pair<'_>, group: Group, lane_y: f64) -> Option<Html> {
+fn incarnation(pair: &Pair<'_>, group: Group, lane_y: f64) -> Option<Item> {
     let (node, places) = (pair.watched, pair.places);
     let current = node.up.then_some(node.incarnations[group as usize]);
     let text = pair.language.incarnation(current, node.stored_incarnations[group as usize])?;
     let (at, room) = match places.is_narrow {
-        true => (Point::new(places.truth.left + 2.0, places.truth.top + 30.0), places.truth.width),
-        false => (Point::new(places.verdicts.left, lane_y + 24.0), places.verdicts.width),
+        true => (Point::new(places.truth.left + 2.0, places.truth.top + 25.0), places.truth.width),
+        false => (Point::new(places.verdicts.left, lane_y + 20.0), places.verdicts.width),
     };
     let is_shown = subject::shows_incarnations(&pair.shown.run.session);
-    is_shown.then(|| fitted("own-incarnation", at, &text, room))
+    is_shown.then(|| fitted("own-incarnation", at, Font::PLAIN.start(), &[&text], room))
 }
 
 /// Returns the role of a message whose drawn part ends at `end_us`, or `None` to leave it out.
@@ -120,7 +111,7 @@ fn arrows<'a>(pair: &Pair<'a>, nodes: u8, labels: &mut Annotations) -> Vec<Arrow
 }
 
 /// Draws the arrows of one role. Of those that say the same, only the newest gets a label.
-fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annotations) -> Html {
+fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annotations) -> Item {
     let [mut lines, mut heads, mut lost] = [const { String::new() }; 3];
     let mut said = Vec::new();
     // If nothing concerns the watched node, the other probes are named.
@@ -151,13 +142,7 @@ fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annot
         Role::Probe => "hops",
         Role::Aside => "hops aside",
     };
-    html! {
-        <g {class}>
-            <path class="shafts" d={lines} />
-            <path class="heads" d={heads} />
-            <path class="lost" d={lost} />
-        </g>
-    }
+    group(class, [path("shafts", lines), path("heads", heads), path("lost", lost)])
 }
 
 /// Returns the class and the text of a message's label.
@@ -192,7 +177,8 @@ fn label(pair: &Pair<'_>, hop: &Hop, role: Role) -> Option<(&'static str, String
 /// Lists the places for a message's label. Requests prefer the left side, and replies the right.
 fn beside(pair: &Pair<'_>, lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
     let has_arrived = pair.past(hop.end).is_some_and(|_| !hop.is_lost);
-    let side = (half_width(text) + 5.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
+    let side =
+        (half_width("tag", text) + 5.0) * if hop.name.starts_with("ping") { -1.0 } else { 1.0 };
     let place = |side: f64, share: f64| Point::new(lane.at(share).x + side, lane.at(share).y);
     // The label of a message that has not arrived stands near its end.
     let shares = if has_arrived { [0.3, 0.7, 0.5, 0.15, 0.85] } else { [0.9, 0.7, 0.5, 0.3, 0.15] };
@@ -200,25 +186,25 @@ fn beside(pair: &Pair<'_>, lane: Lane, hop: &Hop, text: &str) -> Vec<Point> {
 }
 
 /// Draws the observer's opinions as a band. A suspicion fills the time up to its deadline.
-fn opinion(pair: &Pair<'_>, group: Group, labels: &mut Annotations) -> Html {
+fn opinion(pair: &Pair<'_>, by: Group, labels: &mut Annotations) -> Item {
     let (area, language) = (pair.places.belief, pair.language);
     let (y, height) = (area.centre().y + 8.0, (area.height - 36.0).clamp(18.0, 48.0));
-    let own = pair.thought.and_then(|thought| thought.by(group.detector()));
+    let own = pair.thought.and_then(|thought| thought.by(by.detector()));
     let timer = own.and_then(|own| own.suspicion_left_us).map(|left_us| {
         let due_us = pair.now_us + left_us;
         let left = pair.bar([pair.now_us, due_us], y, height);
         let deadline = pair.deadline(due_us, left, &language.suspicion_timer(left_us), labels);
-        html! { <>{ rounded("time-left", left, 0.0) }{ deadline }</> }
+        list([rect("time-left", left, 0.0), deadline])
     });
     let mut bars = Vec::new();
-    for span in pair.spans(group.detector()).into_iter().rev().filter(|_| own.is_some()) {
+    for span in pair.spans(by.detector()).into_iter().rev().filter(|_| own.is_some()) {
         let bar = pair.bar([span.from_us, span.to_us], y, height);
         let text = language.detector_opinion(span.opinion);
-        if 2.0 * half_width(text) <= bar.width {
+        if 2.0 * half_width("band-word", text) <= bar.width {
             labels.put("band-word", &[bar.centre()], text);
         }
         let class = classes!("band", opinion_classes(span.opinion));
-        bars.push(html! { <g key={bars.len()} {class}>{ rounded("tile", bar, 0.0) }</g> });
+        bars.push(group(class, [rect("tile", bar, 0.0)]));
     }
-    html! { <g><g>{ for bars }</g>{ timer.unwrap_or_default() }</g> }
+    list([list(bars), timer.into()])
 }

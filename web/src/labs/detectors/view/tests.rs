@@ -3,12 +3,14 @@
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::sim::process::NodeId;
 
-use crate::app::action::{Action, Open};
+use crate::app::action::{Action, Open, Page, Window};
 use crate::app::model::Model;
 use crate::app::update::tests::{of_lab, open_file, page, seek, settle};
 use crate::app::update::update;
-use crate::app::view::rendered::Rendered;
+use crate::app::view::rendered::{self, Rendered};
+use crate::app::view::stage_card;
 use crate::labs::detectors::update::Regard;
+use crate::shared::geometry::Form;
 
 /// Nine nodes on a lossy network, long enough for the log to drop and reread its past.
 const BUSY: &str = r#"{ "lockstep": 1, "lab": "detectors", "until": "12s",
@@ -144,4 +146,15 @@ fn a_chart_is_the_same_however_its_moment_was_reached() {
         assert_eq!(after(&[8_900, 8_600]), direct);
         assert_eq!(after(&[11_900, 8_600]), direct);
     }
+}
+
+#[test]
+fn on_a_phone_the_label_of_a_cut_does_not_continue_the_subtitle() {
+    let mut model = opened("detector-bug-good-news-kept", 1);
+    update(&mut model, Action::Page(Page::Window(Window::Form(Form::Narrow))));
+    let (picture, _) =
+        stage_card::picture_of(&model, &rendered::context(&model, yew::Callback::noop()));
+    let parts = picture.placed();
+    let area = |said| parts.iter().find(|it| it.text().unzip().0 == Some(said)).expect(said).area;
+    assert!(area("cut").top > area("how each node is").bottom() + 8.0);
 }

@@ -2,17 +2,16 @@
 
 use lockstep_core::labs::detectors::view::NodeView;
 use lockstep_core::sim::time::Moment;
-use yew::prelude::*;
 
 use crate::labs::detectors::history::log::{Log, Stamp};
 use crate::labs::detectors::history::spells::Fault;
-use crate::labs::detectors::view::Trust;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::figure::{Outage, rounded};
-use crate::player::stage::drawn::fitted_bold;
+use crate::labs::detectors::view::{STRONG, Trust};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Handlers, Item, Role, disc, fitted, group, list, path, rect};
 use crate::shared::run;
 use crate::shared::words::number::tenths;
 
@@ -27,7 +26,7 @@ pub(super) fn pulse(pair: &Pair<'_>, height: f64) -> String {
 }
 
 /// Draws a row for each log. Also returns the height from which messages leave the truth.
-pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (Html, f64) {
+pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (Item, f64) {
     let (mut rows, mut sent_y) = (Vec::new(), pair.places.truth.bottom());
     for (nth, log) in (0..).zip(logs) {
         let area = pair.places.row(nth);
@@ -38,70 +37,58 @@ pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (
         if logs.len() == 1 {
             sent_y = y + 4.0;
         }
-        let drawn = html! {
-            <>
-                { faults(pair, log, pair.watched, y, labels) }
-                { pulses(pair, log, (y, height), labels) }
-            </>
-        };
-        rows.push(match logs.len() {
-            1 => html! {
-                <g key={log.key.branch} class="truth-row">{ drawn }{ state(pair, area) }</g>
-            },
-            _ => choice(pair, log, area, drawn),
-        });
+        let name = if logs.len() == 1 { state(pair, area) } else { branch_name(pair, log, area) };
+        labels.reserve_parts(&name);
+        let life = faults(pair, log, pair.watched, y, labels);
+        let drawn = list([life, pulses(pair, log, (y, height), labels), name]);
+        let row = if logs.len() == 1 { drawn } else { choice(pair, log, area, drawn) };
+        rows.push(row.class("truth-row").key(log.key.branch));
     }
-    (html! { <g>{ for rows }</g> }, sent_y)
+    (list(rows), sent_y)
 }
 
 /// Returns the start of a row's name, and its room: right of the row, or on a phone above it.
 fn name_place(pair: &Pair<'_>, row: Area) -> (Point, f64) {
     let verdicts = pair.places.verdicts;
     match pair.places.is_narrow {
-        true => (Point::new(row.left + 2.0, row.top + 14.0), row.width),
-        false => (Point::new(verdicts.left, row.centre().y + 5.0), verdicts.width),
+        true => (Point::new(row.left + 2.0, row.top + 9.0), row.width),
+        false => (Point::new(verdicts.left, row.centre().y), verdicts.width),
     }
 }
 
 /// Says in words how the watched node is.
-pub(super) fn state(pair: &Pair<'_>, row: Area) -> Html {
+pub(super) fn state(pair: &Pair<'_>, row: Area) -> Item {
     let is_cut = pair.shown.run.scene.view.cuts.contains(&(pair.watched.name, pair.observer.name));
     let text = pair.language.watched_state(pair.watched, is_cut.then_some(pair.observer.name));
     let (at, room) = name_place(pair, row);
-    fitted_bold("fact", at, &text, room)
+    fact(at, &text, room)
+}
+
+fn fact(at: Point, said: &str, room: f64) -> Item {
+    fitted("fact", at, STRONG.start().shrunk(said, room), &[said], room)
+}
+
+/// Writes the name of a row's branch after a radio button.
+fn branch_name(pair: &Pair<'_>, log: &Log, row: Area) -> Item {
+    let name = pair.shown.run.branch_names(pair.language).get(log.key.branch).copied();
+    let (at, room) = name_place(pair, row);
+    let (radio, name) =
+        (at.shifted(7.0, 0.0), fact(at.shifted(20.0, 0.0), name.unwrap_or(""), room - 22.0));
+    list([disc("radio", radio, 6.0).role(Role::Sign), disc("radio-dot", radio, 3.0), name])
 }
 
 /// Makes a row the button that switches to its branch.
-fn choice(pair: &Pair<'_>, log: &Log, row: Area, drawn: Html) -> Html {
-    let (branch, page, is_current) = (log.key.branch, pair.page, log.key == pair.log.key);
-    let names = pair.shown.run.branch_names(pair.language);
-    let (at, room) = name_place(pair, row);
-    let [cx, cy] = [at.x + 7.0, at.y - 4.5].map(tenths);
+fn choice(pair: &Pair<'_>, log: &Log, row: Area, drawn: Item) -> Item {
     let left = row.left - 5.0;
     let whole = Area::new(left, row.top, pair.places.whole.width - left - 2.0, row.height - 1.0);
-    let (switch, name) = (run::Action::Branch(branch), names.get(branch).copied().unwrap_or(""));
-    html! {
-        <g
-            key={branch}
-            class="truth-row branch"
-            role="button"
-            tabindex="0"
-            aria-pressed={is_current.to_string()}
-            onclick={page.act::<MouseEvent>(switch)}
-            onkeydown={page.act_on_key(switch)}
-        >
-            { rounded("tile", whole, 8.0) }
-            { drawn }
-            <circle class="radio" cx={cx.clone()} cy={cy.clone()} r="6" />
-            <circle class="radio-dot" {cx} {cy} r="3" />
-            { fitted_bold("fact", Point::new(at.x + 20.0, at.y), name, room - 26.0) }
-        </g>
-    }
+    group("branch", [rect("tile", whole, 8.0), drawn])
+        .button_with(Handlers::acting(pair.page, run::Action::Branch(log.key.branch)))
+        .pressed(log.key == pair.log.key)
 }
 
 /// Draws the heartbeats that were sent, and crosses out the lost ones. The first ones after a
 /// fault get their numbers, which tell the faults apart.
-fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Annotations) -> Html {
+fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Annotations) -> Item {
     let has_happened = |stamp: Stamp| match log.key == pair.log.key {
         true => pair.past(Some(stamp)).is_some(),
         false => stamp.time_us <= pair.now_us,
@@ -125,12 +112,12 @@ fn pulses(pair: &Pair<'_>, log: &Log, (y, height): (f64, f64), labels: &mut Anno
     }
     if !numbers.is_empty() {
         let text = numbers.join(" ");
-        let x = pair.x(pair.now_us) + half_width(&text) + 4.0;
-        if x + half_width(&text) < pair.x(pair.to_us) {
+        let x = pair.x(pair.now_us) + half_width("number", &text) + 4.0;
+        if x + half_width("number", &text) < pair.x(pair.to_us) {
             labels.put("number", &[Point::new(x, y - 2.0)], &text);
         }
     }
-    html! { <><path class="pulses" d={sent} /><path class="lost" d={lost} /></> }
+    list([path("pulses", sent), path("lost", lost)])
 }
 
 /// Draws a node's line at `y` up to the present, with its faults. The line breaks while the node
@@ -141,7 +128,7 @@ pub(super) fn faults(
     node: &NodeView,
     y: f64,
     labels: &mut Annotations,
-) -> Html {
+) -> Item {
     let is_current = log.key == pair.log.key;
     let moment = if is_current { pair.shown.run.scene.moment } else { Moment::after(pair.now_us) };
     let is_seen = |to: Option<Moment>| to.is_none_or(|to| to.time_us > pair.from_us);
@@ -171,7 +158,7 @@ pub(super) fn faults(
         let ago_us = lasts.then(|| pair.now_us - spell.from.time_us);
         let text =
             pair.language.spell_name(spell.fault, ago_us, (lasts && is_current).then_some(node));
-        let half = half_width(&text);
+        let half = half_width("tag", &text);
         if lasts || left + 18.0 + 2.0 * half <= right {
             let at = Point::new(left + 18.0 + half, y);
             // Near the end of the chart, the label moves off the line so that it covers no sign.
@@ -185,11 +172,5 @@ pub(super) fn faults(
         }
     }
     strokes::level(&mut line, runs_from, pair.x(pair.now_us), y);
-    html! {
-        <>
-            <path class="life" d={line} />
-            <path class="gap" d={gaps} />
-            <path class="fault-sign" d={signs} />
-        </>
-    }
+    list([path("life", line), path("gap", gaps), path("fault-sign", signs)])
 }

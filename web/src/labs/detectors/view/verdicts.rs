@@ -3,7 +3,7 @@
 use lockstep_core::labs::detectors::protocol::accrual::phi;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::Action;
 use crate::labs::detectors::geometry::HEADING;
@@ -11,11 +11,10 @@ use crate::labs::detectors::subject;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::chart::{features_of, habit};
 use crate::labs::detectors::view::pair::Pair;
-use crate::labs::detectors::view::{class, opinion_classes};
-use crate::labs::figure::rounded;
-use crate::player::stage::drawn::{fitted, fitted_bold, word};
+use crate::labs::detectors::view::{STRONG, class, opinion_classes};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, rect};
 
 /// The distance between two lines of text.
 const LINE: f64 = 15.0;
@@ -26,11 +25,12 @@ const LARGE_PILL: (f64, f64) = (170.0, 40.0);
 const LARGE_FROM: f64 = 110.0;
 
 /// Draws the verdicts: in a column, or on a phone in two.
-pub(super) fn draw(pair: &Pair<'_>) -> Html {
+pub(super) fn draw(pair: &Pair<'_>) -> Item {
     let (area, listed) = (pair.places.verdicts, &pair.places.subject.listed);
-    let at = Point::new(area.left, area.top + 15.0);
+    let at = Point::new(area.left, area.top + 11.0);
     let Some(thought) = pair.thought else {
-        return fitted("quiet", at, &pair.language.watched_state(pair.observer, None), area.width);
+        let state = pair.language.watched_state(pair.observer, None);
+        return fitted("quiet", at, Font::PLAIN.start(), &[&state], area.width);
     };
     let opinions = || thought.opinions.iter().filter(|one| listed.contains(&one.by));
     let count = u8::try_from(opinions().count()).unwrap_or(1).max(1);
@@ -40,73 +40,53 @@ pub(super) fn draw(pair: &Pair<'_>) -> Html {
         let top = area.top + HEADING + height * f64::from(nth / columns);
         let area = Area { top, height, ..area.column(nth % columns, columns) };
         button(pair, opinion.by, area, verdict(pair, thought, opinion, area))
+            .key(opinion.by.name())
+            .with("data-by", opinion.by.name())
     };
     let heading = pair.language.thinks_that(pair.observer.name, pair.watched.name);
-    html! {
-        <g class="readings">
-            { fitted("heading", at, &heading, area.width) }
-            <g>{ for (0..).zip(opinions()).map(verdict) }</g>
-        </g>
-    }
+    let heading = fitted("quiet", at, Font::BOLD.start(), &[&heading], area.width);
+    group("readings", [heading, list((0..).zip(opinions()).map(verdict))])
 }
 
 /// In the laboratory, makes a verdict the button that draws its detector alone, or again all.
-fn button(pair: &Pair<'_>, by: Detector, area: Area, content: Html) -> Html {
+fn button(pair: &Pair<'_>, by: Detector, area: Area, content: Item) -> Item {
     let run = pair.shown.run;
     if run.is_told() || pair.places.subject.listed.len() == 1 {
-        return html! { <g key={by.name()} data-by={by.name()}>{ content }</g> };
+        return content;
     }
     let is_chosen = subject::chosen(run) == Some(by);
-    let choose = || Action::from(Regard::By((!is_chosen).then_some(by)));
-    html! {
-        <g
-            key={by.name()}
-            class="detector"
-            role="button"
-            tabindex="0"
-            aria-pressed={is_chosen.to_string()}
-            data-by={by.name()}
-            onclick={pair.page.on::<MouseEvent>(choose())}
-            onkeydown={pair.page.on_key(choose())}
-        >
-            { rounded("hit", Area { left: area.left - 4.0, top: area.top - 2.0, ..area }, 8.0) }
-            { content }
-        </g>
-    }
+    group("detector", [rect("hit", area.shifted(-4.0, -2.0), 8.0).role(Role::Hollow), content])
+        .button(pair.page, Action::from(Regard::By((!is_chosen).then_some(by))))
+        .pressed(is_chosen)
 }
 
 /// Draws a verdict, its detector's name, and as many lines of details as fit.
-fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: Area) -> Html {
+fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: Area) -> Item {
     let (language, by) = (pair.language, opinion.by);
     let is_large = area.height >= LARGE_FROM;
     let (width, height) = if is_large { LARGE_PILL } else { PILL };
     let pill = Area::new(area.left, area.top + 1.0, width, height.min(area.height - 4.0));
     let said = language.detector_opinion(opinion.opinion);
-    let (name_at, said) = match is_large {
-        true => {
-            let at = Point::new(pill.middle(), pill.centre().y + 7.0);
-            (Point::new(area.left, pill.bottom() + 19.0), word("said large middle", at, said))
-        }
-        false => {
-            let at = Point::new(pill.middle(), pill.centre().y + 4.5);
-            let said = fitted_bold("said middle", at, said, width - 6.0);
-            (Point::new(area.left + width + 7.0, area.top + 11.0), said)
-        }
+    let (name_at, font) = match is_large {
+        true => (Point::new(area.left, pill.bottom() + 15.0), Font::BOLD.sized(21.0)),
+        false => (Point::new(area.left + width + 5.0, area.top + 7.0), STRONG),
     };
+    let said = fitted("said", pill.centre(), font.shrunk(said, width - 8.0), &[said], width - 2.0);
     let right = area.left + area.width;
     let place = |nth: u8| match nth {
         0 => Point::new(name_at.x, name_at.y + LINE),
-        // A verdict that is alone on a phone has its details beside it.
+        // A verdict that is alone on a phone has its details beside it and its heading.
+        3 if area.width > 300.0 => Point::new(area.left + 190.0, name_at.y - LINE),
         _ if area.width > 300.0 => {
-            Point::new(area.left + 200.0, name_at.y + LINE * f64::from(nth - 1))
+            Point::new(area.left + 190.0, name_at.y + LINE * f64::from(nth - 1))
         }
-        _ => Point::new(area.left, name_at.y + LINE * f64::from(nth + 1) + 5.0),
+        _ => Point::new(area.left, name_at.y + LINE * f64::from(nth + 1) + 4.0),
     };
     let mut lines = details(pair, thought, opinion);
     if is_large {
         lines.retain(|(_, text)| !text.is_empty());
     }
-    let lines = (0..).map(place).zip(lines).filter(|(at, _)| at.y + 2.0 <= area.bottom());
+    let lines = (0..).map(place).zip(lines).filter(|(at, _)| at.y + 6.0 <= area.bottom());
     // The stroke below a φ detector's verdict is a sample of its curve.
     let mut sample = String::new();
     if opinion.phi.is_some() && area.height > 30.0 && !is_large {
@@ -117,17 +97,17 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
             pill.bottom() + 3.0,
         );
     }
-    html! {
-        <>
-            <g class={classes!("opinion", opinion_classes(opinion.opinion))}>
-                { rounded("tile", pill, pill.height / 2.0) }
-                { said }
-            </g>
-            <path class={classes!("curve", "sample", class(by))} d={sample} />
-            { fitted("row-head", name_at, language.detector_name(by), right - name_at.x) }
-            <g>{ for lines.map(|(at, (class, text))| fitted(class, at, &text, right - at.x)) }</g>
-        </>
-    }
+    let detail = |(at, (class, said)): (Point, (&'static str, String))| {
+        let font = if class == "alarm" { Font::BOLD } else { Font::PLAIN };
+        fitted(class, at, font.start(), &[&said], right - at.x)
+    };
+    let tile = rect("tile", pill, pill.height / 2.0).role(Role::Sign);
+    list([
+        group(classes!("opinion", opinion_classes(opinion.opinion)), [tile, said]),
+        path(classes!("curve", "sample", class(by)), sample),
+        fitted("", name_at, Font::BOLD.start(), &[language.detector_name(by)], right - name_at.x),
+        list(lines.map(detail)),
+    ])
 }
 
 /// Lists a verdict's details with their classes, the most important first. The first is short.

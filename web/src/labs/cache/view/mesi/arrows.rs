@@ -1,13 +1,14 @@
 //! The arrows between the four states. One that caches take is lit, and says who does what.
 
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
-use yew::prelude::*;
+use yew::{Classes, classes};
 
+use crate::player::stage::drawn::arrow;
 use crate::labs::cache::transitions::{Cause, Transition};
 use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
-use crate::player::stage::drawn::{arrow, word};
 use crate::shared::geometry::{Lane, Point};
+use crate::shared::picture::{Font, Item, group, list, path, text};
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say, sentences, tr};
 
@@ -54,7 +55,7 @@ impl Takers {
 }
 
 /// Draws all arrows. The lit ones come last, so that nothing covers their labels.
-pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusive: bool) -> Html {
+pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusive: bool) -> Item {
     let (mut plain, mut lit) = (Vec::new(), Vec::new());
     // A small diagram has no room for the labels of the dashed diagonals, nor for any label that is
     // near a lit diagonal.
@@ -79,27 +80,28 @@ pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusiv
     }
     let hit = |state| Some(hit(language, plan, state, &Takers::of(tokens, (state, state))?));
     lit.extend([M, E, S].into_iter().filter_map(hit));
-    html! { <><g>{ for plain }</g><g>{ for lit }</g></> }
+    list([list(plain), list(lit)])
 }
 
-fn plain_arrow(plan: Plan, ends: Ends, text: Option<&str>) -> Html {
+fn plain_arrow(plan: Plan, ends: Ends, text: Option<&str>) -> Item {
     let is_of_other = ends.0 != I && ends.1 != M;
-    let label = text.map(|it| label(plan, ends, it, 0.0)).unwrap_or_default();
+    let label = text.map(|it| label(plan, ends, it, Font::PLAIN, 0.0)).unwrap_or_default();
     let class = classes!("mesi-arrow", is_of_other.then_some("other"));
     drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (8.0, 3.5), label)
 }
 
-fn lit_arrow(language: Language, plan: Plan, ends: Ends, takers: &Takers) -> Html {
+fn lit_arrow(language: Language, plan: Plan, ends: Ends, takers: &Takers) -> Item {
     let text = takers.label(language, !plan.is_roomy() || ends == (E, I));
     let clearance = if takers.is_occupied { plan.seat(I, 0).1 + 2.0 } else { 2.0 };
     let is_of_other = takers.transition.cause == Cause::Other;
     let class = classes!("mesi-arrow", "lit", is_of_other.then_some("other"));
-    let label = label(plan, ends, &text, clearance);
+    let font = Font::BOLD.sized(if plan.is_roomy() { 13.0 } else { 12.0 });
+    let label = label(plan, ends, &text, font, clearance);
     drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (12.0, 6.0), label)
 }
 
 /// Draws a hit that changes no state, as a loop at the inner side of that state's box.
-fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> Html {
+fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> Item {
     let area = plan.state(state);
     let (x, ahead) = if state == E { (area.left, -1.0) } else { (area.left + area.width, 1.0) };
     let middle = area.top + if state == S { 14.0 } else { area.height - 18.0 };
@@ -109,14 +111,9 @@ fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> Ht
     // Translators: {action} is a clause such as "n1 reads". The next line says "hit".
     let action = say!(language, "{action}:");
     let hit = tr!(language, "hit", context = "cache access");
-    let class = if state == E { "label end" } else { "label start" };
+    let font = if state == E { Font::BOLD.end() } else { Font::BOLD.start() };
     let at = |down: f64| Point::new(x + ahead * 29.0, middle + down);
-    let label = html! {
-        <>
-            { word(class, at(-2.0), &action) }
-            { word(class, at(LINE - 2.0), hit) }
-        </>
-    };
+    let label = list([text("label", at(-6.0), font, &action), text("label", at(7.0), font, hit)]);
     drawn(classes!("mesi-arrow", "lit"), (state, state), points, (10.0, 5.0), label)
 }
 
@@ -124,50 +121,49 @@ fn shaft(lane: Lane) -> [Point; 3] {
     [lane.from, lane.at(0.5), lane.to]
 }
 
-fn drawn(class: Classes, ends: Ends, points: [Point; 3], head: (f64, f64), label: Html) -> Html {
+fn drawn(class: Classes, ends: Ends, points: [Point; 3], head: (f64, f64), label: Item) -> Item {
     let (name, (shaft, head)) = ([ends.0.name(), ends.1.name()].concat(), arrow(points, head));
-    html! {
-        <g key={name.clone()} {class} data-arrow={name}>
-            <path class="shaft" d={shaft} />
-            <path class="head" d={head} />
-            { label }
-        </g>
-    }
+    group(class, [path("shaft", shaft), path("head", head), label])
+        .key(name.clone())
+        .with("data-arrow", name)
 }
 
 /// Draws a label beside its arrow, `clearance` further away than usual.
-fn label(plan: Plan, ends: Ends, text: &str, clearance: f64) -> Html {
+fn label(plan: Plan, ends: Ends, said: &str, font: Font, clearance: f64) -> Item {
     let lane = plan.arrow(ends.0, ends.1);
     let is_upright = matches!(ends, (M, S) | (S, M) | (E, I) | (I, E));
     let is_diagonal = DIAGONALS.contains(&ends);
-    let lines = match is_diagonal || plan.is_roomy() && !is_upright {
-        true => vec![sentences(text.lines())],
-        false => text.lines().map(str::to_owned).collect(),
-    };
+    let joined = sentences(said.lines());
+    let is_one_line = is_diagonal || !is_upright && font.fits(&joined, lane.from.distance(lane.to));
+    let lines: Vec<&str> = if is_one_line { vec![&joined] } else { said.lines().collect() };
     let below_first = LINE * real(lines.len() as u64 - 1);
-    let (above, below) = (-6.0 - clearance - below_first, LINE + 1.0 + clearance);
-    let (away, level) = (5.0 + clearance, 4.0 - below_first / 2.0);
-    // A diagonal's label keeps away from the middle, where the diagonals cross.
-    let (class, share, offset) = match ends {
-        (M, S) | (I, E) => ("label end", 0.5, Point::new(-away, level)),
-        (S, M) | (E, I) => ("label start", 0.5, Point::new(away, level)),
-        (S, I) => ("label", 0.5, Point::new(0.0, below)),
-        (I, M) => ("label", 0.8, Point::new(0.0, -6.0)),
-        (M, I) => ("label", 0.73, Point::new(0.0, LINE + 1.0)),
-        (E, S) => ("label", 0.26, Point::new(0.0, -6.0)),
-        _ => ("label", 0.5, Point::new(0.0, above)),
+    let (away, level, off) = (5.0 + clearance, -below_first / 2.0, 9.5 + clearance);
+    // A diagonal's label keeps away from the middle, where the diagonals cross, if it has room.
+    let is_central = font.is_bold && !plan.is_roomy();
+    let diagonal = |share: f64, side: f64| match is_central {
+        true => (font, 0.5, Point::new(0.0, side * (off - 2.0))),
+        false => (font, share, Point::new(0.0, side * 10.0)),
+    };
+    let (font, share, offset) = match ends {
+        (M, S) | (I, E) => (font.end(), 0.5, Point::new(-away, level)),
+        (S, M) | (E, I) => (font.start(), 0.5, Point::new(away, level)),
+        (S, I) => (font, 0.5, Point::new(0.0, off)),
+        (I, M) => diagonal(0.8, -1.0),
+        (M, I) => diagonal(0.73, 1.0),
+        (E, S) => diagonal(0.26, -1.0),
+        _ => (font, 0.5, Point::new(0.0, -off - below_first)),
     };
     let (cos, sin) = if is_diagonal { slope(lane) } else { (1.0, 0.0) };
-    let [x, y] = [lane.at(share).x, lane.at(share).y].map(tenths);
-    let [cos, sin, minus_sin] = [cos, sin, -sin].map(|it| tenths(it * 100.0) + "e-2");
-    let line = |(nth, text): (u8, &String)| {
-        word(class, Point::new(offset.x, offset.y + LINE * f64::from(nth)), text)
+    let at = lane.at(share).shifted(offset.x - sin * offset.y, cos * offset.y);
+    let turn = is_diagonal.then(|| {
+        let [cos, sin, minus_sin] = [cos, sin, -sin].map(|it| tenths(it * 100.0) + "e-2");
+        format!("matrix({cos} {sin} {minus_sin} {cos} 0 0)")
+    });
+    let line = |(nth, said): (u8, &str)| {
+        text("label", Point::new(0.0, LINE * f64::from(nth)), font, said)
+            .with_some("transform", turn.clone())
     };
-    html! {
-        <g transform={format!("matrix({cos} {sin} {minus_sin} {cos} {x} {y})")}>
-            { for (0..).zip(&lines).map(line) }
-        </g>
-    }
+    list((0..).zip(lines).map(line)).at(at)
 }
 
 /// Returns the cosine and the sine of a line's angle, read from left to right.

@@ -12,105 +12,74 @@ pub(crate) mod plan;
 pub(crate) mod tokens;
 
 use lockstep_core::labs::cache::CacheView;
-use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::picture::asks_for_state;
 use crate::labs::cache::view::mesi::plan::Plan;
-use crate::labs::cache::view::mesi::tokens::Token;
-use crate::labs::cache::view::state_class;
+use crate::labs::cache::view::{line_name, state_class};
 use crate::labs::cache::words::mesi::state_name;
 use crate::labs::cache::words::transient::state_label;
 use crate::labs::{Action, Shown};
-use crate::player::stage::drawn::{fitted, word};
-use crate::player::stage::message::translate;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Handlers, Item, Role, fitted, group, list, rect, text};
 use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
 
-/// Draws the diagram of the chosen line into `area`.
+/// Draws the diagram of the chosen line into `area`. For a screen reader it is one image: the
+/// cards and a question's buttons offer all that can be tapped in it.
 pub(super) fn diagram(
     shown: &Shown<'_>,
     page: &Page<Action>,
     cache: &CacheView,
     area: Area,
-) -> Html {
-    html! {
-        <Diagram
-            page={page.clone()}
-            {area}
-            line={shown.run.focus.line}
-            tokens={tokens::of(shown.run, cache)}
-            has_exclusive={cache.variant.exclusive}
-            is_asked={shown.step.is_some_and(asks_for_state)}
-        />
-    }
+) -> Item {
+    let (language, has_exclusive) = (page.language, cache.variant.exclusive);
+    let tokens = tokens::of(shown.run, cache);
+    let plan = Plan { area, seats: tokens.len() };
+    let said = tokens
+        .iter()
+        .map(|it| format!("{} {}", it.name, state_label(it.state, has_exclusive, false)));
+    let line = format!("{} {}", language.line_switch(), line_name(shown.run, shown.run.focus.line));
+    let is_asked = shown.step.is_some_and(asks_for_state);
+    let state =
+        |it| state_box(page, plan, it).class((it == E && !has_exclusive).then_some("unused"));
+    let parts = [
+        list([M, E, S, I].map(state)),
+        arrows::all(language, plan, &tokens, has_exclusive),
+        tokens::all(page, plan, &tokens),
+    ];
+    group(classes!("mesi", is_asked.then_some("answerable")), parts)
+        .with("role", "img")
+        .named(language.with_label(&line, &language.enumerated(said)))
 }
 
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct Props {
-    page: Page<Action>,
-    area: Area,
-    line: u8,
-    tokens: Vec<Token>,
-    /// Whether the protocol has the state E.
-    has_exclusive: bool,
-    /// Whether the story's step asks for a state.
-    is_asked: bool,
-}
-
-/// Draws the diagram. For a screen reader it is one image: the cards and a question's buttons offer
-/// all that can be tapped in it.
-#[component]
-fn Diagram(props: &Props) -> Html {
-    let Props { page, tokens, .. } = props;
-    let plan = Plan { area: props.area, seats: tokens.len() };
-    let said = tokens.iter().map(|token| {
-        format!("{} {}", token.name, state_label(token.state, props.has_exclusive, false))
-    });
-    let said = page.language.enumerated(said);
-    let class = classes!("mesi", props.is_asked.then_some("answerable"));
-    let label = page
-        .language
-        .with_label(&format!("{} {}", page.language.line_switch(), Line(props.line)), &said);
-    html! {
-        <g {class} role="img" aria-label={label}>
-            <g>{ for [M, E, S, I].map(|state| state_box(props, plan, state)) }</g>
-            { arrows::all(page.language, plan, tokens, props.has_exclusive) }
-            { tokens::all(page, plan, tokens) }
-        </g>
-    }
-}
-
-fn state_box(props: &Props, plan: Plan, state: CacheState) -> Html {
-    let (area, page) = (plan.state(state), &props.page);
-    let (side, name, meaning) = match plan.is_roomy() {
-        true => (32.0, Point::new(47.0, 21.0), Point::new(47.0, 37.0)),
-        false => (19.0, Point::new(33.0, 21.0), Point::new(8.0, 39.0)),
+fn state_box(page: &Page<Action>, plan: Plan, state: CacheState) -> Item {
+    let (area, language) = (plan.state(state), page.language);
+    let (tile, size, name, meaning) = match plan.is_roomy() {
+        true => {
+            (Area::new(8.0, 7.0, 32.0, 32.0), 21.0, Point::new(46.0, 16.0), Point::new(46.0, 33.0))
+        }
+        false => {
+            (Area::new(6.0, 5.0, 18.0, 18.0), 12.0, Point::new(29.0, 14.0), Point::new(6.0, 31.0))
+        }
     };
-    let is_unused = state == E && !props.has_exclusive;
-    let meaning_text = page.language.state_meaning(state);
-    html! {
-        <g
-            key={state.name()}
-            class={classes!("mesi-state", state_class(state.name()), is_unused.then_some("unused"))}
-            transform={translate(Point::new(area.left, area.top))}
-            data-state={state.name()}
-            onclick={page.on::<MouseEvent>(Action::from(Look::State(state)))}
-        >
-            <rect class="body" width={tenths(area.width)} height={tenths(area.height)} rx="12" />
-            <rect x="8" y="7" width={tenths(side)} height={tenths(side)} rx={tenths(side / 5.0)} />
-            {
-                word(
-                    if plan.is_roomy() { "letter large" } else { "letter" },
-                    Point::new(8.0 + side / 2.0, 7.0 + side * 0.73),
-                    state.name(),
-                )
-            }
-            { word("state-name", name, state_name(page.language, state)) }
-            { fitted("meaning", meaning, meaning_text, area.width - meaning.x - 4.0) }
-        </g>
-    }
+    let (said, end) = (state_name(language, state), area.width - 3.0);
+    let parts = [
+        rect("body", Area { left: 0.0, top: 0.0, ..area }, 12.0).role(Role::Body),
+        rect("", tile, tile.width / 5.0).role(Role::Sign),
+        text("", tile.centre(), Font::BOLD.sized(size), state.name()),
+        text("state-name", name, Font::BOLD.sized(15.0).start().shrunk(said, end - name.x), said),
+        fitted(
+            "meaning",
+            meaning,
+            Font::PLAIN.start(),
+            &language.state_meaning(state),
+            end - meaning.x,
+        ),
+    ];
+    group(classes!("mesi-state", state_class(state.name())), parts)
+        .at(Point::new(area.left, area.top))
+        .with("data-state", state.name())
+        .on(Handlers::sending(page, Look::State(state).into()))
 }

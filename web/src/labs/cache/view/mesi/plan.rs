@@ -15,7 +15,7 @@ pub(crate) const ARROWS: [(CacheState, CacheState); 10] =
 /// The least width of a box that has its explanation beside its letter.
 const ROOMY_BOX: f64 = 160.0;
 /// The height of a box's letter, name and explanation.
-const HEAD: f64 = 43.0;
+const HEAD: f64 = 38.0;
 /// The least distance between two seats.
 const LEAST_PITCH: f64 = 22.0;
 /// The gap between a box and the end of an arrow.
@@ -38,7 +38,10 @@ impl Plan {
     /// Returns the box of a stable state.
     pub(super) fn state(self, state: CacheState) -> Area {
         let Area { left, top, width, height } = self.area;
-        let size = ((width * 0.33).clamp(116.0, 190.0), (height * 0.3).clamp(76.0, 100.0));
+        // A low diagram keeps room for two lines of labels between its boxes.
+        let highest = (height / 2.0 - 25.0).clamp(HEAD + 25.0, 100.0);
+        let widest = (width * 0.33).clamp(128.0, 190.0);
+        let size = ((width * 0.36).clamp(116.0, widest), (height * 0.3).max(76.0).min(highest));
         // Two rows of seats need a higher box.
         let has_two_rows = real(self.seats as u64) * LEAST_PITCH > size.0 - 6.0;
         let size = (size.0, if has_two_rows { size.1.max(HEAD + 46.0) } else { size.1 });
@@ -76,8 +79,8 @@ impl Plan {
         let (outer, inner) = (60.0, if self.is_roomy() { 100.0 } else { 80.0 });
         let (xs, ys, aside) = match (from, to) {
             (E, M) => (xs, level(0.5), 0.0),
-            (I, S) => (xs, level(0.46), 0.0),
-            (S, I) => (xs, level(0.64), 0.0),
+            (I, S) => (xs, level(0.4), 0.0),
+            (S, I) => (xs, level(0.6), 0.0),
             (M, S) => ([one.left + outer; 2], ys, 0.0),
             (S, M) => ([one.left + inner; 2], ys, 0.0),
             (E, I) => ([one.left + one.width - outer; 2], ys, 0.0),
@@ -97,7 +100,7 @@ mod tests {
 
     #[test]
     fn seats_stay_in_their_box_and_arrows_cross_no_box() {
-        for (width, height) in [(319.0, 215.0), (342.0, 220.0), (520.0, 310.0), (660.0, 360.0)] {
+        for (width, height) in [(319.0, 215.0), (352.0, 220.0), (520.0, 310.0), (660.0, 360.0)] {
             for seats in 2..=8 {
                 let plan = Plan { area: Area::new(0.0, 0.0, width, height), seats };
                 let (boxes, what) = ([M, E, S, I].map(|it| plan.state(it)), format!("{plan:?}"));

@@ -5,18 +5,18 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
 use crate::labs::Action;
 use crate::labs::cache::activity_of;
 use crate::labs::cache::transitions::{Cause, Transition, stable};
 use crate::labs::cache::view::mesi::plan::Plan;
-use crate::player::stage::drawn::word;
-use crate::player::stage::message::translate;
 use crate::shared::geometry::Point;
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Handlers, Item, Role, disc, group, list, text};
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{real, tenths};
+use crate::shared::words::number::real;
 
 /// One cache in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub(crate) struct Token {
     pub(crate) awaited: Option<Transition>,
     /// The transition that it has taken in the last operation, and the step.
     pub(crate) taken: Option<(Transition, u64)>,
-    is_up: bool,
+    outage: Option<Outage>,
     is_selected: bool,
 }
 
@@ -52,30 +52,25 @@ pub(crate) fn of(run: &Run, cache: &CacheView) -> Vec<Token> {
             state,
             awaited: Transition::awaited_in(state, is_alone),
             taken: own.next().map(|(_, transition, step)| (*transition, *step)),
-            is_up: one.up,
+            outage: Outage::of(one.up, one.paused),
             is_selected: run.selection == Some(Selection::Node(one.node)),
         }
     };
-    cache.caches.iter().map(token).collect()
+    cache.caches.iter().filter(|it| run.scene.layout.shows(it.node.index())).map(token).collect()
 }
 
 /// Draws the tokens, and an outline on each seat that one has just left.
-pub(super) fn all(page: &Page<Action>, plan: Plan, tokens: &[Token]) -> Html {
+pub(super) fn all(page: &Page<Action>, plan: Plan, tokens: &[Token]) -> Item {
     let outline = |(seat, token): (usize, &Token)| {
         let left = token.awaited.or(token.taken.map(|(transition, _)| transition));
         let (centre, radius) = plan.seat(left.filter(|it| it.from != it.to)?.from, seat);
-        Some(html! {
-            <g key={seat} class="left-seat" transform={translate(centre)}>
-                { disc(token, radius) }
-            </g>
-        })
+        let name = text("aside", centre, Font::PLAIN, &token.name.to_string());
+        Some(group("left-seat", [disc("", centre, radius).role(Role::Hollow), name]))
     };
-    html! {
-        <>
-            <g>{ for tokens.iter().enumerate().filter_map(outline) }</g>
-            <g>{ for (0..tokens.len()).map(|seat| token(page, plan, tokens, seat)) }</g>
-        </>
-    }
+    list([
+        list(tokens.iter().enumerate().filter_map(outline)),
+        list((0..tokens.len()).map(|seat| token(page, plan, tokens, seat))),
+    ])
 }
 
 /// Returns the places that a token has passed, ending with the one where it is.
@@ -111,55 +106,32 @@ fn way(plan: Plan, tokens: &[Token], seat: usize) -> Vec<Point> {
 
 /// Draws a token where it is. Each leg of its way is a pair of opposite shifts; the style sheet
 /// fades the inner one in, which moves the token along that leg. Without animations they cancel.
-fn token(page: &Page<Action>, plan: Plan, tokens: &[Token], seat: usize) -> Html {
+fn token(page: &Page<Action>, plan: Plan, tokens: &[Token], seat: usize) -> Item {
     let (token, way) = (&tokens[seat], way(plan, tokens, seat));
     let radius = plan.seat(CacheState::I, seat).1;
     let is_active = token.awaited.is_some() || token.taken.is_some();
-    let body = html! {
-        <g>
-            <circle class="ring" r={tenths(radius + 2.5)} />
-            { disc(token, radius) }
-        </g>
-    };
+    let parts = [
+        disc("node-halo", Point::ORIGIN, radius + 5.0).role(Role::Hollow),
+        disc("ring", Point::ORIGIN, radius + 2.5).role(Role::Hollow),
+        disc("body disc", Point::ORIGIN, radius).role(Role::Sign),
+        text("token-name on-body", Point::ORIGIN, Font::BOLD, &token.name.to_string()),
+    ];
+    let selected = token.is_selected.then_some("selected");
+    let body = group(classes!("node", token.outage.map(Outage::class), selected), parts);
     let legs = ["leg", "leg second", "leg third"].into_iter().zip(way.windows(2));
     let moved = legs.fold(body, |inner, (class, ends)| {
         let (x, y) = (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
-        html! {
-            <g transform={translate(Point::new(-x, -y))}>
-                <g {class} transform={translate(Point::new(x, y))}>{ inner }</g>
-            </g>
-        }
+        list([group(class, [inner]).at(Point::new(x, y))]).at(Point::new(-x, -y))
     });
     // A new key starts the motion. Going from one transient state to the next is no motion.
     let key = match (token.awaited, token.taken) {
         (Some(Transition { from, to, .. }), _) => [from.name(), to.name()].concat(),
         (None, taken) => taken.map_or(0, |(_, step)| step).to_string(),
     };
-    let class = classes!(
-        "token",
-        is_active.then_some("active"),
-        token.is_selected.then_some("selected"),
-        (!token.is_up).then_some("down"),
-    );
-    html! {
-        <g
-            key={seat}
-            {class}
-            transform={translate(way[way.len() - 1])}
-            data-token={token.name.to_string()}
-            data-state={token.state.name()}
-            onclick={page.act::<MouseEvent>(run::Action::Touch(token.node))}
-        >
-            { for [html! { <g {key}>{ moved }</g> }] }
-        </g>
-    }
-}
-
-fn disc(token: &Token, radius: f64) -> Html {
-    html! {
-        <>
-            <circle class="disc" r={tenths(radius)} />
-            { word("token-name", Point::new(0.0, 4.2), &token.name.to_string()) }
-        </>
-    }
+    group(classes!("token", is_active.then_some("active")), [moved.key(key)])
+        .key(token.node.0)
+        .at(way[way.len() - 1])
+        .with("data-token", token.name.to_string())
+        .with("data-state", token.state.name())
+        .on(Handlers::acting(page, run::Action::Touch(token.node)))
 }
