@@ -56,7 +56,7 @@ test("a write is seen from its request to its last acknowledgement", () =>
     await shoot(page, "cache-ack");
     await seek(page, 0.12);
     assert.equal(await stateOf(page, "n1", "x"), "M");
-    assert.equal(await page.locator(".home-card [data-line=x] .stale").textContent(), "0 (stale)", "memory is out of date");
+    assert.equal((await page.locator(".home-card [data-line=x] .stale").textContent()).trim(), "0 (stale)", "memory is out of date");
   }));
 
 test("one transaction is followed, and the others step back", () =>
@@ -93,7 +93,7 @@ test("the transition that has just happened lights up in the state diagram", () 
     await page.locator(".cache-card [data-node=n1]").click({ position: { x: 14, y: 12 } });
     assert.equal(await page.locator(".state-diagram").getAttribute("data-current"), "SM_AD");
     assert.match(await page.locator(".transition.lit title").textContent(), /^S → SM_AD: store/);
-    assert.equal(await page.locator(".happened").textContent(), "store");
+    assert.equal((await page.locator(".happened").textContent()).trim(), "store");
     await seek(page, 0.12);
     assert.equal(await page.locator(".state-diagram").getAttribute("data-current"), "M");
     await page.locator(".cache-card [data-node=n2]").click({ position: { x: 14, y: 12 } });
@@ -200,7 +200,7 @@ test("the directory has a state diagram of its own", () =>
     const diagram = page.locator(".state-diagram");
     assert.equal(await diagram.getAttribute("data-current"), "S_D");
     assert.match(await page.locator(".transition.lit title").textContent(), /^M → S_D: GetS/);
-    assert.equal(await page.locator(".happened").textContent(), "GetS");
+    assert.equal((await page.locator(".happened").textContent()).trim(), "GetS");
     assert.equal(await page.locator(".state-diagram .state").count(), 5);
     await page.locator(".diagram").getByRole("button", { name: "Cache" }).focus();
     await page.keyboard.press("Enter");
@@ -290,7 +290,7 @@ test("the note on a crashed cache has the colour of faults", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, { ...upgrade, choices: [{ at: "5ms", crash: "n2" }] });
     await seek(page, 0.03);
-    const [fill, fault] = await card(page, "n2").locator(".aside:not(.usage)").evaluate((note) => {
+    const [fill, fault] = await card(page, "n2").locator(".state").evaluate((note) => {
       note.style.color = "var(--fault)";
       const style = getComputedStyle(note);
       return [style.fill, style.color];

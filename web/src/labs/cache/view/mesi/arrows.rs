@@ -3,10 +3,10 @@
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use yew::{Classes, classes};
 
-use crate::player::stage::drawn::arrow;
 use crate::labs::cache::transitions::{Cause, Transition};
 use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
+use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Lane, Point};
 use crate::shared::picture::{Font, Item, group, list, path, text};
 use crate::shared::words::number::{real, tenths};
