@@ -1,20 +1,21 @@
 //! A client's card on the stage, with its latest operation and the outcome.
 
-use std::rc::Rc;
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::{ClientView, OperationView, OutcomeView, RoleView};
+use lockstep_core::raft::store::Operation;
 
-use lockstep_core::lab::view::{ClientView, OutcomeView};
-use yew::prelude::*;
-
-use crate::player::interventions::Action;
-use crate::player::stage::drawn::{fitted, fitted_bold};
-use crate::player::stage::message::translate;
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::run;
+use crate::player::interventions::{Action, Interventions};
+use crate::player::stage::copies::{holders, tally};
+use crate::player::stage::node::{Node, Outline};
+use crate::player::stage::server::short_operation;
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, text};
+use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, text};
 
-/// Returns the two lines below the name: the operation, and the answer that the client has.
+/// Returns two lines: the operation, and the answer that the client has.
 pub(crate) fn lines(language: Language, client: &ClientView) -> [String; 2] {
     let alone = |word| [language.translate(word).to_owned(), String::new()];
     let last = match &client.last {
@@ -27,50 +28,79 @@ pub(crate) fn lines(language: Language, client: &ClientView) -> [String; 2] {
     [last.operation.to_string(), format!("{sign} {}", language.outcome(last))]
 }
 
-#[derive(Clone, Debug, PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) client: ClientView,
-    pub(crate) lines: [String; 2],
-    pub(crate) layout: Rc<Layout>,
-    pub(crate) selected: bool,
-    pub(crate) armed: bool,
-    pub(crate) page: Page<Action>,
+/// Draws a client. The answer has its own line, so that a long operation cannot push it out.
+pub(super) fn card(
+    run: &Run,
+    interventions: &Interventions,
+    page: &Page<Action>,
+    client: &ClientView,
+) -> Item {
+    let (layout, language, node) = (&run.scene.layout, page.language, client.name);
+    let area = Area::around(Point::ORIGIN, (layout.card_width, layout.card_height));
+    let (inner, size) = (area.inset(6.0, 0.0), if area.width < 130.0 { 12.0 } else { 13.0 });
+    let [plain, bold] = [Font::PLAIN, Font::BOLD].map(|font| font.sized(size).start());
+    let fit =
+        |font: Font, [long, short]: [String; 2], room| font.fit(&[&long, &short], room, 1).concat();
+    let (outage, [condition, answer]) =
+        (Outage::of(client.up, client.paused), lines(language, client));
+    let last = client.last.as_ref().filter(|_| outage.is_none());
+    let (name, mut request) = (node.to_string(), [say!(language, "client"), String::new()]);
+    let (class, status) = match last {
+        None => ("was-told state", [condition.clone(), condition]),
+        Some(last) => {
+            request = [asked(language, &last.operation), short_operation(&last.operation)];
+            match last.outcome {
+                OutcomeView::Pending => {
+                    ("was-told is-awaited", awaited(language, &run.scene.view, client, last))
+                }
+                OutcomeView::Ok => ("was-told is-answered", [answer, language.outcome(last)]),
+                OutcomeView::Unknown => ("was-told", [answer, "→ ?".to_owned()]),
+            }
+        }
+    };
+    let indent = bold.width(&name) + 4.0;
+    let (request, status) =
+        (fit(plain, request, inner.width - indent), fit(bold, status, inner.width));
+    let content = [
+        text("name", Point::new(inner.left, -9.0), bold, &name),
+        text("asks-for", Point::new(inner.left + indent, -9.0), plain, &request),
+        text(class, Point::new(inner.left, 9.0), bold, &status),
+    ];
+    let who = if last.is_some() { say!(language, "client {node}") } else { name };
+    Node::new(client.node, Outline::Card(area), outage)
+        .draw(run, interventions, page, content)
+        .class("client")
+        .named(format!("{who} {request} {status}"))
+        .at(layout.place(client.node.index()))
 }
 
-/// Draws a client. The answer has its own line, so that a long operation cannot push it out.
-#[component]
-pub(crate) fn ClientCard(props: &Props) -> Html {
-    let Props { client, lines: [operation, answer], layout, selected, armed, page } = props;
-    let (width, height) = (layout.card_width, layout.card_height);
-    let state = if client.up { client.paused.then_some("paused") } else { Some("down") };
-    let node = client.name;
-    let name = say!(page.language, "client {node}");
-    let (start, room) = (|y| Point::new(9.0 - width / 2.0, y), width - 18.0);
-    let flags = classes!(selected.then_some("selected"), armed.then_some("armed"));
-    let touch = run::Action::Touch(client.node);
-    html! {
-        <g
-            class={classes!("client", state, flags)}
-            transform={translate(layout.place(client.node.index()))}
-            role="button"
-            tabindex="0"
-            aria-label={format!("{name} {operation} {answer}")}
-            aria-pressed={selected.to_string()}
-            data-node={client.name.to_string()}
-            onclick={page.act::<MouseEvent>(touch)}
-            onkeydown={page.act_on_key(touch)}
-        >
-            <rect
-                class="body"
-                x={tenths(-width / 2.0)}
-                y={tenths(-height / 2.0)}
-                width={tenths(width)}
-                height={tenths(height)}
-                rx="8"
-            />
-            { fitted("name", start(-12.0), &name, room) }
-            { fitted("asks-for", start(4.0), operation, room) }
-            { fitted_bold("was-told", start(20.0), answer, room) }
-        </g>
+/// Says what a client does, after its name.
+fn asked(language: Language, operation: &Operation) -> String {
+    match operation {
+        Operation::Put(key, value) => say!(language, "writes {key}={value}"),
+        Operation::Get(key) => say!(language, "reads {key}"),
+        other => other.to_string(),
+    }
+}
+
+/// Says what a client waits for, in a long and a short form: for more copies of its entry, or else
+/// for the server that it has asked.
+fn awaited(
+    language: Language,
+    view: &LabView,
+    client: &ClientView,
+    last: &OperationView,
+) -> [String; 2] {
+    let (node, request) = (client.target, Some((client.name, last.request)));
+    let leader =
+        view.servers.iter().find(|it| it.name == node && it.up && it.role == RoleView::Leader);
+    let copies = leader.filter(|_| view.liars.is_empty()).and_then(|leader| {
+        let entry = leader.log.iter().rfind(|it| it.asked == request && !it.committed)?;
+        Some(tally(language, leader, &holders(view, leader, entry)))
+    });
+    match copies {
+        // Translators: {copies} is such as "2 of 5". Keep it short.
+        Some(copies) => [say!(language, "waits: {copies}"), format!("… {copies}")],
+        None => [say!(language, "waits for {node}"), format!("… {node}")],
     }
 }

@@ -8,14 +8,11 @@ use lockstep_core::lab::{Choice, Event, Lab, LabView, NodeName, Note, What};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::sim::process::NodeId;
 
-use crate::player::stage::drawn::{BOLD, width};
 use crate::player::stage::liars;
 use crate::player::stage::log_table::{Summary, summary};
-use crate::player::stage::message::within;
 use crate::player::stage::server::{Label, label_as, standing, state};
-use crate::shared::geometry::{Area, Form, LABEL_DROP, Layout, Point};
 use crate::shared::run::Run;
-use crate::shared::words::{Language, is_wide, tr};
+use crate::shared::words::{Language, tr};
 
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
@@ -77,7 +74,7 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         if refusers.contains(&server.node) {
             label.text = format!("{} · {}", language.lane_state(state(server)), language.refuses());
         }
-        label.text = fitted(language, &run.scene.layout, server.node.index(), label.text);
+        label.is_stale = weakness(view, server) == Some(Weakness::Stale);
         label
     };
     view.servers.iter().map(finished).collect()
@@ -103,38 +100,6 @@ fn refusers(run: &Run) -> Vec<NodeId> {
             && matches!(event.what, What::Noted(Note::Unwilling { .. }))
     };
     events.iter().filter(is_refusal).map(|event| event.node).collect()
-}
-
-/// Fits a label between the nodes beside a log table. It is broken into two lines if it would
-/// reach another node. A row of six or more servers on a phone has no room for that, so there a
-/// follower's label is only its detail.
-fn fitted(language: Language, layout: &Layout, server: usize, text: String) -> String {
-    if layout.log_table().is_none() {
-        return text;
-    }
-    let (centre, wide) = (layout.place(server), BOLD * width(&text));
-    if let Some((role, detail)) = text.split_once(" · ")
-        && role == tr!(language, "follower")
-        && layout.form == Form::Narrow
-        && layout.server_count() > 5
-    {
-        return detail.to_owned();
-    }
-    let x = centre.x + within(wide / 2.0, centre, layout);
-    let y = centre.y + layout.radius + LABEL_DROP - 4.0;
-    let area = Area::around(Point::new(x, y), (wide, 13.0));
-    let is_covered = (0..layout.bodies()).any(|node| node != server && layout.covers(node, area));
-    if is_covered { in_two_lines(&text) } else { text }
-}
-
-/// Breaks a label before its detail, else at a space, else amid its wide characters.
-fn in_two_lines(text: &str) -> String {
-    let amid = || {
-        let (middle, letter) = text.char_indices().nth(text.chars().count() / 2)?;
-        (middle > 0 && is_wide(letter)).then(|| text.split_at(middle))
-    };
-    let lines = text.split_once(" · ").or_else(|| text.split_once(' ')).or_else(amid);
-    lines.map_or_else(|| text.to_owned(), |(first, second)| format!("{first}\n{second}"))
 }
 
 /// Returns a running server's lease, wrong clock, vote or tuned timeout.
@@ -214,13 +179,6 @@ mod tests {
         assert_eq!(weaknesses(2), [None, Some(Weakness::NoMajority)]);
         assert_eq!(weaknesses(3), [None, Some(Weakness::Stale)]);
         assert_eq!(weaknesses(5), [None, None]);
-    }
-
-    #[test]
-    fn a_label_breaks_between_words_or_wide_characters() {
-        let labels = ["stale leader · lease", "stale leader", "leader", "过期的领导者"];
-        let broken = ["stale leader\nlease", "stale\nleader", "leader", "过期的\n领导者"];
-        assert_eq!(labels.map(in_two_lines), broken);
     }
 
     #[test]

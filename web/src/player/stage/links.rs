@@ -7,6 +7,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::shared::geometry::{Lane, Layout};
+use crate::shared::picture::{self, group, svg};
 use crate::shared::words::number::tenths;
 
 /// A faulty link between two nodes, in one direction or both.
@@ -36,7 +37,8 @@ pub(crate) struct LinksProps {
     pub(crate) cuts: Vec<CutLink>,
 }
 
-/// Draws the links that are not cut in both directions.
+/// Draws the links that are not cut in both directions. As a component, it is not computed again
+/// in every frame.
 #[component]
 pub(crate) fn Links(props: &LinksProps) -> Html {
     let LinksProps { layout, cuts } = props;
@@ -47,6 +49,8 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     // Omit the lines between speakers, unless all nodes are: they would be many and carry little.
     let count = layout.bodies();
     let (first, others) = match layout.speakers {
+        // In rows, the nodes stand in one column, where links would say nothing.
+        _ if layout.log_rows().is_some() => (0, 0..0),
         Some(speakers) if speakers == count => (count, 0..count),
         Some(speakers) => (speakers, speakers..count),
         None => (layout.server_count(), 0..layout.server_count()),
@@ -55,8 +59,8 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
         .flat_map(|from| others.clone().filter(move |to| from < *to).map(move |to| (from, to)));
     let links = pairs
         .filter(|(from, to)| layout.talk(*from, *to) && whole(*from, *to))
-        .map(|(from, to)| line("link", layout.link(from, to), format!("{from}-{to}")));
-    html! { <g class="links">{ for links }</g> }
+        .map(|(from, to)| picture::line("link", layout.link(from, to)));
+    svg(group("links", links))
 }
 
 pub(crate) fn line(class: &'static str, lane: Lane, key: String) -> Html {

@@ -3,11 +3,9 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::EntryView;
-use yew::prelude::*;
 
-use crate::player::stage::drawn::{BOLD, width, word};
 use crate::player::stage::server::command;
-use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, group, rect, text};
 use crate::shared::run::Run;
 use crate::shared::words::{Language, say};
 
@@ -27,22 +25,16 @@ pub(super) fn lines(run: &Run, language: Language) -> Option<[String; 2]> {
     Some([say!(language, "committed at {index}: {entry}"), fate])
 }
 
-/// Draws the note in the first corner that is free, or else inside the ring.
-pub(super) fn note(run: &Run, language: Language) -> Option<Html> {
-    let (layout, lines) = (&*run.scene.layout, lines(run, language)?);
-    let size = (BOLD * 1.1 * width(&lines[0]).max(width(&lines[1])), 2.0 * LINE);
-    let (right, bottom) = (layout.width - size.0 - 2.0, layout.height - size.1 - 2.0);
-    let table = layout.log_table().map(|table| table.area);
-    let is_free = |area: &Area| {
-        (0..layout.bodies()).all(|node| !layout.covers(node, *area))
-            && table.is_none_or(|table| !table.overlaps(*area))
-    };
-    let places = [(2.0, 2.0), (2.0, bottom), (right, bottom), (right / 2.0, 0.42 * bottom)];
-    let area = places.into_iter().map(|(x, y)| Area::new(x, y, size.0, size.1)).find(is_free)?;
-    let line = |(text, y): (&String, f64)| {
-        word("beside-mark bad", Point::new(area.middle(), area.top + y), text)
-    };
-    let is_drawn = !layout.is_map() && layout.log_rows().is_none();
-    let lines = lines.iter().zip([12.0, 12.0 + LINE]).map(line);
-    is_drawn.then(|| html! { <g class="lost-entry">{ for lines }</g> })
+/// Draws the note beside the ring or inside it.
+pub(super) fn note(run: &Run, language: Language) -> Option<Item> {
+    let layout = &*run.scene.layout;
+    let lines = lines(run, language).filter(|_| !layout.is_map() && layout.log_rows().is_none())?;
+    let width = Font::PLAIN.width(&lines[0]).max(Font::BOLD.width(&lines[1]));
+    let area = layout.note_area((width + 10.0, 2.0 * LINE + 4.0));
+    let parts = [
+        rect("", area, 6.0),
+        text("", area.centre().shifted(0.0, -LINE / 2.0), Font::PLAIN, &lines[0]),
+        text("", area.centre().shifted(0.0, LINE / 2.0), Font::BOLD, &lines[1]),
+    ];
+    Some(group("lost-entry", parts).role(Role::Loose))
 }

@@ -3,6 +3,7 @@
 //! Nodes can be clicked, and links and messages dragged. The interventions handle these gestures.
 
 pub(crate) mod client;
+mod copies;
 pub mod crowd;
 pub(crate) mod details;
 mod disks;
@@ -18,6 +19,7 @@ pub(crate) mod message;
 pub(crate) mod node;
 pub(crate) mod resting;
 pub(crate) mod server;
+pub(crate) mod server_disc;
 pub(crate) mod space_time;
 pub(crate) mod text;
 #[cfg(test)]

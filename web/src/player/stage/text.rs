@@ -60,7 +60,7 @@ fn server(run: &Run, language: Language, server: &ServerView, label: &Label) -> 
         0 => say!(language, "empty log"),
         _ => language.with_label(tr!(language, "log"), &entries),
     };
-    let role = label.text.replace('\n', " ");
+    let role = label.text.clone();
     let facts = [role, say!(language, "term {term}"), timer.unwrap_or_default(), log];
     language.with_facts(&server.name, &facts)
 }

@@ -8,19 +8,17 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Lab, Session};
-use yew::prelude::*;
+use yew::classes;
 
-use crate::player::stage::drawn::{letter_width, pressed, width, word};
 use crate::player::stage::server::state;
 use crate::shared::geometry::{Area, Form, Layout, Point};
+use crate::shared::picture::{self, Font, Item, Role, group, list, rect};
 use crate::shared::run::Run;
-use crate::shared::words::number::{fraction, tenths};
+use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{Language, tr};
 
 /// The height of a bar with its label.
 const ROW: f64 = 26.0;
-/// The distance of the bars from the left edge.
-const LEFT: f64 = 6.0;
 /// The most servers whose links all show their delays. Of more, only the leader's links do.
 const MAX_ALL_LINKS: usize = 3;
 
@@ -28,9 +26,9 @@ const MAX_ALL_LINKS: usize = 3;
 type Span = (u64, u64);
 
 /// Draws the times of a story, if it is about any.
-pub(super) fn times(run: &Run, language: Language) -> Option<Html> {
+pub(super) fn times(run: &Run, language: Language) -> Option<Item> {
     let (layout, config) = (&*run.scene.layout, run.session.config());
-    let is_ring = !layout.is_map() && layout.log_table().is_none();
+    let is_ring = !layout.is_map() && layout.log_rows().is_none();
     if run.scene.lab != Lab::Raft || !run.is_told() || !is_ring {
         return None;
     }
@@ -65,13 +63,8 @@ pub(super) fn times(run: &Run, language: Language) -> Option<Html> {
     ];
     let is_few = links.len() < layout.server_count().max(MAX_ALL_LINKS + 1);
     let labels = links.iter().filter(|_| is_about_timeouts && is_few);
-    let labels = labels.filter_map(|(ends, delay)| on_link(layout, *ends, &text(language, *delay)));
-    Some(html! {
-        <g class="timing">
-            <g>{ for bars(layout, language, &rows, config.election_max_us) }</g>
-            <g>{ for labels }</g>
-        </g>
-    })
+    let labels = labels.map(|(ends, delay)| on_link(layout, *ends, &text(language, *delay)));
+    Some(group("timing", [bars(layout, language, &rows, config.election_max_us), list(labels)]))
 }
 
 fn hull(one: Span, other: Span) -> Span {
@@ -142,48 +135,38 @@ fn outage(session: &Session) -> Option<(u64, u64)> {
     (start_us < end_us).then_some((start_us, end_us))
 }
 
-/// Draws the bars in the upper left corner, unless a node is there. They share one scale, which
+/// Draws the bars in an upper corner, or else inside the ring. They share one scale, which
 /// reaches at least `least_us`. A bar is solid up to its least duration, and pale beyond it.
 fn bars(
     layout: &Layout,
     language: Language,
     rows: &[(&'static str, &'static str, Option<Span>)],
     least_us: u64,
-) -> Option<Html> {
-    let is_free = |length: &f64| {
-        let area = Area::new(LEFT, 0.0, *length, 3.0 * ROW - 3.0);
-        (0..layout.bodies()).all(|node| !layout.covers(node, area))
+) -> Item {
+    let has_room = layout.form == Form::Wide && layout.log_table().is_none();
+    let (font, least) = if has_room { (Font::BOLD, 220.0) } else { (Font::PLAIN, 130.0) };
+    let labelled = |&(class, name, span): &(&'static str, &str, Option<Span>)| {
+        Some((class, format!("{name} {}", text(language, span?)), span?))
     };
-    let longest = if layout.form == Form::Wide { 240.0 } else { 134.0 };
-    let length = [longest, 134.0].into_iter().find(is_free)?;
-    let rows = rows.iter().filter_map(|(class, name, span)| Some((*class, *name, (*span)?)));
-    let scale_us = rows.clone().map(|(.., span)| span.1).fold(least_us, u64::max);
-    let estimate = |text: &str| text.chars().map(letter_width).sum();
-    let row = |(nth, (class, name, span)): (u8, (&'static str, &str, Span))| {
-        let top = ROW * f64::from(nth);
-        let baseline = Point::new(LEFT, top + 12.0);
-        let [solid, pale] =
-            [span.0, span.1].map(|us| tenths((length * fraction(0, scale_us, us)).max(2.0)));
-        let [x, y] = [LEFT, top + 16.0].map(tenths);
-        let label = format!("{name} {}", text(language, span));
-        html! {
-            <g key={class} class={classes!("timing-bar", class)}>
-                { pressed("", baseline, &label, length + 6.0, estimate) }
-                <rect class="pale" x={x.clone()} y={y.clone()} width={pale} height="7" rx="2" />
-                <rect {x} {y} width={solid} height="7" rx="2" />
-            </g>
-        }
+    let rows: Vec<_> = rows.iter().filter_map(labelled).collect();
+    let scale_us = rows.iter().map(|(.., span)| span.1).fold(least_us, u64::max);
+    let length = rows.iter().map(|(_, label, _)| font.width(label)).fold(least, f64::max);
+    let area = layout.note_area((length + 4.0, ROW * real(rows.len() as u64)));
+    let row = |(nth, (class, label, span)): (u8, (&'static str, String, Span))| {
+        let at = Point::new(area.left + 2.0, area.top + ROW * f64::from(nth) + 8.0);
+        let bar = |class: &'static str, time_us: u64| {
+            let width = (length * fraction(0, scale_us, time_us)).max(2.0);
+            rect(class, Area::new(at.x, at.y + 8.0, width, 7.0), 2.0)
+        };
+        let label = picture::text("", at, font.start(), &label);
+        group(classes!("timing-bar", class), [label, bar("pale", span.1), bar("", span.0)])
     };
-    Some(html! { <>{ for (0..).zip(rows).map(row) }</> })
+    list([rect("role-plate", area, 4.0), list((0..).zip(rows).map(row))]).role(Role::Loose)
 }
 
-/// Draws a delay near the middle of its link, if there is a place that covers no node.
-fn on_link(layout: &Layout, [from, to]: [usize; 2], text: &str) -> Option<Html> {
-    let is_clear = |at: &Point| {
-        let area = Area::around(*at, (width(text), 13.0));
-        (0..layout.bodies()).all(|node| !layout.covers(node, area))
-    };
-    let lane = layout.link(from, to);
-    let at = [0.5, 0.35, 0.65].into_iter().map(|fraction| lane.at(fraction)).find(is_clear)?;
-    Some(word("link-delay", Point::new(at.x, at.y + 4.0), text))
+/// Draws a delay at the middle of its link.
+fn on_link(layout: &Layout, [from, to]: [usize; 2], delay: &str) -> Item {
+    let at = layout.link(from, to).at(0.5);
+    let plate = rect("role-plate", Area::around(at, (Font::PLAIN.width(delay) + 4.0, 15.0)), 4.0);
+    list([plate, picture::text("link-delay", at, Font::PLAIN, delay)]).role(Role::Loose)
 }

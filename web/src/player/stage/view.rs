@@ -9,14 +9,11 @@ use yew::prelude::*;
 
 use crate::player::interventions::drag::{Aim, Grip};
 use crate::player::interventions::{Action, Interventions};
-use crate::player::stage::client::ClientCard;
-use crate::player::stage::drawn::width;
 use crate::player::stage::links::{Links, pairs};
 use crate::player::stage::message::{
-    Chip, Mark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, under, way, within,
+    Chip, Mark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, under, way,
 };
-use crate::player::stage::server::ServerMark;
-use crate::player::stage::{client, crowd, server};
+use crate::player::stage::{client, crowd, server, server_disc};
 use crate::shared::geometry::{Area, Form, Lane, Layout, Point, flight};
 use crate::shared::picture::{Item, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
@@ -116,17 +113,18 @@ pub(crate) fn picture(
     let marks = plain.into_iter().chain(labelled);
     let messages = list(marks.map(|((message, lift), _)| stage.message(message, lift)));
     let servers = list(servers.map(|server| stage.server(server)));
-    let clients = list(clients.map(|client| stage.client(client)));
+    let clients = list(clients.map(|client| client::card(run, interventions, page, client)));
     let crosses = path("cross", crowd::crosses(view, |message| stage.way(message)));
     let crowd = crowded(run, &page.run, &|message| stage.is_apart(message));
     let drag_line = stage.drag_line();
     let cuts = pairs(&view.cuts, names, layout);
+    let asking = view.clients.iter().filter(|it| it.last.is_some() && layout.log_rows().is_none());
     let Additions { details, backdrop, cast, marks, menu, .. } = own;
     let mut picture = list([
         signs::hatching(),
         details.backdrop.unwrap_or(backdrop),
         raw(html! { <Links layout={Rc::clone(layout)} {cuts} /> }),
-        list(view.clients.iter().map(|client| target(layout, names, client))),
+        list(asking.map(|client| target(layout, names, client))),
         details.faults,
         group("partition", [details.border]),
         servers,
@@ -200,59 +198,11 @@ impl Stage<'_> {
     fn server(&self, server: &ServerView) -> Item {
         let Self { run, interventions, page, .. } = *self;
         let (view, layout) = (&*run.scene.view, &*run.scene.layout);
-        let ring = server
-            .election
-            .map(|countdown| 1.0 - fraction(countdown.set_us, countdown.due_us, view.time_us));
-        // A leader has no election timer: its ring is its lease.
-        let lease = server.lease_left_us.map(|left_us| fraction(0, server.lease_us, left_us));
-        let detailed = self.own.details.labels.get(server.node.index()).cloned();
-        let server::Label { text: word, is_outside } = detailed.unwrap_or_else(|| {
-            server::label_as(page.language, layout, server, server::standing(view, server))
-        });
-        let widest_line = word.split('\n').map(width).fold(0.0, f64::max);
-        let strip = server::strip(view, layout, server);
-        raw(html! {
-            <ServerMark
-                key={server.name.to_string()}
-                node={server.node}
-                name={server.name}
-                at={layout.place(server.node.index())}
-                radius={layout.radius}
-                state={server::state(server)}
-                shift={within(widest_line * 0.56, layout.place(server.node.index()), layout)}
-                {word}
-                outside={is_outside}
-                term={server.current_term}
-                ring={ring.or(lease).map(server::Share::of)}
-                votes={server::votes(server)}
-                syncing={server.syncing && server::shows_terms(layout)}
-                selected={run.selection == Some(Selection::Node(server.node))}
-                armed={interventions.concerns(run, server.node)}
-                says={server::sayings(page.language, layout, server, &strip)}
-                {strip}
-                is_told={layout.told}
-                shows_term={server::shows_terms(layout)}
-                pitch={layout.entry_pitch}
-                height={layout.entry_height}
-                page={page.clone()}
-            />
-        })
-    }
-
-    fn client(&self, client: &ClientView) -> Item {
-        let Self { run, interventions, page, .. } = *self;
-        let layout = &run.scene.layout;
-        raw(html! {
-            <ClientCard
-                key={client.name.to_string()}
-                lines={client::lines(page.language, client)}
-                client={client.clone()}
-                layout={Rc::clone(layout)}
-                selected={run.selection == Some(Selection::Node(client.node))}
-                armed={interventions.concerns(run, client.node)}
-                page={page.clone()}
-            />
-        })
+        let label =
+            self.own.details.labels.get(server.node.index()).cloned().unwrap_or_else(|| {
+                server::label_as(page.language, layout, server, server::standing(view, server))
+            });
+        server_disc::draw(run, interventions, page, server, &label)
     }
 
     fn message(&self, message: &MessageView, lift: f64) -> Item {

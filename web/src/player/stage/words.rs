@@ -77,24 +77,6 @@ impl Language {
         tr!(self, "stored")
     }
 
-    /// Returns the title of the log table's line of indexes.
-    #[must_use]
-    pub fn log_index(self) -> &'static str {
-        tr!(self, "index")
-    }
-
-    /// Returns the title of the column with the members in each server's configuration.
-    #[must_use]
-    pub fn known_members(self) -> &'static str {
-        tr!(self, "member list")
-    }
-
-    /// Returns the title of the column with the values that each server has applied.
-    #[must_use]
-    pub fn applied_values(self) -> &'static str {
-        tr!(self, "applied")
-    }
-
     /// Returns the note on a log that ends before the table's first column.
     #[must_use]
     pub fn log_ends_at(self, index: u64) -> String {

@@ -8,6 +8,8 @@ const PLACES: u8 = 12;
 const MARK_SIZE: (f64, f64) = (28.0, 34.0);
 /// The width of a short role below a server.
 const ROLE_WIDTH: f64 = 64.0;
+/// The distance between two lines of a server's label.
+const LABEL_LINE: f64 = 14.0;
 
 impl Layout {
     /// Returns whether an area covers part of a node, including a server's role and log.
@@ -31,6 +33,42 @@ impl Layout {
         2 * u32::from(nearest.distance(centre) < radius + RING_GAP)
             + 2 * below(LABEL_DROP - 12.0, ROLE_WIDTH, 15.0)
             + below(LOG_DROP, self.strip_width(), self.entry_height)
+    }
+
+    /// Returns the room for a line of a server's label, which ends at the next node or halfway to
+    /// the next label. A second line that would leave the nodes' area or cover a node has none.
+    pub(crate) fn label_room(&self, server: usize, line: u8) -> Area {
+        let (centre, bounds) = (self.place(server), self.beside_table());
+        let top = centre.y + self.radius + LABEL_DROP - 11.0 + LABEL_LINE * f64::from(line);
+        let (mut left, mut right) = (bounds.left + 2.0, bounds.right() - 2.0);
+        let mut is_blocked = top + LABEL_LINE > bounds.bottom() || self.entries > 0;
+        for other in (0..self.bodies()).filter(|other| *other != server) {
+            let (card, at) = (self.card(other), self.place(other));
+            let is_level =
+                other < self.server_count() && (at.y - centre.y).abs() < 2.0 * LABEL_LINE;
+            let reach = match is_level {
+                true => (at.x - centre.x).abs() / 2.0,
+                false if card.top < top + LABEL_LINE && top < card.bottom() => card.width / 2.0,
+                false => continue,
+            } + 3.0;
+            if at.x + reach < centre.x {
+                left = left.max(at.x + reach);
+            } else if at.x - reach > centre.x {
+                right = right.min(at.x - reach);
+            } else {
+                is_blocked = true;
+            }
+        }
+        Area::new(left, top, if is_blocked && line > 0 { 0.0 } else { right - left }, LABEL_LINE)
+    }
+
+    /// Returns the place of a note: an upper corner that is free, or else the middle of the ring.
+    pub(crate) fn note_area(&self, size: (f64, f64)) -> Area {
+        let bounds = self.beside_table();
+        let corners =
+            [2.0, bounds.right() - size.0 - 2.0].map(|x| Area::new(x, 2.0, size.0, size.1));
+        let is_free = |area: &Area| (0..self.bodies()).all(|node| !self.covers(node, *area));
+        corners.into_iter().find(is_free).unwrap_or_else(|| Area::around(bounds.centre(), size))
     }
 
     /// Returns how far a label is moved to the right to hide the least of all nodes. It stays
@@ -78,7 +116,7 @@ impl Layout {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared::geometry::{Logs, Room};
+    use crate::shared::geometry::Room;
 
     fn pairs(count: usize) -> impl Iterator<Item = (usize, usize)> {
         (0..count).flat_map(move |from| (from + 1..count).map(move |to| (from, to)))
@@ -87,7 +125,7 @@ mod tests {
     #[test]
     fn a_cut_is_marked_clear_of_other_nodes_and_at_one_place_for_both_directions() {
         for room in Room::samples() {
-            let layout = Layout::told(5, 1, room, Logs::Empty);
+            let layout = Layout::told(5, 1, room);
             for (from, to) in pairs(6) {
                 let [mark, back] = [(from, to), (to, from)].map(|(from, to)| {
                     let lane = layout.link(from, to);
@@ -103,7 +141,7 @@ mod tests {
 
     #[test]
     fn a_label_moves_aside_from_a_node_that_it_passes() {
-        let layout = Layout::told(3, 0, Room::default(), Logs::Empty);
+        let layout = Layout::told(3, 0, Room::default());
         let Point { x, y } = layout.place(0);
         let beside = layout.radius + RING_GAP + 20.0;
         assert!(layout.label_shift(Point::new(x + beside, y), (70.0, 20.0)) >= 15.0);
@@ -112,7 +150,7 @@ mod tests {
 
     #[test]
     fn a_label_covers_neither_its_sender_nor_its_receiver() {
-        let (layout, size) = (Layout::told(3, 1, Room::default(), Logs::Empty), (70.0, 20.0));
+        let (layout, size) = (Layout::told(3, 1, Room::default()), (70.0, 20.0));
         for ends in [[0, 1], [1, 2], [3, 0], [2, 3]] {
             let lane = layout.lane(ends[0], ends[1]);
             for (node, flown) in [(ends[0], 0.0), (ends[1], 1.0)] {

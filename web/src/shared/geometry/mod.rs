@@ -1,7 +1,6 @@
 //! The positions of nodes and links on the stage.
 //!
-//! Servers stand in a ring, clockwise from the top. Clients stand beside it, or below it in a
-//! narrow window. Lengths are in units of the drawing, which the browser scales to its [`Room`].
+//! Lengths are in units of the drawing, which the browser scales to its [`Room`].
 //! All functions are pure: a cluster always has the same layout in the same room, and a message's
 //! position follows from its send time, its due time and the current time.
 
@@ -16,6 +15,7 @@ pub(crate) mod lane;
 pub(crate) mod log_rows;
 pub(crate) mod log_table;
 pub(crate) mod placement;
+mod ring;
 pub(crate) mod room;
 pub(crate) mod rows;
 pub mod stepper;
@@ -27,14 +27,12 @@ pub use crate::shared::geometry::lane::Lane;
 pub use crate::shared::geometry::room::Room;
 use crate::shared::table::Own;
 
-use crate::shared::geometry::directions::directions;
 use crate::shared::geometry::lane::shifted;
-use crate::shared::geometry::rows::{in_a_row, rows};
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::MessageView;
 
-use crate::shared::words::number::{real, whole};
+use crate::shared::words::number::real;
 
 /// A point in the drawing. `y` grows downwards.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -70,10 +68,10 @@ impl Point {
 /// The form of the drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// Clients stand at the right.
+    /// For a desk, or a phone that is turned sideways.
     #[default]
     Wide,
-    /// Clients stand at the bottom: for a phone.
+    /// For an upright phone.
     Narrow,
 }
 
@@ -117,14 +115,14 @@ pub struct Layout {
     pub form: Form,
     pub width: f64,
     pub height: f64,
-    /// The radius of a server's disc; its ring lies outside.
+    /// The radius of a server's disc.
     pub radius: f64,
-    /// The number of log entries shown below a server.
+    /// The number of log entries shown below a server, in a lab that stands on Raft.
     pub entries: usize,
     /// The distance from one entry to the next.
     pub entry_pitch: f64,
     pub entry_height: f64,
-    /// Whether this is a story's layout, whose entries have room for text.
+    /// Whether this is a story's layout.
     pub told: bool,
     pub card_width: f64,
     pub card_height: f64,
@@ -160,76 +158,25 @@ impl PartialEq for Router {
     }
 }
 
-/// The distance from a disc's edge to the middle of its timer's ring.
+/// The space round a disc that its timer and its signs need.
 pub const RING_GAP: f64 = 6.0;
 /// The distance from a disc's edge to the baseline of its label.
-pub const LABEL_DROP: f64 = 24.0;
+pub const LABEL_DROP: f64 = 17.5;
 /// The distance from a disc's edge to the top of its log.
-pub const LOG_DROP: f64 = 31.0;
-/// The height of a log entry without a text.
-pub const ENTRY_HEIGHT: f64 = 12.0;
-/// The height of a log entry with a text.
-const TOLD_ENTRY_HEIGHT: f64 = 17.0;
-/// The distance between entries that show their commands.
-const WIDE_ENTRY_PITCH: f64 = 50.0;
-/// The height of the line below a story's drawing that explains preset entries.
-const KEY_HEIGHT: f64 = 18.0;
+pub const LOG_DROP: f64 = 24.0;
 /// The least height of a wide drawing. It fits the laboratory at 1280 × 720.
 pub(crate) const LOWEST: f64 = 246.0;
 /// The least height of a narrow drawing. It still fills a phone in landscape.
 pub(crate) const LOWEST_NARROW: f64 = 340.0;
-/// The most servers for which a story's entries show text.
-const MAX_SAYING: u8 = 5;
 /// The distance between a link and the lane of each of its directions.
 pub(crate) const LANE_OFFSET: f64 = 4.5;
 /// The gap between a node and the start of a lane.
 pub(crate) const LANE_GAP: f64 = 11.0;
 
-/// The length of the logs that a story's servers start with.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Logs {
-    Empty,
-    Short,
-    /// So long that entries have room only for their terms.
-    Long,
-}
-
 impl Layout {
-    /// Lays out a cluster for the laboratory.
-    #[must_use]
-    pub fn new(servers: u8, clients: u8, room: Room) -> Self {
-        Self::frame(servers, room.form).with_cluster(servers, clients, room, 0.0)
-    }
-
-    /// Lays out a cluster for a story, in which entries show text.
-    #[must_use]
-    pub fn told(servers: u8, clients: u8, room: Room, logs: Logs) -> Self {
-        let frame = Self::frame(servers, room.form);
-        let mut frame = Self { told: true, card_width: 172.0, ..frame };
-        let is_wide = room.form == Form::Wide;
-        if servers > MAX_SAYING {
-            // Up to seven servers fit a phone without scrolling.
-            frame.height = if servers <= 7 { 404.0 } else { frame.height };
-            return frame.with_cluster(servers, clients, room, 0.0);
-        }
-        (frame.height, frame.entry_height) = (400.0, TOLD_ENTRY_HEIGHT);
-        (frame.entries, frame.entry_pitch) = match logs {
-            Logs::Long if is_wide => (9, 14.5),
-            Logs::Long => (7, 13.5),
-            _ => (if is_wide { 3 } else { 2 }, WIDE_ENTRY_PITCH),
-        };
-        let key = if logs == Logs::Empty { 0.0 } else { KEY_HEIGHT };
-        frame.with_cluster(servers, clients, room, key)
-    }
-
     /// Returns the area of the whole drawing.
     pub(crate) const fn bounds(&self) -> Area {
         Area::new(0.0, 0.0, self.width, self.height)
-    }
-
-    /// Returns whether a log entry has room for more than its term.
-    pub(crate) fn has_wide_entries(&self) -> bool {
-        self.entry_pitch >= WIDE_ENTRY_PITCH
     }
 
     /// Returns an empty layout, sized for this many servers.
@@ -246,9 +193,9 @@ impl Layout {
             width: 976.0,
             height: 412.0,
             radius: if servers <= 5 { 38.0 } else { 30.0 },
-            entries: 12,
+            entries: 0,
             entry_pitch: 10.5,
-            entry_height: ENTRY_HEIGHT,
+            entry_height: 12.0,
             told: false,
             card_width: 144.0,
             card_height: 58.0,
@@ -266,17 +213,16 @@ impl Layout {
     }
 
     pub(crate) fn narrow_frame(servers: u8) -> Self {
-        let (radius, entries, height) = match servers {
-            0..=5 => (29.0, 8, 364.0),
-            6..=7 => (24.0, 7, 416.0),
-            _ => (21.0, 6, 474.0),
+        let (radius, height) = match servers {
+            0..=5 => (29.0, 364.0),
+            6..=7 => (24.0, 416.0),
+            _ => (21.0, 474.0),
         };
         Self {
             form: Form::Narrow,
             width: 366.0,
             height,
             radius,
-            entries,
             entry_pitch: 9.5,
             card_width: 172.0,
             ..Self::wide_frame(servers)
@@ -289,9 +235,9 @@ impl Layout {
         log.max(self.radius + RING_GAP + 2.0)
     }
 
-    /// Returns the distance from a server's centre to the bottom of its log.
+    /// Returns the distance from a server's centre to the bottom of its label or its log.
     pub(crate) fn depth(&self) -> f64 {
-        self.radius + LOG_DROP + self.entry_height
+        self.radius + if self.entries > 0 { LOG_DROP + self.entry_height } else { LABEL_DROP + 3.5 }
     }
 
     #[must_use]
@@ -302,66 +248,6 @@ impl Layout {
     #[must_use]
     pub const fn server_count(&self) -> usize {
         self.servers.len()
-    }
-
-    /// Places the servers and clients, and leaves the height `below` free under them.
-    fn with_cluster(mut self, servers: u8, clients: u8, room: Room, below: f64) -> Self {
-        match self.form {
-            Form::Wide => self.place_side_by_side(servers, clients, room, below),
-            Form::Narrow => self.place_above_each_other(servers, clients, below),
-        }
-        self
-    }
-
-    fn place_side_by_side(&mut self, servers: u8, clients: u8, room: Room, below: f64) {
-        // In a story, two clients of five servers stand on opposite sides of the ring, so that a
-        // line through it can part them too.
-        let is_flanked = self.told && (servers, clients) == (5, 2);
-        let column = if clients > 0 { self.card_width + 12.0 } else { 0.0 };
-        let left = if is_flanked { column } else { 0.0 };
-        let columns = f64::from(in_a_row(servers));
-        let least_width = left + columns * (self.strip_width() * 0.7 + 12.0) + column;
-        (self.width, self.height) = room.filled(least_width.max(420.0), LOWEST + below);
-        let height = self.height - below;
-        let ring_width = (self.width - left - column).min(columns * 150.0 + 400.0);
-        // A narrow room shortens the logs, and a low one makes the discs smaller.
-        let fitting = whole((ring_width / columns - 12.0) / self.entry_pitch - 0.49);
-        self.entries = self.entries.min(usize::try_from(fitting).unwrap_or(0));
-        self.radius = self.radius.min(height / 9.0);
-        let above = self.radius + RING_GAP + 6.0;
-        let size = (2.0 * self.half_width() + 8.0, above + self.depth() + 2.0);
-        let middle = Point::new(f64::midpoint(left, self.width - column), height / 2.0);
-        let disc = |middle: Point| Point::new(middle.x, middle.y - size.1 / 2.0 + above);
-        let ring = rows(servers, Area::around(middle, (ring_width, height)), size);
-        self.servers = ring.into_iter().map(disc).collect();
-        let (count, inset) = (f64::from(clients), self.card_width / 2.0 + 2.0);
-        let pitch = if is_flanked { 0.0 } else { (height / count).min(150.0) };
-        let place = |client: u8| {
-            let x = if is_flanked && client == 0 { inset } else { self.width - inset };
-            Point::new(x, middle.y + pitch * (f64::from(client) + 0.5 - count / 2.0))
-        };
-        self.clients = (0..clients).map(place).collect();
-    }
-
-    fn place_above_each_other(&mut self, servers: u8, clients: u8, below: f64) {
-        let end = self.height - below;
-        let cards = if clients > 0 { self.card_height + 12.0 } else { 0.0 };
-        let (top, bottom) = (self.radius + RING_GAP + 8.0, end - cards - self.depth() - 4.0);
-        let middle = self.width / 2.0;
-        let across = if servers > 1 { middle - self.half_width() - 4.0 } else { 0.0 };
-        let directions = directions(servers);
-        let down = directions.iter().map(|(_, y)| *y).fold(0.0, f64::max);
-        let up = -directions[0].1;
-        let place = |(x, y): &(f64, f64)| {
-            let share = if servers > 2 { (up + y) / (up + down) } else { 0.5 };
-            Point::new(middle + across * x, top + (bottom - top) * share)
-        };
-        self.servers = directions.iter().map(place).collect();
-        let pitch = self.width / f64::from(clients.max(1));
-        self.card_width = self.card_width.min(pitch - 6.0);
-        let y = end - self.card_height / 2.0 - 2.0;
-        let place = |client: u8| Point::new(pitch * (f64::from(client) + 0.5), y);
-        self.clients = (0..clients).map(place).collect();
     }
 
     /// Returns a node's centre. Nodes are numbered as in the kernel: servers, then clients.
@@ -522,12 +408,9 @@ mod tests {
     fn nothing_overlaps_and_nothing_leaves_the_drawing_in_any_cluster() {
         for room in Room::samples() {
             for (servers, clients) in (1..=9).flat_map(|one| (0..=4).map(move |two| (one, two))) {
-                let logs = [Logs::Empty, Logs::Short, Logs::Long];
-                let told = logs.map(|logs| Layout::told(servers, clients, room, logs));
-                for layout in told.into_iter().chain([Layout::new(servers, clients, room)]) {
+                for layout in [Layout::told, Layout::new].map(|new| new(servers, clients, room)) {
                     let what = format!("{servers} + {clients}, {room:?}, told: {}", layout.told);
                     assert_apart(&layout.drawn(), (layout.width, layout.height), &what);
-                    assert!(layout.entries >= 2, "{what}");
                 }
             }
         }

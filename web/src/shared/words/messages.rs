@@ -10,6 +10,16 @@ use lockstep_core::raft::message::Message;
 
 use crate::shared::words::{Language, say, text, tr, words};
 
+/// Returns the name that the Raft paper gives to a request. It is the same in all languages.
+pub(crate) const fn paper_name(kind: MessageKind) -> Option<&'static str> {
+    match kind {
+        MessageKind::VoteRequest => Some("RequestVote"),
+        MessageKind::Entries => Some("AppendEntries"),
+        MessageKind::Snapshot => Some("InstallSnapshot"),
+        _ => None,
+    }
+}
+
 impl Language {
     /// Returns the name that a kind of message has in a lab.
     #[must_use]

@@ -4,11 +4,10 @@ use lockstep_core::lab::view::ServerView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::player::stage::log_table::rows::fitted;
 use crate::player::stage::log_table::rows::frame::EDIT_HINT_WIDTH;
 use crate::player::stage::log_table::view::NAME_WIDTH;
-use crate::shared::geometry::log_table::{HEAD_HEIGHT, LogTable};
 use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::picture::{Font, fitted, svg};
 use crate::shared::run::Run;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::inputs;
@@ -37,9 +36,8 @@ fn log_area(layout: &Layout, server: NodeId) -> Option<Area> {
     if let Some(rows) = layout.log_rows() {
         return Some(rows.server(server.0).log);
     }
-    let LogTable { area, row_height } = *layout.log_table()?;
-    let top = area.top + HEAD_HEIGHT + row_height * f64::from(server.0);
-    Some(Area::new(area.left + NAME_WIDTH, top + 1.0, area.width - NAME_WIDTH, row_height - 2.0))
+    let row = layout.log_table()?.row(server.index());
+    Some(row.inset(NAME_WIDTH / 2.0, 1.0).shifted(NAME_WIDTH / 2.0, 0.0))
 }
 
 /// Draws the buttons and the open field, if the run's layout has a log table.
@@ -53,8 +51,9 @@ pub(crate) fn editor(typed: Option<&TypedLog>, run: &Run, page: &Page<Action>) -
         Some(button(server, log_area(layout, server.node)?, invites, page))
     });
     let hint = layout.log_rows().and_then(|rows| rows.foot()).map(|foot| {
-        let at = Point::new(foot.left + foot.width, foot.centre().y + 4.3);
-        fitted("edit-hint", at, tr!(page.language, "Tap a log to edit it"), EDIT_HINT_WIDTH)
+        let at = Point::new(foot.left + foot.width, foot.centre().y);
+        let hint = tr!(page.language, "Tap a log to edit it");
+        svg(fitted("edit-hint", at, Font::PLAIN.end(), &[hint], EDIT_HINT_WIDTH))
     });
     html! {
         <g class="log-editor screen-only">
@@ -70,8 +69,9 @@ fn button(server: &ServerView, area: Area, invites: bool, page: &Page<Action>) -
     let (node, edit) = (server.name, Action::Edit(server.node));
     let [x, y, width, height] = [area.left, area.top, area.width, area.height].map(tenths);
     let text = invites.then(|| {
-        let at = Point::new(area.left + 8.0, area.centre().y + 4.3);
-        fitted("", at, tr!(page.language, "Type terms, such as 1 1 2"), area.width - 12.0)
+        let at = Point::new(area.left + 8.0, area.centre().y);
+        let forms = [tr!(page.language, "Type terms, such as 1 1 2"), "1 1 2 …"];
+        svg(fitted("", at, Font::PLAIN.start(), &forms, area.width - 12.0))
     });
     let name = say!(page.language, "Type terms into {node}'s log");
     html! {

@@ -6,7 +6,10 @@
 //! In the manual mode, the table replaces the ring: see [`rows`].
 
 mod asked;
+mod columns;
+mod key;
 pub(crate) mod rows;
+mod summary;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
@@ -16,11 +19,14 @@ use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
 
-use crate::shared::geometry::log_table::{LINE_HEIGHT, TWO_LINES_HEIGHT};
+pub(crate) use self::summary::Summary;
+use crate::shared::geometry::log_table::Extras;
 use crate::shared::run::Run;
 
 /// The most entries that a server may start with for entries to show their commands too.
 const MAX_SHORT_LOG: usize = 4;
+/// The fewest steps before the first request that are told as an election, without the table.
+const MIN_ELECTION_STEPS: usize = 3;
 
 /// Returns whether the run has logs that the table can show.
 pub(crate) fn is_offered(run: &Run) -> bool {
@@ -28,37 +34,45 @@ pub(crate) fn is_offered(run: &Run) -> bool {
 }
 
 /// Adds the table to the run's layout or removes it, as the reader has chosen. Until the reader
-/// chooses, a story that is about logs has the table, and so has a run in the laboratory that
-/// starts with entries.
+/// chooses, only a story about elections goes without it.
 pub(crate) fn arrange(run: &mut Run) {
     if !is_offered(run) || run.scene.layout.log_rows().is_some() {
         return;
     }
     let is_story = run.is_told() && !run.captions.is_empty();
     let is_wanted = run.focus.log_table.unwrap_or_else(|| match run.is_told() {
-        true => is_story && is_about_logs(&run.session),
-        false => longest_preset(run.session.config()) > 0,
+        true => !is_story || is_about_logs(&run.session) || has_requests(run),
+        false => true,
     });
-    match (is_wanted, run.scene.layout.log_table().is_some()) {
-        (true, false) => {
-            let layout = run.scene.layout.with_log_table(run.window.room(), footnote_height(run));
-            run.scene.layout = layout.into();
+    match (is_wanted.then(|| extras(run)), run.scene.layout.log_table().map(|it| it.extras)) {
+        (Some(wanted), shown) if shown != Some(wanted) => {
+            run.scene.layout = run.scene.layout.with_log_table(run.window.room(), wanted).into();
         }
-        (false, true) => run.lay_out(run.is_told()),
+        (None, Some(_)) => run.lay_out(run.is_told()),
         _ => {}
     }
 }
 
-/// Returns the height that is needed below the table: for a log that a question asks about, or for
-/// the explanation of the entries that servers start with.
-fn footnote_height(run: &Run) -> f64 {
-    if run.is_told() && run.captions.iter().any(|step| asked::in_question(step).is_some()) {
-        TWO_LINES_HEIGHT
-    } else if (1..=MAX_SHORT_LOG).contains(&longest_preset(run.session.config())) {
-        LINE_HEIGHT
-    } else {
-        0.0
+/// Returns the lines that the run's table needs besides the servers' rows.
+fn extras(run: &Run) -> Extras {
+    let split = run.scene.view.liars.iter().filter(|liar| liar.sides.is_some());
+    Extras {
+        twins: split.map(|liar| 1_u16 << liar.node.0).sum(),
+        has_asked_row: run.is_told()
+            && run.captions.iter().any(|step| asked::in_question(step).is_some()),
+        wants_footnote: longest_preset(run.session.config()) > 0,
     }
+}
+
+/// Tells whether a story's clients make requests. A story that opens with an election has none
+/// until that part is over.
+fn has_requests(run: &Run) -> bool {
+    let first = run.session.choices().iter().find(|(_, it)| matches!(it, Choice::Operate { .. }));
+    let is_near = |(at, _): &Timed| {
+        let before = run.captions.iter().filter(|step| step.branch == 0 && step.at < *at);
+        *at <= run.scene.moment || before.count() < MIN_ELECTION_STEPS
+    };
+    run.session.config().load_us.is_some() || first.is_some_and(is_near)
 }
 
 /// Returns whether a run starts with entries, compacts its logs, may apply a command twice, changes
@@ -97,20 +111,11 @@ fn longest_preset(config: &LabConfig) -> usize {
     config.presets.iter().map(|(_, preset)| preset.log.len()).max().unwrap_or(0)
 }
 
-/// The contents of the table's last column.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Summary {
-    /// The voters in each server's latest configuration.
-    Members,
-    /// The values that each server has applied to its store.
-    Applied,
-}
-
 /// Returns the contents of the table's last column. Returns `None` if there is no table, or if its
 /// entries show only their terms so that more of them fit.
 pub(crate) fn summary(run: &Run) -> Option<Summary> {
-    let has_two_lines = run.scene.layout.log_table()?.row_height >= TWO_LINES_HEIGHT;
+    run.scene.layout.log_table()?;
     let is_short = longest_preset(run.session.config()) <= MAX_SHORT_LOG;
     let kind = || if is_about_members(&run.session) { Summary::Members } else { Summary::Applied };
-    (has_two_lines && is_short).then(kind)
+    is_short.then(kind)
 }

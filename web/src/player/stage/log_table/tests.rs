@@ -3,34 +3,79 @@
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 
-use super::view::summary_lines;
 use super::*;
+use crate::app::action::{Action, Open};
+use crate::app::update::tests::{act, open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 
 fn story(name: &str) -> Story {
     Story::ALL.into_iter().find(|story| story.name() == name).expect("the story exists")
 }
 
+fn at(story: &str, step: usize) -> Rendered {
+    let mut model = page();
+    act(&mut model, [Action::Open(Open::Visit(None, format!("story={story}&step={step}")))]);
+    settle(&mut model);
+    Rendered::of(&model)
+}
+
+fn texts(page: &Rendered, selector: &str) -> Vec<String> {
+    page.texts(selector).iter().map(|text| text.trim_end().to_owned()).collect()
+}
+
 #[test]
-fn stories_about_logs_have_the_table_and_stories_about_elections_do_not() {
-    let has_table = |name| is_about_logs(&story(name).scenario().open());
-    for name in
-        ["conflicting-log", "lost-write", "old-term-entry", "snapshot-race", "removed-server"]
+fn only_an_election_is_told_without_the_table() {
+    let has_table = |(name, step)| !at(name, step).texts(".log-table").is_empty();
+    for step in
+        [("conflicting-log", 1), ("hung-disk", 1), ("maintenance", 1), ("first-election", 4)]
     {
-        assert!(has_table(name), "{name}");
+        assert!(has_table(step), "{step:?}");
     }
-    for name in ["first-election", "split-vote", "bug-vote-twice", "maintenance"] {
-        assert!(!has_table(name), "{name}");
+    for step in [("first-election", 1), ("split-vote", 4), ("bug-vote-twice", 1)] {
+        assert!(!has_table(step), "{step:?}");
     }
 }
 
 #[test]
+fn an_entry_is_drawn_once_and_filled_where_it_is_known_to_be_committed() {
+    let page = at("write-in-the-minority", 1);
+    assert_eq!(texts(&page, ".log-row .entry.committed"), ["x=1 term 1"]);
+    assert_eq!(texts(&page, ".log-row .entry.stored"), ["x=1 term 1"; 4]);
+    assert!(page.texts(".server .entry").is_empty());
+}
+
+#[test]
+fn the_laboratory_shows_commands_copies_states_and_a_stale_leader() {
+    let mut model = page();
+    let file = "{ lockstep: 1, lab: 'raft', seed: 5, until: '2s', choices: [
+        { at: '50ms', timeout: 'n4' },
+        { at: '400ms', client: 'c1', put: ['x', '1'] },
+        { at: '800ms', partition: [['n4', 'n5', 'c1'], ['n1', 'n2', 'n3']] },
+        { at: '1400ms', client: 'c1', put: ['x', '2'] }] }";
+    open_file(&mut model, file);
+    seek(&mut model, 1_500_000);
+    let page = Rendered::of(&model);
+    assert_eq!(texts(&page, ".log-row .stored"), ["x=2 term 1"; 2]);
+    assert_eq!(texts(&page, ".log-row .summary"), ["x=1"; 5]);
+    assert_eq!(texts(&page, ".log-copies:not(.is-enough)"), ["2 of 5"]);
+    assert_eq!(texts(&page, ".leads-stale"), ["n4 term 1 stale leader"]);
+    assert_eq!(texts(&page, ".node.client"), ["c1 writes x=2 waits: 2 of 5"]);
+    assert_eq!(page.texts(".row-divide").len(), 1);
+}
+
+#[test]
+fn each_copy_of_a_split_server_has_a_row() {
+    assert_eq!(texts(&at("lying-leader", 4), ".log-row .owner"), ["n1a", "n1b", "n2", "n3"]);
+}
+
+#[test]
 fn the_last_column_shows_where_servers_disagree() {
-    let at_end = |name, summary| {
+    let at_end = |name, summary: Summary| {
         let scenario = story(name).scenario();
         let mut session = scenario.open();
         session.go(Goal::Moment(scenario.captions.last().expect("it has captions").at));
         let servers = session.view(16).servers;
-        [0, 2].map(|server| summary_lines(summary, &servers[server]).join(" "))
+        [0, 2].map(|server| summary.lines(&servers[server]).join(" "))
     };
     assert_eq!(at_end("bug-two-changes-at-once", Summary::Members), ["n1 n2 n3 n4 n5", "n1 n2 n3"]);
     assert_eq!(at_end("bug-no-consistency-check", Summary::Applied), ["x=2@2 y=9", "x=2@1 y=9"]);

@@ -2,20 +2,27 @@
 
 use lockstep_core::lab::{Event, Note, What};
 use lockstep_core::raft::message::{AppendResult, Message};
+use lockstep_core::raft::note::VoteRefusal;
 
 use crate::shared::run::Run;
 use crate::shared::words::{Language, say};
 
 impl Run {
-    /// Describes a follower's failed consistency check, or its leader's reaction. Returns `None`
-    /// for any other of the `events`, or if the view lacks the facts.
+    /// Describes a follower's failed consistency check, its leader's reaction, or a vote that is
+    /// refused for an old log. Returns `None` for other `events`, or if the view lacks the facts.
     pub(super) fn repair(
         &self,
         language: Language,
         event: &Event,
         events: &[Event],
     ) -> Option<String> {
-        let is_refusal = matches!(event.what, What::Noted(Note::RefusedEntries { .. }));
+        let is_refusal = matches!(
+            event.what,
+            What::Noted(
+                Note::RefusedEntries { .. }
+                    | Note::RefusedVote { reason: VoteRefusal::StaleLog, .. }
+            )
+        );
         let mut step = events.iter().filter(|it| it.id.step() == event.id.step());
         let is_delivery = |it: &&Event| matches!(it.what, What::Delivered { .. });
         let cause = if is_refusal { step.find(is_delivery)? } else { event };
@@ -38,6 +45,20 @@ impl Run {
                     "{node} refuses: its entry {index} has term {own}, and {peer}'s has term \
                      {term}.",
                 ))
+            }
+            Message::RequestVote { last_log_index: 1.., last_log_term: term, .. } if is_refusal => {
+                let own = server.last_term;
+                Some(match own == term {
+                    true => say!(
+                        language,
+                        "{node} refuses: both logs end in term {term}, and {peer}'s is shorter.",
+                    ),
+                    false => say!(
+                        language,
+                        "{node} refuses: {peer}'s last entry has term {term}; {node}'s has term \
+                         {own}.",
+                    ),
+                })
             }
             Message::Appended { result: AppendResult::Conflict { previous_index, .. }, .. } => {
                 let index = server.peers.iter().find(|it| it.name == peer)?.next_index;

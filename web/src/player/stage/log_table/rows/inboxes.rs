@@ -42,6 +42,12 @@ pub(crate) fn of(run: &Run) -> Option<Inboxes> {
     Some(Inboxes { text_size: TEXT_SIZE, inboxes, buttons, rest: rows.rest() })
 }
 
+/// Returns the width of the slots in a server's row.
+pub(super) fn slot_width(run: &Run, rows: &LogRows, server: NodeId) -> Option<f64> {
+    let inboxes = of_row(run, rows, run.scene.view.servers.get(server.index())?);
+    inboxes.iter().find_map(|inbox| Some(inbox.slots.first()?.width))
+}
+
 /// Divides the slots of a server's row between its replies to each receiver and its own inbox.
 /// Replies that find no slot there wait in their receiver's inbox.
 fn of_row(run: &Run, rows: &LogRows, server: &ServerView) -> Vec<Inbox> {

@@ -1,12 +1,20 @@
-//! The labels of Raft's waiting messages. "t8" is a term, and "9/t6" is entry 9, of term 6.
+//! The labels of Raft's waiting messages: in words where they fit, and else in short, where
+//! "t8" is a term, and "9/t6" is entry 9, of term 6.
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 
-use crate::player::stage::log_table::rows::inboxes::is_reply;
+use crate::player::stage::log_table::rows::inboxes::{is_reply, row_of, slot_width};
 use crate::player::stage::log_table::rows::speaker;
 use crate::shared::geometry::inbox::Label;
+use crate::shared::picture::Font;
 use crate::shared::run::Run;
+use crate::shared::words::messages::paper_name;
 use crate::shared::words::{Language, say};
+
+/// The width of a slot that its tip and its padding take.
+const SLOT_PADDING: f64 = 24.0;
+/// The width of a sender's or a receiver's name before a label.
+const NAME_WIDTH: f64 = 32.0;
 
 /// The fields of a message, named as in figure 2 of the Raft paper.
 struct Fields(Vec<(&'static str, String)>);
@@ -38,12 +46,50 @@ pub(crate) fn of(run: &Run, language: Language, message: &MessageView) -> Option
             Label { bold: command.clone(), plain: String::new(), short: command }
         }
     };
+    let peer = if is_reply(message.kind) { message.to } else { message.from };
+    let taken = SLOT_PADDING + if speaker(run) == Some(peer) { 0.0 } else { NAME_WIDTH };
+    let room = slot_width(run, rows, row_of(message)).filter(|_| !rows.is_stacked);
+    if let Some((room, (name, facts))) = room.zip(in_words(language, message, &fields)) {
+        let numbers = format!("t{}, {}", message.term?, label.plain);
+        let fits = |it: &&str| Font::PLAIN.fits(it, room - taken - Font::BOLD.width(name));
+        if let Some(plain) = [&facts, numbers.trim_end_matches([',', ' '])].into_iter().find(fits) {
+            (label.bold, label.plain) = (name.to_owned(), plain.to_owned());
+        }
+    }
     // A reply waits at its sender, so it names its receiver unless that is plain to see.
     if is_reply(message.kind) && (rows.is_stacked || speaker(run) != Some(message.to)) {
         label.bold = format!("→{} {}", message.to, label.bold);
         label.short = format!("→{} {}", message.to, label.short);
     }
     Some(label)
+}
+
+/// Returns a message's name, and its term and its entry in words.
+fn in_words(
+    language: Language,
+    message: &MessageView,
+    fields: &Fields,
+) -> Option<(&'static str, String)> {
+    let name = match message.kind {
+        MessageKind::Heartbeat => paper_name(MessageKind::Entries)?,
+        MessageKind::Accepted => "ok",
+        kind => paper_name(kind).or_else(|| language.message_word(kind))?,
+    };
+    let entry = if let Some((index, term)) = fields.entry("prevLogIndex", "prevLogTerm") {
+        Some(say!(language, "after entry {index} of term {term}"))
+    } else if let Some((index, term)) = fields.entry("lastLogIndex", "lastLogTerm") {
+        Some(say!(language, "last entry {index} of term {term}"))
+    } else if let Some((index, conflict)) = fields.entry("conflictIndex", "conflictTerm") {
+        Some(say!(language, "term {conflict} starts at entry {index}"))
+    } else if let Some(index) = fields.get("conflictIndex") {
+        Some(say!(language, "has no entry {index}"))
+    } else {
+        let index = fields.get("matchIndex").filter(|index| *index != "0");
+        index.map(|index| say!(language, "matches up to entry {index}"))
+    };
+    let term = message.term?;
+    let facts = format!("({}) {}", say!(language, "term {term}"), entry.unwrap_or_default());
+    Some((name, facts.trim_end().to_owned()))
 }
 
 fn between_servers(
@@ -105,9 +151,10 @@ fn between_servers(
     })
 }
 
-/// Explains the numbers on the first waiting message that names an entry.
+/// Explains the numbers on the first waiting message that names an entry in short.
 pub(super) fn legend(run: &Run, language: Language) -> Option<String> {
     run.scene.view.messages.iter().take(8).find_map(|message| {
+        of(run, language, message).filter(|label| !label.plain.starts_with('('))?;
         let fields = Fields::of(run, message);
         if let Some((index, conflict)) = fields.entry("conflictIndex", "conflictTerm") {
             let label = say!(language, "t{conflict} from {index}");

@@ -3,15 +3,13 @@
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{PeerView, ServerView};
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use yew::classes;
 
-use crate::player::stage::drawn::{fitted, word};
-use crate::player::stage::log_table::rows::BASELINE;
+use crate::player::stage::log_table::columns::{Columns, Wording, compacted};
 use crate::player::stage::log_table::rows::repair::{Comparison, Repair, leader};
-use crate::player::stage::log_table::view::{Columns, entries, rectangle};
-use crate::player::stage::message::translate;
 use crate::shared::geometry::log_rows::LogRows;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::{Font, Item, Role, disc, group, list, path, rect, text};
 use crate::shared::run::Run;
 use crate::shared::words::number::{real, whole};
 use crate::shared::words::{Language, say};
@@ -55,7 +53,7 @@ impl<'a> Window<'a> {
         let mut last = first + count - folds - 1;
         last -= u64::from(last < view.last_index);
         let left = log.left + width * real(folds);
-        let columns = Columns { indexes: first..=last, left, width, summary: None };
+        let columns = Columns { indexes: first..=last, left, width, wording: Wording::Term };
         Self { rows, columns, last_index: view.last_index }
     }
 
@@ -79,89 +77,77 @@ impl<'a> Window<'a> {
     }
 
     /// Draws the line of indexes.
-    fn head(&self, repair: &Repair) -> Html {
-        let title = |index: u64, text: String| {
+    fn head(&self, repair: &Repair) -> Item {
+        let title = |index: u64, number: String| {
             let is_differing = |it: &Comparison| it.index == index && !it.is_match;
-            let class =
-                if repair.comparisons.iter().any(is_differing) { "index differs" } else { "index" };
-            let at = Point::new(self.cell(NodeId(0), index).middle(), self.rows.head_height - 5.0);
-            let text = fitted(class, at, &text, self.columns.width - 1.0);
-            html! { <g key={index + 1 - self.first()}>{ text }</g> }
+            let (class, font) = match repair.comparisons.iter().any(is_differing) {
+                true => ("index differs", Font::BOLD),
+                false => ("index", Font::PLAIN),
+            };
+            let at = Point::new(self.cell(NodeId(0), index).middle(), self.rows.head_height - 9.0);
+            // Of numbers that are wider than their columns, every second is written.
+            let fits = Font::PLAIN.fits(&number, self.columns.width) || index.is_multiple_of(2);
+            Item::from(fits.then(|| text(class, at, font, &number)))
         };
         let fold = |index: u64| title(index, "…".to_owned());
         let before = (self.first() > 1).then(|| fold(self.first() - 1));
         let shown = self.columns.indexes.clone().map(|index| title(index, index.to_string()));
         let after = (self.last() < self.last_index).then(|| fold(self.last() + 1));
-        html! { <g aria-hidden="true">{ for before.into_iter().chain(shown).chain(after) }</g> }
+        list(before.into_iter().chain(shown).chain(after)).unspoken()
     }
 
     /// Draws a server's entries and folds.
-    fn log(&self, server: &ServerView, peer: Option<&PeerView>, language: Language) -> Html {
-        let fold = |index: u64, text: &str| {
-            let cell = self.cell(server.node, index);
-            let text = word("", Point::new(cell.middle(), cell.centre().y + BASELINE), text);
-            html! { <g key={index} class="cell compacted">{ rectangle(cell) }{ text }</g> }
-        };
-        let before = (self.first() > 1 && server.last_index > 0).then(|| fold(0, "…"));
-        let after = (server.last_index > self.last()).then(|| fold(u64::MAX - 1, "…"));
-        let shown = server.log.iter().filter(|it| self.columns.indexes.contains(&it.index));
+    fn log(&self, server: &ServerView, peer: Option<&PeerView>, language: Language) -> Item {
+        let fold = |index: u64| compacted(self.cell(server.node, index), &["…"]);
+        let before = (self.first() > 1 && server.last_index > 0).then(|| fold(0));
+        let after = (server.last_index > self.last()).then(|| fold(u64::MAX - 1));
+        let shown = self.columns.shown(server);
         let next = peer.map(|PeerView { next_index, .. }| say!(language, "nextIndex {next_index}"));
         let said = language.with_semicolons(shown.map(|it| language.log_entry(it)).chain(next));
         let log = self.rows.server(server.node.0).log;
-        let line = Area { top: log.top - 1.0, height: log.height + 2.0, ..log };
-        html! {
-            <g
-                key={server.node.0}
-                class="log-row"
-                role="img"
-                aria-label={language.with_label(&server.name, &said)}
-            >
-                <g>{ for before.into_iter().chain(after) }</g>
-                { entries(language, &self.columns, server, line) }
-            </g>
-        }
+        let entries = self.columns.entries(language, server, log.inset(0.0, -1.0));
+        group("log-row", [before.into(), after.into(), entries])
+            .with("role", "img")
+            .named(language.with_label(&server.name, &said))
     }
 
     /// Draws the arrow below the entry that the leader will send to a server next.
-    fn next_index(&self, server: &ServerView, index: u64) -> Html {
+    fn next_index(&self, server: &ServerView, index: u64) -> Item {
         let cell = self.cell(server.node, index);
         let is_vacant = index > server.last_index && server.last_index + 1 >= self.first();
         let tip = Point::new(cell.middle(), cell.bottom() - 1.5);
-        html! {
-            <g key={server.node.0} class="next-index" data-index={index.to_string()}>
-                <g>{ for is_vacant.then(|| rectangle(cell)) }</g>
-                <path class="glides" d={ARROW} transform={translate(tip)} />
-            </g>
-        }
+        group(
+            "next-index",
+            [is_vacant.then(|| outline(cell)).into(), path("glides", ARROW).at(tip)],
+        )
+        .key(server.node.0)
+        .with("data-index", index.to_string())
     }
 
     /// Outlines the two entries that a follower has compared, and puts = or ≠ on its own.
-    fn comparison(&self, comparison: &Comparison) -> Html {
-        let Comparison { leader, follower, index, is_match } = *comparison;
-        let own = self.cell(follower, index);
+    fn comparison(&self, comparison: &Comparison) -> Item {
+        let Comparison { sender, follower, index, own_index, is_match } = *comparison;
+        let own = self.cell(follower, own_index);
         let sign = if is_match { "M-3.5-1.6h7m-7 3.2h7" } else { "M-3.5-1.6h7m-7 3.2h7M2-4-2 4" };
-        html! {
-            <g key={follower.0} class={classes!("compared", (!is_match).then_some("differs"))}>
-                { rectangle(self.cell(leader, index)) }
-                { rectangle(own) }
-                <g transform={translate(Point::new(own.left, own.top))}>
-                    <circle r="6.5" />
-                    <path d={sign} />
-                </g>
-            </g>
-        }
+        let sign = list([disc("", Point::ORIGIN, 6.5), path("", sign)]);
+        let parts = [
+            outline(self.cell(sender, index)),
+            outline(own),
+            sign.at(Point::new(own.left, own.top)),
+        ];
+        group(classes!("compared", (!is_match).then_some("differs")), parts)
     }
 
     /// Shades the column of a mismatch.
-    fn stripe(&self, index: u64) -> Html {
+    fn stripe(&self, index: u64) -> Item {
         let (top, bottom) = (self.rows.head_height - 18.0, self.rows.bottom());
         let Area { left, width, .. } = self.cell(NodeId(0), index);
-        rectangle(Area::new(left - 1.0, top, width + 2.0, bottom - top))
+        outline(Area::new(left - 1.0, top, width + 2.0, bottom - top))
     }
 }
 
 /// Draws the indexes, each server's log and the marks of the repair.
-pub(super) fn logs(run: &Run, rows: &LogRows, repair: &Repair, language: Language) -> Html {
+pub(super) fn logs(run: &Run, rows: &LogRows, repair: &Repair, language: Language) -> Item {
     let window = Window::of(&run.scene.view, rows, repair.focus);
     let is_beyond = window.first() < run.scene.view.first_index && !run.session.is_travelling();
     let longer = is_beyond.then(|| run.session.view(window.last_index + 1 - window.first()));
@@ -174,15 +160,21 @@ pub(super) fn logs(run: &Run, rows: &LogRows, repair: &Repair, language: Languag
         let own = repair.stored.iter().filter(|(node, _)| *node == server.node);
         own.map(|(node, index)| window.cell(*node, *index)).reduce(Area::union)
     });
-    let mismatch = repair.comparisons.iter().rfind(|it| !it.is_match && !rows.is_stacked);
-    html! {
-        <>
-            <g class="stripe">{ for mismatch.map(|it| window.stripe(it.index)) }</g>
-            { window.head(repair) }
-            <g>{ for logs }</g>
-            <g class="just-stored">{ for stored.map(rectangle) }</g>
-            <g>{ for repair.comparisons.iter().map(|it| window.comparison(it)) }</g>
-            <g>{ for arrows }</g>
-        </>
-    }
+    let mismatch = repair
+        .comparisons
+        .iter()
+        .rfind(|it| !it.is_match && it.index == it.own_index && !rows.is_stacked);
+    list([
+        group("stripe", mismatch.map(|it| window.stripe(it.index))),
+        window.head(repair),
+        list(logs),
+        group("just-stored", stored.map(outline)),
+        list(repair.comparisons.iter().map(|it| window.comparison(it))),
+        list(arrows),
+    ])
+}
+
+/// Draws an outline or a tint, which hides nothing.
+pub(super) fn outline(area: Area) -> Item {
+    rect("", area, 3.0).role(Role::Hollow)
 }

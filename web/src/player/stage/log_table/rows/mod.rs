@@ -14,23 +14,19 @@ mod tests;
 
 use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Lab, NodeName};
-use yew::prelude::*;
 
 use crate::player::interventions::{Action, Interventions};
-use crate::player::stage::drawn::{letter_width, pressed};
 use crate::player::stage::log_table::longest_preset;
 use crate::player::stage::view::Details;
+use crate::shared::geometry::Layout;
 use crate::shared::geometry::stepper::{Counted, Stepper};
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::picture::raw;
+use crate::shared::picture::group;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
 
 /// The size of all plain text, in units of the drawing.
 const TEXT_SIZE: f64 = 12.0;
-/// The distance from the middle of a line of plain text to its baseline.
-const BASELINE: f64 = 4.3;
 
 /// Replaces the ring with the rows while a run of the Raft lab is led by hand, and brings it back
 /// afterwards. A map, runs side by side and a reader who has switched the table off keep theirs.
@@ -66,16 +62,16 @@ pub(crate) fn add_to(
     let Some(rows) = run.scene.layout.log_rows() else { return };
     let (language, repair) = (page.language, repair::Repair::of(run));
     let nodes = nodes::Nodes { run, rows, interventions, labels: &details.labels, page };
-    details.backdrop = Some(raw(html! {
-        <g class="log-table log-rows" role="group" aria-label={language.log_table()}>
-            { frame::bands(run, rows) }
-            { frame::wires(run, rows, language) }
-            { frame::titles(run, rows, language) }
-            { logs::logs(run, rows, &repair, language) }
-            { nodes.draw() }
-            { frame::key(run, rows, language, hint) }
-        </g>
-    }));
+    let parts = [
+        frame::bands(run, rows),
+        frame::wires(run, rows, language),
+        frame::titles(run, rows, language),
+        logs::logs(run, rows, &repair, language),
+        nodes.draw(),
+        frame::key(run, rows, &repair, language, hint),
+    ];
+    let table = group("log-table log-rows", parts).with("role", "group");
+    details.backdrop = Some(table.named(language.log_table()));
     // The nodes stand in one column, so the rows themselves show the faults of links.
     (details.faults, details.border, details.partition) = Default::default();
     details.divide = None;
@@ -85,16 +81,6 @@ pub(crate) fn add_to(
 pub(crate) fn stepper(run: &Run, language: Language) -> Option<Stepper> {
     let area = run.scene.layout.log_rows()?.stepper()?;
     Some(Stepper::beside(Counted::Servers, tr!(language, "Servers"), area, TEXT_SIZE))
-}
-
-/// Draws a text within `room`. It allows for thin letters, so that a sentence is not stretched.
-pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, width)
-}
-
-/// Estimates the width of a plain text.
-fn width(text: &str) -> f64 {
-    text.chars().map(letter_width).sum()
 }
 
 /// Returns the only running server that leads or campaigns. Its messages need not name it.

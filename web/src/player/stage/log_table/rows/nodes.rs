@@ -1,30 +1,28 @@
 //! The nodes in the rows: a server's disc, role and term, and a client's latest operation.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::lab::view::{ClientView, ServerView};
-use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
+use lockstep_core::lab::view::{ClientView, RoleView, ServerView};
 
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::client;
-use crate::player::stage::drawn::word;
-use crate::player::stage::log_table::rows::{BASELINE, fitted};
-use crate::player::stage::message::translate;
-use crate::player::stage::server::{self, Label, Share, ring, state};
+use crate::player::stage::node::{Node, Outline};
+use crate::player::stage::server::{self, Label, state};
+use crate::player::stage::server_disc::{button, pips, rim};
 use crate::shared::geometry::log_rows::{ClientRow, LogRows, ServerRow};
-use crate::shared::geometry::{Area, Point, RING_GAP};
-use crate::shared::run::{self, Run, Selection};
+use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::signs::Outage;
+use crate::shared::picture::{Font, Item, Role, disc, fitted, group, list, paragraph, text};
+use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
-use crate::shared::words::number::{fraction, tenths};
 use crate::shared::words::{plural, say, tr};
 
 /// The distance between the two lines of a role.
 const LINE_HEIGHT: f64 = 13.5;
 /// The distance between the pips of a candidate's votes.
 const PIP_PITCH: f64 = 8.5;
-/// The most pips that leave room for the number of votes.
-const MAX_PIPS_WITH_TEXT: u8 = 3;
+/// The type of a node's name.
+const NAME: Font = Font::BOLD.sized(13.0);
 
 /// The inputs for drawing the nodes.
 pub(super) struct Nodes<'a> {
@@ -37,76 +35,44 @@ pub(super) struct Nodes<'a> {
 }
 
 impl Nodes<'_> {
-    pub(super) fn draw(&self) -> Html {
+    pub(super) fn draw(&self) -> Item {
         let view = &self.run.scene.view;
         let servers = view.servers.iter().zip(self.labels);
-        html! {
-            <>
-                <g>{ for servers.map(|(server, label)| self.server(server, label)) }</g>
-                <g>{ for (0..).zip(&view.clients).map(|(nth, it)| self.client(nth, it)) }</g>
-            </>
-        }
+        list([
+            list(servers.map(|(server, label)| self.server(server, label))),
+            list((0..).zip(&view.clients).map(|(nth, it)| self.client(nth, it))),
+        ])
     }
 
-    /// Wraps a node's shapes in the button that opens its menu.
-    fn button(&self, node: NodeId, class: Classes, label: String, shapes: Html) -> Html {
-        let Self { run, page, .. } = *self;
-        let is_selected = run.selection == Some(Selection::Node(node));
-        let is_armed = self.interventions.concerns(run, node);
-        let flags = classes!(is_selected.then_some("selected"), is_armed.then_some("armed"));
-        let touch = run::Action::Touch(node);
-        html! {
-            <g
-                class={classes!(class, flags)}
-                transform={translate(run.scene.layout.place(node.index()))}
-                role="button"
-                tabindex="0"
-                aria-label={label}
-                aria-pressed={is_selected.to_string()}
-                data-node={run.session.names().name(node).to_string()}
-                onclick={page.act::<MouseEvent>(touch)}
-                onkeydown={page.act_on_key(touch)}
-            >
-                { shapes }
-            </g>
-        }
-    }
-
-    fn server(&self, server: &ServerView, label: &Label) -> Html {
-        let (language, now_us) = (self.page.language, self.run.scene.view.time_us);
-        let ServerRow { disc, role, term, .. } = self.rows.server(server.node.0);
-        let radius = disc.width / 2.0 - 1.5;
-        let left =
-            server.election.map(|it| Share::of(1.0 - fraction(it.set_us, it.due_us, now_us)));
-        let shapes = html! {
-            <>
-                <circle class="hit" r={tenths(radius + 1.5)} />
-                <circle class="halo" r={tenths(radius + 3.0)} />
-                <circle class="disc" r={tenths(radius)} />
-                { ring(radius - RING_GAP, left) }
-                { word("name", Point::new(0.0, BASELINE), &server.name.to_string()) }
-            </>
-        };
+    fn server(&self, server: &ServerView, label: &Label) -> Item {
+        let Self { run, interventions, page, .. } = *self;
+        let ServerRow { disc: place, role, term, .. } = self.rows.server(server.node.0);
+        let (name, number) = (server.name.to_string(), server.current_term.to_string());
+        let radius = place.width / 2.0 - 2.0;
+        let content = vec![
+            rim(server, radius, run.scene.view.time_us),
+            text("name on-body", Point::ORIGIN, NAME, &name),
+            disc("hit", Point::ORIGIN, radius + 2.0).role(Role::Hollow),
+        ];
         let (title, detail) = label.text.split_once(" · ").unwrap_or((&label.text, ""));
         let (class, note) = self.note(server, detail);
-        let (name, number) = (server.name, server.current_term.to_string());
-        let said = format!("{name} {} {number} {title} {note}", tr!(language, "term"));
-        let state = state_class(state(server));
-        let flags = classes!("server", state, label.is_outside.then_some("outside"));
-        let baseline = role.centre().y + BASELINE;
+        let said = format!("{name} {} {number} {title} {note}", tr!(page.language, "term"));
         let half = if note.is_empty() { 0.0 } else { LINE_HEIGHT / 2.0 };
-        let first = Point::new(role.left, baseline - half);
-        let second = Area { top: baseline + half, ..role };
-        html! {
-            <g key={server.node.0} class={state}>
-                { self.button(server.node, flags, said.trim_end().to_owned(), shapes) }
-                <g aria-hidden="true">
-                    { fitted("row-role", first, title, role.width) }
-                    { second_line(server, class, &note, second) }
-                    { fitted("row-term", Point::new(term.middle(), baseline), &number, term.width) }
-                </g>
-            </g>
-        }
+        let [first, second] = [-half, half].map(|y| Point::new(role.left, role.centre().y + y));
+        // A text may reach up to the term's digits.
+        let room = term.middle() - role.left - NAME.width(&number) / 2.0 - 1.0;
+        let is_bold =
+            (!server.up || server.role != RoleView::Follower) && Font::BOLD.fits(title, room);
+        let texts = [
+            fitted("row-role", first, Font { is_bold, ..Font::PLAIN.start() }, &[title], room),
+            second_line(server, class, &note, second, room),
+            text("row-term", term.centre(), Font::PLAIN.sized(14.0), &number),
+        ];
+        let node = button(run, interventions, page, (server, label), radius, content);
+        group(
+            state_class(state(server)),
+            [node.named(said.trim_end().to_owned()), list(texts).unspoken()],
+        )
     }
 
     /// Returns the class and the text of the line below a server's role: a candidate's votes, else
@@ -144,52 +110,32 @@ impl Nodes<'_> {
         }
     }
 
-    fn client(&self, nth: u8, client: &ClientView) -> Html {
+    fn client(&self, nth: u8, client: &ClientView) -> Item {
         let (language, node) = (self.page.language, client.name);
         let ClientRow { disc, state, .. } = self.rows.client(nth);
         let [operation, answer] = client::lines(language, client);
         let cuts = self.cuts(node).unwrap_or_default();
         let said = format!("{} {operation} {answer} {cuts}", say!(language, "client {node}"));
-        let [x, y, width, height] =
-            [-disc.width / 2.0, -disc.height / 2.0, disc.width, disc.height].map(tenths);
-        let shapes = html! {
-            <>
-                <rect class="body" {x} {y} {width} {height} rx="6" />
-                { word("name", Point::new(0.0, BASELINE), &node.to_string()) }
-            </>
-        };
-        let condition = if client.up { client.paused.then_some("paused") } else { Some("down") };
-        let class = classes!("client", condition);
-        let text = |area: Area, drop: f64, text: &str| {
-            let at = Point::new(area.left, area.centre().y + BASELINE + drop);
-            fitted("row-note", at, text.trim_end(), area.width)
-        };
-        let outcome = if cuts.is_empty() { answer } else { cuts };
-        let state = state.map(|area| match self.rows.is_stacked && !outcome.is_empty() {
-            true => html! { <>{ text(area, -7.0, &operation) }{ text(area, 7.0, &outcome) }</> },
-            false => text(area, 0.0, &format!("{operation} {outcome}")),
-        });
-        html! {
-            <g key={nth}>
-                { self.button(client.node, class, said.trim_end().to_owned(), shapes) }
-                <g aria-hidden="true">{ for state }</g>
-            </g>
-        }
+        let outline = Outline::Card(Area::around(Point::ORIGIN, (disc.width, disc.height)));
+        let name = text("name", Point::ORIGIN, NAME, &node.to_string());
+        let card = Node::new(client.node, outline, Outage::of(client.up, client.paused))
+            .draw(self.run, self.interventions, self.page, [name])
+            .class("client")
+            .named(said.trim_end().to_owned())
+            .at(disc.centre());
+        let note = format!("{operation} {}", if cuts.is_empty() { answer } else { cuts });
+        let note = state.map(|area| paragraph("row-note", area, Font::PLAIN.start(), &[&note]));
+        list([card, list(note).unspoken()])
     }
 }
 
-/// Draws the line below a role, whose baseline is the top of `area`. A candidate has a pip for each
-/// vote that it needs, filled if it has been granted.
-fn second_line(server: &ServerView, class: &'static str, note: &str, area: Area) -> Html {
-    let (granted, needed) = server::votes(server).unwrap_or_default();
-    let pip = |nth: u8| {
-        let class = if nth < granted { "pip granted" } else { "pip" };
-        let x = area.left + 3.5 + PIP_PITCH * f64::from(nth);
-        html! { <circle key={nth} {class} cx={tenths(x)} cy={tenths(area.top - 4.0)} r="3" /> }
-    };
-    let indent = if needed > 0 { PIP_PITCH * f64::from(needed) + 2.0 } else { 0.0 };
-    let text = (needed <= MAX_PIPS_WITH_TEXT && !note.is_empty()).then(|| {
-        fitted(class, Point::new(area.left + indent, area.top), note, area.width - indent + 6.0)
-    });
-    html! { <><g>{ for (0..needed).map(pip) }</g><g>{ for text }</g></> }
+/// Draws the line below a role. A candidate has its pips, and the note if that still fits.
+fn second_line(server: &ServerView, class: &'static str, note: &str, at: Point, room: f64) -> Item {
+    let (font, votes) = (Font::PLAIN.start(), server::votes(server));
+    let indent = votes.map_or(0.0, |(_, needed)| PIP_PITCH * f64::from(needed) + 2.0);
+    let is_written = !note.is_empty() && (votes.is_none() || font.fits(note, room - indent));
+    list([
+        votes.map(|votes| pips(votes, at.shifted(3.5, 0.0), PIP_PITCH)).into(),
+        is_written.then(|| fitted(class, at.shifted(indent, 0.0), font, &[note], room)).into(),
+    ])
 }

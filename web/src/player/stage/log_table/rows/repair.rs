@@ -3,16 +3,21 @@
 use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::lab::{LabView, Note, What};
 use lockstep_core::raft::message::{AppendResult, Message};
+use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::run::Run;
 
-/// A follower's consistency check of the entry that precedes a leader's new entries.
+/// A follower's consistency check of the entry that precedes a leader's new entries, or its
+/// comparison of a candidate's last entry with its own (§5.4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Comparison {
-    pub(super) leader: NodeId,
+    pub(super) sender: NodeId,
     pub(super) follower: NodeId,
+    /// The index of the sender's entry.
     pub(super) index: u64,
+    /// The index of the follower's entry.
+    pub(super) own_index: u64,
     pub(super) is_match: bool,
 }
 
@@ -45,10 +50,16 @@ impl Repair {
                         continue;
                     }
                     repair.comparisons.retain(|other| other.follower != node);
-                    let (leader, index) = (id.from, *previous_index);
+                    let (sender, index) = (id.from, *previous_index);
                     // A planted bug may accept what does not match, so the log decides.
                     let is_match = server.is_some_and(|it| may_hold(it, index, *previous_term));
-                    repair.comparisons.push(Comparison { leader, follower: node, index, is_match });
+                    repair.comparisons.push(Comparison {
+                        sender,
+                        follower: node,
+                        index,
+                        own_index: index,
+                        is_match,
+                    });
                     repair.focus = Some(index);
                 }
                 What::Delivered {
@@ -63,6 +74,17 @@ impl Repair {
                 What::Noted(Note::RefusedEntries { .. }) => {
                     let last = repair.comparisons.last_mut().filter(|it| it.follower == node);
                     last.into_iter().for_each(|comparison| comparison.is_match = false);
+                }
+                What::Noted(Note::RefusedVote { candidate, reason: VoteRefusal::StaleLog }) => {
+                    // An empty log is marked at its first place.
+                    let last = |node: NodeId| view.servers[node.index()].last_index.max(1);
+                    repair.comparisons.push(Comparison {
+                        sender: *candidate,
+                        follower: node,
+                        index: last(*candidate),
+                        own_index: last(node),
+                        is_match: false,
+                    });
                 }
                 What::Noted(Note::Stored { index } | Note::Proposed { index }) => {
                     repair.stored.push((node, *index));

@@ -59,8 +59,8 @@ fn the_rows_replace_the_ring_only_by_hand() {
 fn an_election_shows_its_candidate_and_its_votes() {
     let mut model = with_logs(&["1"; 5]);
     time_out(&mut model, 0);
-    assert_eq!(deliver(&mut model, 0, 1), "vote? t9, last 1/t1");
-    assert_eq!(deliver(&mut model, 1, 0), "yes t9");
+    assert_eq!(deliver(&mut model, 0, 1), "RequestVote (term 9) last entry 1 of term 1");
+    assert_eq!(deliver(&mut model, 1, 0), "yes (term 9)");
     assert_eq!(texts(&model, ".row-role")[..2], ["candidate", "follower"]);
     assert_eq!(texts(&model, ".row-note")[..2], ["2 votes", "voted n1"]);
     assert_eq!(texts(&model, ".row-term"), ["9", "9", "8", "8", "8"]);
@@ -73,14 +73,14 @@ fn a_leader_backs_up_and_overwrites() {
     rounds(&mut model, 2);
     assert_eq!(texts(&model, ".next-index[data-index='4']").len(), 2);
 
-    assert_eq!(deliver(&mut model, 2, 1), "beat t9, after 3/t5");
+    assert_eq!(deliver(&mut model, 2, 1), "AppendEntries (term 9) after entry 3 of term 5");
     let refusal = "n2 refuses: its entry 3 has term 4, and n3's has term 5.";
     assert_eq!(texts(&model, "#headline"), [refusal]);
     assert_eq!(texts(&model, ".index.differs"), ["3"]);
-    assert_eq!(deliver(&mut model, 1, 2), "no t9, t4 from 3");
+    assert_eq!(deliver(&mut model, 1, 2), "no (term 9) term 4 starts at entry 3");
     assert_eq!(texts(&model, "#headline"), ["n3 backs up: its nextIndex for n2 is now 3."]);
     assert_eq!(texts(&model, ".next-index[data-index='3']").len(), 1);
-    assert_eq!(deliver(&mut model, 2, 1), "append t9, after 2/t3");
+    assert_eq!(deliver(&mut model, 2, 1), "AppendEntries (term 9) after entry 2 of term 3");
     assert_eq!(texts(&model, ".compared:not(.differs)").len(), 1);
     assert_eq!(texts(&model, ".just-stored rect").len(), 1);
 
@@ -89,6 +89,20 @@ fn a_leader_backs_up_and_overwrites() {
     assert_eq!(texts(&model, "#headline"), [refusal]);
     rounds(&mut model, 3);
     assert_eq!(texts(&model, ".log-row"), ["3 3 5"; 3]);
+}
+
+#[test]
+fn a_refused_vote_names_and_marks_both_last_entries() {
+    let mut model = with_logs(&["5, 6, 7", "5, 6, 7, 7", "5, 8"]);
+    time_out(&mut model, 0);
+    deliver(&mut model, 0, 2);
+    let refusal = "n3 refuses: n1's last entry has term 7; n3's has term 8.";
+    assert_eq!(texts(&model, "#headline"), [refusal]);
+    let [marked] = repair::Repair::of(&model.run).comparisons[..] else { panic!("one pair") };
+    assert_eq!((marked.index, marked.own_index, marked.is_match), (3, 2, false));
+    deliver(&mut model, 0, 1);
+    let refusal = "n2 refuses: both logs end in term 7, and n1's is shorter.";
+    assert_eq!(texts(&model, "#headline"), [refusal]);
 }
 
 #[test]
