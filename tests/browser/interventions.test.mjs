@@ -10,7 +10,7 @@ const middle = async (locator) => {
   const { x, y, width, height } = await locator.boundingBox();
   return [x + width / 2, y + height / 2];
 };
-const server = (page, name) => page.locator(`.server[data-node=${name}] .disc`);
+const server = (page, name) => page.locator(`.server[data-node=${name}] .body`);
 
 // Presses at one place, goes to another and lets go there.
 async function drag(page, [fromX, fromY], [toX, toY], before = async () => {}) {

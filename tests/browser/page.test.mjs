@@ -390,7 +390,7 @@ const discContrasts = (page) =>
     };
     return [...document.querySelectorAll(".server")].flatMap((server) =>
       [...server.querySelectorAll(".name, .term")].map((text) => {
-        const [dark, light] = [text, server.querySelector(".disc")].map(luminance).sort((one, other) => one - other);
+        const [dark, light] = [text, server.querySelector(".body")].map(luminance).sort((one, other) => one - other);
         return { server: server.getAttribute("aria-label"), ratio: (light + 0.05) / (dark + 0.05) };
       }),
     );

@@ -225,7 +225,7 @@ test("the stage stays where it is when a leader is selected, and a branch not se
     await chooseScenario(page, "old-term-entry");
     await seek(page, 1.8);
     const leader = (await leaderOf(page)).name;
-    const server = page.locator(`.server[data-node=${leader}] .disc`);
+    const server = page.locator(`.server[data-node=${leader}] .body`);
     const before = await server.boundingBox();
     await page.locator(`.server[data-node=${leader}]`).click();
     await page.locator(".node-menu").getByRole("button", { name: "Members" }).waitFor();

@@ -7,7 +7,7 @@ use lockstep_core::labs::system::timing::Stage;
 use crate::labs::brokers::ring;
 use crate::labs::system::layers;
 use crate::labs::system::plan::Plan;
-use crate::shared::geometry::{Area, Form, Lane, Layout, Logs, Point, Room, STAGES};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Point, Room, STAGES};
 use crate::shared::table::Own;
 use crate::shared::words::number::whole;
 
@@ -72,7 +72,7 @@ pub(super) fn alone(
     let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);
     let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
     let layout = match lab {
-        Lab::Raft if told => Layout::told(names.servers, 0, room, Logs::Empty),
+        Lab::Raft if told => Layout::told(names.servers, 0, room),
         Lab::Raft => Layout::new(names.servers, 0, room),
         Lab::Brokers if !shown.is_some_and(ring::is_shown) => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },

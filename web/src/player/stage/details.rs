@@ -8,7 +8,7 @@ use crate::player::stage::divide::{Partition, partition};
 use crate::player::stage::faults::faults;
 use crate::player::stage::view::Details;
 use crate::player::stage::{disks, labels, liars, log_table, lost, timing};
-use crate::shared::picture::{Item, list, raw};
+use crate::shared::picture::{Item, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 
@@ -24,11 +24,11 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
     Details {
         divide: partition.as_ref().and_then(Partition::line),
-        faults: list([liars::links(run), faults, raw(times)]),
-        liars: list([liars::marks(run, page.language), disks, fault_labels, raw(lost)]),
+        faults: list([liars::links(run), faults, times]),
+        liars: list([liars::marks(run, page.language), disks, fault_labels, lost]),
         border,
         partition: partition_label,
-        backdrop: log_table::view::table(run, page.language).map(raw),
+        backdrop: log_table::view::table(run, page.language),
         cast: Item::default(),
         labels: labels::labels(run, page.language, is_asking),
         arrange: None,

@@ -259,7 +259,7 @@ mod tests {
     use lockstep_core::sim::time::Moment;
 
     use super::*;
-    use crate::shared::geometry::{Logs, Room};
+    use crate::shared::geometry::Room;
 
     /// Five servers and two clients: n4, n5 and c1 are cut off from the others.
     fn parted() -> (LabView, Names) {
@@ -272,7 +272,7 @@ mod tests {
     fn the_line_parts_servers_and_clients_from_all_that_they_do_not_hear() {
         let (view, names) = parted();
         for room in Room::samples() {
-            let layout = Layout::told(5, 2, room, Logs::Empty);
+            let layout = Layout::told(5, 2, room);
             let lane = partition(&view, names, &layout).and_then(|it| it.line());
             let lane = lane.unwrap_or_else(|| panic!("{room:?}"));
             let side = |node| lane.side(layout.place(node)) > 0.0;
@@ -285,7 +285,7 @@ mod tests {
     fn there_is_no_line_where_one_link_leads_across() {
         let (mut view, names) = parted();
         view.cuts.remove(0);
-        let layout = Layout::told(5, 2, Room::default(), Logs::Empty);
+        let layout = Layout::told(5, 2, Room::default());
         assert_eq!(partition(&view, names, &layout), None);
     }
 

@@ -9,24 +9,22 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::player::interventions::lie::{numbered, sides};
-use crate::player::stage::drawn::{shortened, word};
-use crate::player::stage::message::translate;
-use crate::player::stage::server::{self, Strip};
-use crate::shared::geometry::{Area, Body, LOG_DROP, Layout, Point, RING_GAP, STAGES};
+use crate::player::stage::server;
+use crate::shared::geometry::{Area, Body, Layout, Point, RING_GAP, STAGES};
 use crate::shared::picture::{
-    Font, Item, Role, fitted, group, line, list, path, raw, rect, signs, text,
+    Font, Item, Role, fitted, group, line, list, path, rect, signs, text,
 };
 use crate::shared::run::Run;
 use crate::shared::words::liars::{COPIES, copy_name};
-use crate::shared::words::number::{real, tenths};
+use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr, words};
 
 /// The least width of a split body: each half has room for its name.
 const MIN_WIDTH: f64 = 64.0;
 /// The least size of a half that also shows its copy's state.
 const MIN_STATE_SIZE: (f64, f64) = (46.0, 32.0);
-/// The most letters of a key and its value below a server.
-const MAX_VALUE_CHARS: usize = 7;
+/// The room for a key and its value below a server.
+const VALUE_WIDTH: f64 = 60.0;
 
 /// Returns the liars that this module draws: none if the lab's picture shows them itself.
 fn liars(run: &Run) -> &[LiarView] {
@@ -84,9 +82,7 @@ fn body(run: &Run, language: Language, liar: &LiarView) -> Item {
             .with("data-copy", COPIES[index])
     };
     let whole = rect("hit", area, radius).role(Role::Replacement);
-    let twin = run.session.twin_server(liar.node, run.scene.view.first_index);
-    let log = twin.map(|twin| raw(second_log(run, language, &twin)));
-    group("split", [whole, half(0), half(1), log.into()])
+    group("split", [whole, half(0), half(1)])
 }
 
 /// Returns the area of a split body and the radius of its corners. It covers a disc with its ring,
@@ -143,31 +139,6 @@ fn declared_states(run: &Run, language: Language, node: NodeId) -> Option<[&'sta
     }))
 }
 
-/// Draws the second copy's log below the first one's, and the letter of its copy before each.
-fn second_log(run: &Run, language: Language, twin: &ServerView) -> Html {
-    let layout = &*run.scene.layout;
-    let cells = server::strip(&run.scene.view, layout, twin);
-    if cells.is_empty() {
-        return Html::default();
-    }
-    let (pitch, height) = (layout.entry_pitch, layout.entry_height);
-    let top = |copy: u8| layout.radius + LOG_DROP + f64::from(copy) * (height + 1.0);
-    let left = -pitch * real(cells.len() as u64) / 2.0 - 6.0;
-    let letter = |copy: u8| {
-        let letter = COPIES[usize::from(copy)];
-        let at = Point::new(left, top(copy) + height / 2.0 + 4.0);
-        html! { <g data-copy={letter}>{ word("name", at, letter) }</g> }
-    };
-    let says = server::sayings(language, layout, twin, &cells);
-    html! {
-        <g transform={translate(layout.place(twin.node.index()))}>
-            { letter(0) }
-            { letter(1) }
-            <Strip {cells} {says} {pitch} {height} top={top(1)} />
-        </g>
-    }
-}
-
 /// Draws a node's tags in a row that ends at its upper right corner.
 fn tags(run: &Run, language: Language, node: NodeId) -> Item {
     let (layout, names) = (&*run.scene.layout, run.session.names());
@@ -209,13 +180,16 @@ pub(super) fn label(run: &Run, language: Language, server: &ServerView) -> Optio
             other => format!("{role} | {other}"),
         });
     }
-    if layout.has_wide_entries() || layout.log_table().is_some() {
+    if layout.log_table().is_some() {
         return None;
     }
     let running = || view.servers.iter().filter(|other| other.up);
     let is_disputed = |pair: &&(String, String)| running().any(|other| !other.store.contains(pair));
     let (key, value) = server.store.iter().find(is_disputed)?;
-    Some(format!("{role} · {}", shortened(&format!("{key}={value}"), MAX_VALUE_CHARS)))
+    Some(format!(
+        "{role} · {}",
+        Font::BOLD.fit(&[&format!("{key}={value}")], VALUE_WIDTH, 1).concat()
+    ))
 }
 
 /// Draws the legend of the lines, while a server is split.
