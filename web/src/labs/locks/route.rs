@@ -80,7 +80,17 @@ impl Route {
     }
 
     fn middle(self) -> Point {
-        self.inwards(self.depth() - self.radius)
+        self.beside(0.0)
+    }
+
+    /// Returns the point at this distance outside the arc's middle.
+    pub(crate) fn beside(self, distance: f64) -> Point {
+        self.inwards(self.depth() - self.radius - distance)
+    }
+
+    /// Returns about the arc's length.
+    pub(crate) fn length(self) -> f64 {
+        2.0 * self.from.distance(self.middle())
     }
 
     /// Returns the points that divide the arc into eighths, from the coarsest division on.

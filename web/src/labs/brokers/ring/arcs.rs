@@ -110,23 +110,35 @@ impl Picture<'_> {
     fn ticks(&self, arcs: &[Arc], changed: &[Arc]) -> Item {
         let (circle, mut track) = (self.places.circle, String::new());
         circle.push_arc(&mut track, 0.0, 1.0);
+        let named = self.named_points(arcs);
         let share = |broker: NodeId| {
             let (own, mut ticks) = (of_broker(arcs, Some(broker)), String::new());
-            own.iter().for_each(|arc| circle.push_tick(&mut ticks, arc.to, (-8.0, 2.0)));
-            group(self.hue(broker), [path("ring-arc", self.path(&own, 0.0)), path("", ticks)])
+            let name = self.view.brokers[broker.index()].name.to_string();
+            let mut parts = vec![path("ring-arc", self.path(&own, 0.0))];
+            for arc in own {
+                let at =
+                    named.iter().find(|(point, _)| *point == arc.point).map(|it| it.1.centre());
+                circle.push_tick(
+                    &mut ticks,
+                    arc.to,
+                    (if at.is_some() { -12.0 } else { -6.0 }, 2.0),
+                );
+                parts.extend(at.map(|at| text("point-name", at, Font::BOLD, &name)));
+            }
+            parts.push(path("", ticks));
+            group(self.hue(broker), parts).unspoken()
         };
         list([
             self.sectors(arcs, changed),
             path("ring-arc", track),
             path("ring-arc is-moved", self.path(changed, 3.0)),
             group("ring-points", self.view.brokers.iter().map(|broker| share(broker.node))),
-            self.point_names(arcs),
         ])
     }
 
-    /// Names the points that have room: first those that own a notable message, then those with the
-    /// longest arcs.
-    fn point_names(&self, arcs: &[Arc]) -> Item {
+    /// Lists the points whose names have room, with that room. Those that own a notable message
+    /// choose first, and then those with the longest arcs.
+    fn named_points(&self, arcs: &[Arc]) -> Vec<(u64, Area)> {
         let notable = || self.envelopes.iter().filter(|it| it.rank > Rank::Plain);
         let order = |arc: &Arc| {
             let rank = notable().filter(|it| arc.includes(it.turn)).map(|it| it.rank as u64).max();
@@ -134,18 +146,14 @@ impl Picture<'_> {
         };
         let mut arcs: Vec<_> = arcs.iter().map(|arc| (order(arc), arc)).collect();
         arrange(&mut arcs, |(order, _)| *order);
-        let (circle, mut taken) = (self.places.circle, Vec::<Area>::new());
-        let name = |(_, arc): (_, &Arc)| {
-            let area = Area::around(circle.widened(-20.0).at(arc.to), (23.0, 17.0));
-            taken.iter().all(|other| !other.overlaps(area)).then(|| {
-                taken.push(area);
-                let (name, mut stem) = (self.view.brokers[arc.broker.index()].name, String::new());
-                circle.push_tick(&mut stem, arc.to, (-11.0, 2.0));
-                let name = text("point-name", area.centre(), Font::BOLD, &name.to_string());
-                group(self.hue(arc.broker), [path("stem", stem), name])
-            })
-        };
-        list(arcs.into_iter().filter_map(name)).unspoken()
+        let mut named: Vec<(u64, Area)> = Vec::new();
+        for (_, arc) in arcs {
+            let area = Area::around(self.places.circle.widened(-20.0).at(arc.to), (24.0, 19.0));
+            if named.iter().all(|(_, other)| !other.overlaps(area)) {
+                named.push((arc.point, area));
+            }
+        }
+        named
     }
 
     /// Draws an arrow and a disc for each point. The points of `gone` have left the ring.

@@ -150,7 +150,8 @@ fn narrow(
     let widest = (width - COLUMN) / 2.0 - 4.0;
     let outer = if told { ((free - least * brokers) / 2.0).clamp(99.0, widest) } else { widest };
     let pitch = if told { ((free - 2.0 * outer) / brokers).clamp(least, 48.0) } else { TARGET };
-    let heading = Area::new(12.0, 2.0 * outer + 3.0, width - 18.0, if told { 0.0 } else { TARGET });
+    let (left, heading) = if told { (20.0, 0.0) } else { (12.0, TARGET) };
+    let heading = Area::new(left, 2.0 * outer + 3.0, width - left - 2.0, heading);
     let rows = Area { top: heading.bottom(), height: pitch * brokers, ..heading };
     let centre = Point::new(widest + 2.0, outer + 1.0);
     let places = RingPlaces {

@@ -38,7 +38,7 @@ pub(super) struct Placed {
 pub(super) enum Height {
     /// It has no room for notes, nor for envelopes in its disk.
     Thin,
-    /// Notes stand at the left of their envelopes.
+    /// Notes stand beside their envelopes.
     Low,
     /// Notes stand above their envelopes.
     Full,
@@ -101,8 +101,10 @@ impl Line {
         let is_low = raised == 0
             && ghosts.items.last().is_none_or(is_in_front)
             && waiting.items.iter().all(|item| item.note.is_none());
-        let is_below_name = self.height == Height::Full && is_low && ghosts.count < 3
-            || floating.count == 0 && self.is_tall();
+        let timers = real(ghosts.count as u64) * (TIMER_WIDTH + GAP);
+        let is_below_name =
+            self.height == Height::Full && is_low && self.head + timers < self.lane.width
+                || floating.count == 0 && self.is_tall();
         let mut length = self.lane.width - GAP - if is_below_name { GAP } else { self.head };
         let mut names_memory = self.height != Height::Thin && floating.count > 0 && lost.count == 0;
         // A thin line has its dead letters at its back, and says its copies in words.
@@ -223,10 +225,14 @@ impl Line {
         let is_below_note = has_note && self.height == Height::Full;
         let headroom = lane.height - height - if is_below_note { TEXT + 6.0 } else { 4.0 };
         let lift = 2.0 + if item.floats { headroom.min(MAX_LIFT) } else { 0.0 };
+        // Words follow their envelope, as in “2 waits for 1”. A timer comes before it.
+        let is_before_note = has_note && !is_below_note && item.left.is_none();
+        let along = along + if is_before_note { GAP + self.note_width } else { 0.0 };
         let middle = lane.right() - GAP - along - self.pitch(is_below_note) / 2.0;
         let area = Area::new(middle - width / 2.0, lane.bottom() - lift - height, width, height);
         let (left, top) = match is_below_note {
             true => (middle - self.note_width / 2.0, area.top - TEXT - 2.0),
+            false if is_before_note => (area.right() + GAP, area.centre().y - TEXT / 2.0),
             false => (area.left - GAP - self.note_width, area.centre().y - TEXT / 2.0),
         };
         let note = has_note.then_some(Area::new(left, top, self.note_width, TEXT));
