@@ -80,6 +80,7 @@ pub(super) fn show(run: &mut Run, step: usize) {
         return;
     }
     let lab = match of_story(&run.captions).and_then(|all| all.get(step)) {
+        Some((_, Cache)) if replaces_cache(run) => System,
         Some((_, lab)) => *lab,
         None => of_demo(&run.captions, step).unwrap_or(System),
     };

@@ -195,7 +195,7 @@ fn a_bus_has_its_own_names_for_messages() {
         assert_eq!(page.texts(".bus .stub").len(), 4);
         page.texts(".message .says")
     };
-    assert_eq!(labels(12), ["BusRd x"]);
-    assert_eq!(labels(62), ["Snooped x", "Flush x=0"]);
-    assert_eq!(labels(97), ["BusRdX x"; 2]);
+    assert_eq!(labels(12), ["BusRd x "]);
+    assert_eq!(labels(62), ["Snooped x ", "Flush x=0 "]);
+    assert_eq!(labels(97), ["BusRdX x "; 2]);
 }

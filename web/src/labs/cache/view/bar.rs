@@ -31,9 +31,10 @@ pub(super) fn bar(
     let first = chosen.saturating_sub(1).min(count.saturating_sub(MAX_LINES));
     let (label, start) = (language.line_switch(), Point::new(area.left, area.centre().y));
     let mut free = area.shifted(PLAIN.width(label) + 5.0, 0.0);
-    let lines = list((first..count.min(first + MAX_LINES)).map(|it| {
-        switch(page, &mut free, &line_name(shown.run, it), it == chosen, Look::Line(it))
-    }));
+    let lines =
+        list((first..count.min(first + MAX_LINES)).map(|it| {
+            switch(page, &mut free, &line_name(shown, it), it == chosen, Look::Line(it))
+        }));
     free.left += 4.0;
     let (name, is_transient) = (language.transient_switch(), places.picture == Picture::Transient);
     let details = switch(page, &mut free, name, is_transient, Look::Transient(!is_transient));

@@ -70,7 +70,7 @@ impl Card<'_> {
     ) -> Item {
         let is_chosen = line == self.shown.run.focus.line;
         let body = Area::new(3.0, -height / 2.0, self.area.width - 6.0, height - 1.0);
-        let name = line_name(self.shown.run, line);
+        let name = line_name(self.shown, line);
         let tile_at = Point::new(self.indent() - 9.0 - self.padding() / 2.0, 0.0);
         let parts = [
             rect("row-body", body, 5.0).role(Role::Hollow),

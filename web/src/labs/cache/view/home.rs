@@ -6,6 +6,7 @@ use lockstep_core::sim::order::arrange;
 
 use crate::labs::cache::geometry::{COLUMNS_FROM, FLAT_ROW, HOME_HEAD};
 use crate::labs::cache::view::card::{BOLD, Card, NAME, PLAIN};
+use crate::labs::cache::view::line_name;
 use crate::labs::cache::view::values::Values;
 use crate::shared::geometry::Point;
 use crate::shared::picture::{Item, fitted, list, text};
@@ -58,8 +59,10 @@ fn head(card: &Card<'_>, home: Option<&HomeView>, is_empty: bool) -> Vec<Item> {
         Some(home) => (home.name.to_string(), say!(language, "directory on {machine}")),
     };
     let losses = home.map_or(&[][..], |home| &home.losses);
-    let lines =
-        language.enumerated(losses.iter().map(|it| language.with_aside(&it.line, &it.node)));
+    let lines = language.enumerated(losses.iter().map(|loss| {
+        let line = card.view.lines.iter().find(|it| it.name == loss.line).map_or(0, |it| it.line);
+        language.with_aside(&line_name(card.shown, line), &loss.node)
+    }));
     let (class, trouble) = match card.outage {
         Some(outage) => ("state", outage.word(language).to_owned()),
         None if losses.is_empty() => ("", String::new()),
@@ -68,12 +71,13 @@ fn head(card: &Card<'_>, home: Option<&HomeView>, is_empty: bool) -> Vec<Item> {
     let (at, end) = (Point::new(card.padding(), 13.0), Point::new(card.head_end(), 13.0));
     let beside = at.shifted(NAME.width(&name) + 5.0, 0.0);
     let room = end.x - beside.x;
+    let brief = trouble.split([':', '：']).next().unwrap_or(&trouble);
     // Trouble takes the place of the role if both do not fit.
     let has_role = trouble.is_empty() || PLAIN.fits(&role, room - BOLD.width(&trouble) - 6.0);
     vec![
         text("name", at, NAME, &name),
         has_role.then(|| fitted("aside", beside, PLAIN, &[&role], room)).into(),
-        fitted(class, end, BOLD.end(), &[&trouble], room),
+        fitted(class, end, BOLD.end(), &[&trouble, brief], room),
     ]
 }
 
@@ -121,7 +125,7 @@ fn texts(card: &Card<'_>, line: &LineView) -> Item {
         language.with_semicolons([&awaited, &stalled].into_iter().filter(|it| !it.is_empty()));
     let counted = language.with_label(tr!(language, "waiting"), &line.stalled.len());
     let forms: &[&str] = if stalled.is_empty() { &[&both] } else { &[&both, &stalled, &counted] };
-    let column = width * if width >= COLUMNS_FROM { 0.6 } else { 0.5 };
+    let column = if width >= COLUMNS_FROM { (0.6 * width).min(380.0) } else { 0.5 * width };
     let (at, room, memory_at) = match is_flat {
         true => (Point::new(x, 0.0), column - x - 6.0, Point::new(column, 0.0)),
         false if names.is_empty() && both.is_empty() => {

@@ -71,7 +71,8 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, view: &CacheView) -> 
     let messages = run.scene.view.messages.iter();
     let of_lit = messages.filter(|message| lit.is_some() && transaction(run, message) == lit);
     let lines = view.lines.iter().filter(|it| places.folding.shows_line(it.line));
-    let name_width = lines.map(|it| Font::BOLD.width(&line_name(run, it.line))).fold(0.0, f64::max);
+    let name_width =
+        lines.map(|it| Font::BOLD.width(&line_name(shown, it.line))).fold(0.0, f64::max);
     let card =
         |node, area, outage| Card { shown, page, view, places, node, area, outage, name_width };
     let caches = view.caches.iter().filter(|it| layout.shows(it.node.index())).map(|it| {
@@ -98,10 +99,10 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, view: &CacheView) -> 
 }
 
 /// Names a line. A story of the shop calls it by the item whose price it holds.
-fn line_name(run: &Run, line: u8) -> String {
-    let system = run.scene.view.system().filter(|_| run.is_told());
+fn line_name(shown: &Shown<'_>, line: u8) -> String {
+    let system = shown.run.scene.view.system().filter(|_| shown.run.is_told());
     let item = system.and_then(|system| system.shop.stock.get(usize::from(line)));
-    item.map_or_else(|| Line(line).to_string(), |item| item.name.clone())
+    item.map_or_else(|| Line(line).to_string(), |item| shown.language.item(&item.name).into())
 }
 
 /// The most messages that all have labels. Beyond it, only the highlighted transaction's do.
@@ -144,7 +145,7 @@ pub(crate) fn says(
     let is_tight = layout.told && card_width < TIGHT_CARD;
     let is_short = !is_tight && view.cache().is_some_and(|cache| cache.words <= MAX_WORDS_SAID);
     let says = message_name(about.says, about.words.is_some(), shown.run.session.names().bus);
-    let name = line_name(shown.run, about.line);
+    let name = line_name(shown, about.line);
     let mut text = match &about.words {
         // More words would cover the neighbouring messages. The inspector has them all.
         Some(words) if is_short => format!("{says} {name}={words}"),

@@ -92,7 +92,7 @@ fn operation_forms(card: &Card<'_>, cache: &CacheNodeView, operation: &str) -> [
         return [operation; 2].map(str::to_owned);
     };
     let letter = format!(" {}", Line(line));
-    let long = operation.replacen(&letter, &format!(" {}", line_name(card.shown.run, line)), 1);
+    let long = operation.replacen(&letter, &format!(" {}", line_name(card.shown, line)), 1);
     let short = match card.places.folding.only_line == Some(line) {
         true => operation.replacen(&letter, "", 1),
         false => long.split_inclusive(' ').take(2).collect(),

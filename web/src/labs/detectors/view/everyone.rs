@@ -101,7 +101,7 @@ impl Grid<'_> {
             rect("tile", area, 8.0).role(Role::Sign),
             path("sign", sign),
             has_word.then(|| text("said", at, font, said)).into(),
-            remark.map(|it| text("second-line", below, Font::PLAIN, &it)).into(),
+            remark.map(|it| text("opinion-note", below, Font::PLAIN, &it)).into(),
         ];
         group(classes!("opinion", class), parts)
             .key(about.node.0)

@@ -28,7 +28,13 @@ pub(super) fn pulse(pair: &Pair<'_>, height: f64) -> String {
 /// Draws a row for each log. Also returns the height from which messages leave the truth.
 pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (Item, f64) {
     let (mut rows, mut sent_y) = (Vec::new(), pair.places.truth.bottom());
-    for (nth, log) in (0..).zip(logs) {
+    let name = |(nth, log): (u8, &Log)| match logs.len() {
+        1 => state(pair, pair.places.row(nth)),
+        _ => branch_name(pair, log, pair.places.row(nth)),
+    };
+    let names: Vec<Item> = (0..).zip(logs).map(name).collect();
+    names.iter().for_each(|name| labels.reserve_parts(name));
+    for ((nth, log), name) in (0..).zip(logs).zip(names) {
         let area = pair.places.row(nth);
         // On a phone, the row's name stands above its pulses.
         let top = area.top + if pair.places.is_narrow { 16.0 } else { 0.0 };
@@ -37,8 +43,6 @@ pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (
         if logs.len() == 1 {
             sent_y = y + 4.0;
         }
-        let name = if logs.len() == 1 { state(pair, area) } else { branch_name(pair, log, area) };
-        labels.reserve_parts(&name);
         let life = faults(pair, log, pair.watched, y, labels);
         let drawn = list([life, pulses(pair, log, (y, height), labels), name]);
         let row = if logs.len() == 1 { drawn } else { choice(pair, log, area, drawn) };
@@ -166,7 +170,7 @@ pub(super) fn faults(
             let at = if fits { at } else { Point::new(at.x, y + 15.0) };
             labels.put(
                 if lasts { "tag fault-note lasting" } else { "tag fault-note" },
-                &[at],
+                &[at, Point::new(right - half, at.y), Point::new(right + half + 4.0, at.y)],
                 &text,
             );
         }

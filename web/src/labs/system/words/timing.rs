@@ -138,13 +138,13 @@ impl Language {
                 let line =
                     |it: &ItemView| format!("{} {} {}", it.line, self.item(&it.name), it.price);
                 let lines: Vec<_> = items.map(line).collect();
-                let (lines, homes) = (self.enumerated(&lines), system.cache.homes.len());
+                let lines = self.enumerated(&lines);
                 let Metrics { hits, accesses, .. } = system.cache.metrics;
                 if accesses >= MANY_ACCESSES {
                     let percent = (100 * hits + accesses / 2) / accesses;
                     return say!(self, "Cache · prices: {lines} · {percent}% hits");
                 }
-                say!(self, "prices: {lines} · h1–h{homes}: homes")
+                say!(self, "prices: {lines}")
             }
             Lab::Brokers => {
                 let shipped = system.shop.shipped;

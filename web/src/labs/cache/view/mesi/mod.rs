@@ -40,7 +40,7 @@ pub(super) fn diagram(
     let said = tokens
         .iter()
         .map(|it| format!("{} {}", it.name, state_label(it.state, has_exclusive, false)));
-    let line = format!("{} {}", language.line_switch(), line_name(shown.run, shown.run.focus.line));
+    let line = format!("{} {}", language.line_switch(), line_name(shown, shown.run.focus.line));
     let is_asked = shown.step.is_some_and(asks_for_state);
     let state =
         |it| state_box(page, plan, it).class((it == E && !has_exclusive).then_some("unused"));

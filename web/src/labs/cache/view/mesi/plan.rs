@@ -76,7 +76,7 @@ impl Plan {
         let ys = if is_downwards { [one.bottom(), other.top] } else { [one.top, other.bottom()] };
         let level = |share: f64| [one.top + one.height * share; 2];
         // The outer arrows leave room for their labels at the diagram's edge.
-        let (outer, inner) = (60.0, if self.is_roomy() { 100.0 } else { 80.0 });
+        let (outer, inner) = if self.is_roomy() { (68.0, 104.0) } else { (60.0, 80.0) };
         let (xs, ys, aside) = match (from, to) {
             (E, M) => (xs, level(0.5), 0.0),
             (I, S) => (xs, level(0.4), 0.0),
