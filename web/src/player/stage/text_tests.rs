@@ -58,7 +58,7 @@ fn a_picture_shows_what_its_sentence_says() {
         ("queue-owner-down", 3, ".stage", "n1: not in ring"),
         ("commit-bug-abort-presumed-early", 3, ".stage", "disk: no longer needed"),
         ("queue-bug-one-copy-enough", 1, ".producer", "1 confirmed"),
-        ("pbft-bug-view-timer-starts-early", 2, ".role", "timer: "),
+        ("pbft-bug-view-timer-starts-early", 2, ".state", "timer: "),
         ("pbft-bug-view-timer-starts-early", 2, ".picture-text", "1/3; view timer: "),
         ("detector-ghost", 2, ".picture-text", "n4 thinks that n3 is alive"),
     ] {
