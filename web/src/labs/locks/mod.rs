@@ -102,6 +102,11 @@ impl LabStage for LocksPage {
         strips::lane(layout, from, to, beside)
     }
 
+    /// Omits what passes between the servers of a folded strip.
+    fn omits(&self, layout: &Layout, [one, other]: [usize; 2]) -> bool {
+        one.max(other) < layout.server_count() && layout.locks().is_some_and(|it| !it.cast.is_open)
+    }
+
     fn stage(&self, layout: &Layout, view: &mut LabView) {
         lease::stage(layout, view);
     }

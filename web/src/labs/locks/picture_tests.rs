@@ -144,8 +144,11 @@ fn raft_is_folded_unless_the_story_concerns_it_or_the_reader_opens_it() {
     assert!(is_open(&at_step("lock-leader-crash", 1)));
     let mut model = at_step("lock-ring", 1);
     assert!(!is_open(&model));
+    let links = |model: &Model| Rendered::of(model).texts(".stage .links .link").len();
+    assert_eq!(links(&model), 0);
     act(&mut model, [Action::Labs(labs::Action::ShowRaft(true))]);
     assert!(is_open(&model));
+    assert_eq!(links(&model), 3);
     assert_eq!(Rendered::of(&at_step("lock-phantom", 1)).texts(".raft-strip").len(), 2);
 }
 

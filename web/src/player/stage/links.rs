@@ -6,7 +6,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::shared::geometry::{Lane, Layout};
+use crate::shared::geometry::{Lane, Layout, STAGES};
 use crate::shared::picture::{self, group, svg};
 use crate::shared::words::number::tenths;
 
@@ -44,7 +44,7 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     let LinksProps { layout, cuts } = props;
     let whole = |from: usize, to: usize| {
         let is_cut = |cut: &CutLink| cut.both_ways && (cut.from, cut.to) == (from, to);
-        !cuts.iter().any(is_cut)
+        !cuts.iter().any(is_cut) && !STAGES.of(layout.lab).omits(layout, [from, to])
     };
     // Omit the lines between speakers, unless all nodes are: they would be many and carry little.
     let count = layout.bodies();

@@ -14,7 +14,7 @@ use crate::player::stage::message::{
     Chip, Mark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, under, way,
 };
 use crate::player::stage::{client, crowd, server, server_disc};
-use crate::shared::geometry::{Area, Form, Lane, Layout, Point, flight};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Point, STAGES, flight};
 use crate::shared::picture::{Item, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
@@ -101,7 +101,10 @@ pub(crate) fn picture(
     let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own: &own, has_labels };
     let names = run.session.names();
-    let is_drawn = |it: &&MessageView| stage.is_apart(it) && !(it.held && own.has_inboxes);
+    let lab = STAGES.of(layout.lab);
+    let is_omitted = |it: &MessageView| lab.omits(layout, [it.id.from.index(), it.id.to.index()]);
+    let is_drawn =
+        |it: &&MessageView| stage.is_apart(it) && !is_omitted(it) && !(it.held && own.has_inboxes);
     let apart: Vec<_> = view.messages.iter().filter(is_drawn).collect();
     let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
     let servers = view.servers.iter().take(layout.server_count());
@@ -115,7 +118,7 @@ pub(crate) fn picture(
     let servers = list(servers.map(|server| stage.server(server)));
     let clients = list(clients.map(|client| client::card(run, interventions, page, client)));
     let crosses = path("cross", crowd::crosses(view, |message| stage.way(message)));
-    let crowd = crowded(run, &page.run, &|message| stage.is_apart(message));
+    let crowd = crowded(run, &page.run, &|it| stage.is_apart(it) || is_omitted(it));
     let drag_line = stage.drag_line();
     let cuts = pairs(&view.cuts, names, layout);
     let asking = view.clients.iter().filter(|it| it.last.is_some() && layout.log_rows().is_none());

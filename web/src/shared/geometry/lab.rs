@@ -48,6 +48,11 @@ pub trait LabStage: Debug + Sync {
     /// Removes the parts of a view that this layout does not show.
     fn stage(&self, _: &Layout, _: &mut LabView) {}
 
+    /// Tells whether the picture omits the link between two nodes, and the messages on it.
+    fn omits(&self, _: &Layout, _: [usize; 2]) -> bool {
+        false
+    }
+
     /// Tells whether the lab's picture shows its liars itself, in place of the shared marks.
     fn draws_liars(&self) -> bool {
         false

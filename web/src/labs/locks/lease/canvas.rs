@@ -115,7 +115,8 @@ impl Canvas {
 
     /// Writes a text at a free place within `room`, and tells whether there was one.
     pub(super) fn label(&mut self, pen: Pen, text: &str, room: Area, along: &[f64]) -> bool {
-        let found = self.find(room, (pen.0.width(text) + 1.0, LINE), along);
+        let margin = if pen == INSIDE { 1.0 } else { MARGIN };
+        let found = self.find(room, (pen.0.width(text) + margin, LINE), along);
         found.inspect(|area| self.text(pen, area.centre(), text)).is_some()
     }
 
