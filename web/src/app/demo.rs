@@ -9,7 +9,8 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
 use crate::app::update::update;
-use crate::app::view::{Context, header, notice, stage_card};
+use crate::app::view::story_frame::{self, Parts};
+use crate::app::view::{Context, stage_card};
 use crate::labs;
 use crate::player::interventions::{self, Tool, condition};
 use crate::screens::demo::{self, Command, Mode};
@@ -129,26 +130,28 @@ impl Demo for WholeDemo {
     fn page(&self, model: &Model, page: &Context) -> Option<Html> {
         let (telling, run, show) = (shown(model)?, &model.run, &model.per_run.demo);
         let (own, language) = (page.of(Action::Story), page.language);
-        let outcome = telling.is_left(run).then(|| outcome(run, telling, language));
+        let texts = match telling.is_left(run) {
+            true => outcome(run, telling, language),
+            false => demo::view::texts(show, telling, run, language),
+        };
         let open = page.dispatch.reform(|story| Action::Open(Open::Story(story)));
         let figures = viewer().and_then(|viewer| viewer.cards(model, page));
         let picture = figures.unwrap_or_else(|| stage_card::drawing(model, page));
         let tool = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page));
-        Some(html! {
-            <div class={classes!("page", "told", "demo", run.window.projector.then_some("large"))}>
-                { header::bar(model, page) }
-                <main class="telling">
-                    { demo::view::strip(show, telling, run, &own, outcome) }
-                    <div class="picture">{ picture }</div>
-                    if let Some(tool) = tool {
-                        <div class="foot"><div class="foot-row">{ tool }</div></div>
-                    }
-                    { demo::view::bar(show, telling, run, &own, &open) }
-                    { notice::shown(model, page) }
-                </main>
-                { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
-            </div>
-        })
+        let foot =
+            |tool: Html| html! { <div class="foot"><div class="foot-row">{ tool }</div></div> };
+        let parts = Parts {
+            class: classes!("demo"),
+            title: texts[0].clone(),
+            head: [
+                demo::view::strip(show, telling, run, &own, texts),
+                tool.map(foot).unwrap_or_default(),
+            ],
+            picture,
+            bottom: demo::view::bar(show, telling, run, &own, &open),
+            reserve: Html::default(),
+        };
+        Some(story_frame::page(model, telling, page, parts))
     }
 }
 

@@ -143,7 +143,7 @@ impl Runner {
             }
             Effect::ShowSentence => {
                 // In a tiny window the document scrolls instead of the story.
-                for part in [".telling", "html"] {
+                for part in [".sheet", ".telling", "html"] {
                     let part = document().and_then(|page| page.query_selector(part).ok()?);
                     if let Some(part) = part {
                         part.set_scroll_top(0);

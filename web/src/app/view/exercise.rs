@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::action::{Action, Page};
+use crate::app::action::Action;
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{
@@ -10,10 +10,9 @@ use crate::app::view::{
 };
 use crate::player::timeline::view::{self as timeline, Over};
 use crate::screens::catalogue;
+use crate::screens::exercise::Solving;
 use crate::screens::exercise::view::{self, Additions, Controls};
-use crate::screens::exercise::{Solving, list};
 use crate::screens::screen::Screen;
-use crate::screens::story;
 use crate::shared::words::tr;
 
 /// Draws the whole page.
@@ -50,31 +49,11 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
 /// Draws the top bar with the exercise's title. A phone has the page's three parts in its menu.
 fn top_bar(model: &Model, solving: &Solving, page: &Context) -> Html {
     let language = page.language;
-    let parts = |class: &'static str| {
-        let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
-            let (current, onclick) = (is_current.then_some("page"), page.click(action));
-            html! { <button {class} aria-current={current} {onclick}>{ label }</button> }
-        };
-        let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
-        let to_laboratory = || Action::Story(story::Action::Tell(false));
-        html! {
-            <>
-                { part(tr!(language, "Stories"), false, || Action::Page(Page::Stories)) }
-                { part(list::heading(language), true, to_exercises) }
-                { part(tr!(language, "Laboratory"), false, to_laboratory) }
-            </>
-        }
-    };
-    let items = html! {
-        <>
-            { view::head::items(solving, &page.of(Action::Exercise)) }
-            <div class="narrow-only page-parts">{ parts("button") }</div>
-        </>
-    };
+    let items = view::head::items(solving, &page.of(Action::Exercise));
     html! {
         <header class="bar exercise-top">
             <h1 class="brand">{ header::home(page) }</h1>
-            { parts("lab wide-only") }
+            { for header::parts(&model.screen, page, "lab wide-only") }
             { view::head::title(solving, language) }
             <div class="page-tools">
                 { language_menu::menu(model, page) }

@@ -13,7 +13,10 @@ use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::screens::story::strip;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::{Language, plural, tr};
+use crate::shared::words::{Language, columns, plural, tr};
+
+/// The width in columns above which a title gets smaller type, and a third line.
+const LONG: usize = 42;
 
 /// Tells whether the first page is shown.
 pub(crate) fn is_home(model: &Model) -> bool {
@@ -22,24 +25,17 @@ pub(crate) fn is_home(model: &Model) -> bool {
 
 /// Draws the bar. The first page has the product's purpose in it, and leads to the lists by itself.
 pub(crate) fn bar(model: &Model, page: &Context) -> Html {
+    titled(model, page, None)
+}
+
+/// Draws the bar. A `title` takes the place of the three parts, which the menu then has.
+pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Html {
     let (screen, is_home) = (&model.screen, is_home(model));
-    let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
-        let (current, onclick) = (is_current.then_some("page"), page.click(action));
-        html! { <button class="lab" aria-current={current} {onclick}>{ label }</button> }
-    };
     let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
-    let in_exercises =
-        matches!(screen, Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking);
-    let in_stories =
-        !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs | Screen::Go(_));
     let shares = in_laboratory
         || !is_home
             && matches!(screen, Screen::Story | Screen::StoryEditor | Screen::Comparison(_));
-    let to_stories = || Action::Page(Page::Stories);
-    let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
-    let to_laboratory = || Action::Story(story::Action::Tell(false));
-    let (stories, laboratory) = (tr!(page.language, "Stories"), tr!(page.language, "Laboratory"));
-    let exercises = exercise::list::heading(page.language);
+    let [stories, exercises, laboratory] = parts(screen, page, "lab");
     // The menus keep their room until their chunk has loaded.
     let awaited = || {
         html! {
@@ -50,7 +46,7 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
         }
     };
     html! {
-        <header class="bar">
+        <header class={classes!("bar", title.is_some().then_some("titled"))}>
             if is_home {
                 { logo() }
                 <div class="product">
@@ -64,10 +60,15 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
                 </div>
             } else {
                 <h1 class="brand">{ home(page) }</h1>
-                { part(stories, in_stories, to_stories) }
-                { part(exercises, in_exercises, to_exercises) }
+                { stories }
+                { exercises }
             }
-            { part(laboratory, in_laboratory, to_laboratory) }
+            { laboratory }
+            if let Some(title) = title {
+                <p class={classes!("asked", (columns(&title) > LONG).then_some("long"))}>
+                    { title }
+                </p>
+            }
             <div class="page-tools">
                 { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
                 if shares {
@@ -76,6 +77,26 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
             </div>
         </header>
     }
+}
+
+/// Draws the buttons that lead to the stories, the exercises and the laboratory.
+pub(crate) fn parts(screen: &Screen, page: &Context, class: &'static str) -> [Html; 3] {
+    let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
+        let (current, onclick) = (is_current.then_some("page"), page.click(action));
+        html! { <button {class} aria-current={current} {onclick}>{ label }</button> }
+    };
+    let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
+    let in_exercises =
+        matches!(screen, Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking);
+    let in_stories =
+        !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs | Screen::Go(_));
+    let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
+    let to_laboratory = || Action::Story(story::Action::Tell(false));
+    [
+        part(tr!(page.language, "Stories"), in_stories, || Action::Page(Page::Stories)),
+        part(exercise::list::heading(page.language), in_exercises, to_exercises),
+        part(tr!(page.language, "Laboratory"), in_laboratory, to_laboratory),
+    ]
 }
 
 /// Draws the button that leads to the first page.

@@ -33,6 +33,7 @@ pub(crate) mod stage_card;
 pub(crate) mod steppers;
 pub(crate) mod story;
 pub(crate) mod story_editor;
+pub(crate) mod story_frame;
 pub(crate) mod story_futures;
 pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;

@@ -7,7 +7,8 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
-use crate::app::view::header::is_home;
+use crate::app::parts::viewer;
+use crate::app::view::header::{is_home, parts};
 use crate::app::view::{Context, about, dialogs, language_menu};
 use crate::screens::exercise_editor;
 use crate::screens::screen::Screen;
@@ -25,6 +26,10 @@ pub(crate) fn menu(model: &Model, page: &Context) -> Html {
 
 /// Draws the menu, beginning with a screen's `own` items.
 pub(crate) fn menu_with(model: &Model, page: &Context, own: Html) -> Html {
+    // A story has these switches beside its player, and the laboratory in its View menu.
+    let has_switches = matches!(model.screen, Screen::Exercise | Screen::StoryEditor);
+    let switches = viewer().filter(|_| has_switches).and_then(|it| it.switches(model, page));
+    let own = html! { <>{ own }{ switches.unwrap_or_default() }</> };
     let is_embedded = model.run.window.embed.is_some();
     let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));
     let (screen, is_home) = (model.screen.clone(), is_home(model));
@@ -79,6 +84,9 @@ fn Menu(props: &Props) -> Html {
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
             { own.clone() }
+            if (is_story || *screen == Screen::Exercise) && !*is_embedded {
+                <div class="narrow-only page-parts">{ for parts(screen, page, "button") }</div>
+            }
             if !*is_home {
                 <div class="narrow-only">{ language_menu::items(offers, page) }</div>
             }

@@ -107,10 +107,6 @@ fn room(model: &Model, page: &Context) -> Html {
                         { page.language.translate(fit) }
                     </button>
                 }
-                // The laboratory has these in its View menu.
-                if model.is_told() {
-                    { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
-                }
             </div>
             { for lazy_ui().and_then(|lazy_ui| lazy_ui.node_sheet(model, page)) }
         </>

@@ -7,7 +7,8 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::parts::{demo, lazy_ui, viewer};
-use crate::app::view::{Context, header, notice, stage_card};
+use crate::app::view::story_frame::{self, Parts};
+use crate::app::view::{Context, header, stage_card};
 use crate::app::words::stated;
 use crate::labs;
 use crate::screens::screen::Screen;
@@ -33,12 +34,10 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     }
     let (run, own) = (&model.run, page.of(Action::Story));
     let class = classes!(
-        "page",
-        "told",
         telling.is_home.then_some("home"),
         // The picture must not show the answer.
         telling.asked(run).is_some().then_some("asking"),
-        run.window.projector.then_some("large"),
+        telling.shows_controls.then_some("controlled"),
     );
     let (names, language) = (run.session.names(), page.language);
     let say = |choice: &Choice| Some(viewer()?.choice(language, names, choice));
@@ -48,35 +47,39 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
     let instead = viewer().and_then(|viewer| viewer.instead(model, page)).unwrap_or_default();
-    let drawn = Drawn {
+    let drawn = || Drawn {
         lanes: telling.is_tall.then(lanes),
         legend: viewer().map(|viewer| viewer.lane_legend(model, language)).unwrap_or_default(),
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
     };
+    let bottom = if telling.is_home {
+        html! { <nav class="doors" aria-label={tr!(language, "Labs")}>{ doors() }</nav> }
+    } else if telling.has_sheet(run) && !telling.shows_controls {
+        instead.course.unwrap_or_default()
+    } else {
+        let player = viewer().map(|viewer| viewer.player(model, telling, page));
+        html! {
+            <div class="story-bar">
+                <div class="story-player">{ player.unwrap_or_default() }</div>
+                { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn())) }
+            </div>
+        }
+    };
+    let title = strip::above(telling, run, &own, title(model, telling, language));
     let texts = Texts {
-        title: title(model, telling, language),
+        title: title.clone(),
         sentence: instead.sentence.unwrap_or_else(|| sentence(run, telling, language)),
         question: asked.map(|question| at_its_time(telling, run, language, question)),
         failure: instead.failure,
     };
-    html! {
-        <div {class}>
-            { header::bar(model, page) }
-            <main class="telling">
-                { strip::strip(telling, run, &own, texts) }
-                <div class="picture">{ picture() }</div>
-                if telling.is_home {
-                    <nav class="doors" aria-label={tr!(page.language, "Labs")}>{ doors() }</nav>
-                } else {
-                    { instead.foot.unwrap_or_else(|| foot(model, telling, page)) }
-                    { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn)) }
-                }
-                { notice::shown(model, page) }
-            </main>
-            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
-        </div>
-    }
+    let foot =
+        (!telling.is_home).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));
+    let head = [strip::strip(telling, run, &own, texts), foot.unwrap_or_default()];
+    let sizer = viewer().filter(|_| telling.has_sheet(run));
+    let reserve = sizer.map(|viewer| viewer.reserve(model, telling, page)).unwrap_or_default();
+    let parts = Parts { class, title, head, picture: picture(), bottom, reserve };
+    story_frame::page(model, telling, page, parts)
 }
 
 /// Returns the title, or else the story's question. The first story's is known before other texts
@@ -93,7 +96,12 @@ pub(crate) fn title(model: &Model, telling: &Telling, language: Language) -> Str
 
 /// Returns the question that has a line of its own.
 fn asked(run: &Run, telling: &Telling, language: Language) -> Option<String> {
-    match &telling.asked(run).filter(|_| !telling.defers_question(run))? {
+    worded(run, telling.asked(run).filter(|_| !telling.defers_question(run))?, language)
+}
+
+/// Returns a question's own line, if it has one.
+pub(crate) fn worded(run: &Run, question: &Question, language: Language) -> Option<String> {
+    match question {
         Question { words: Words::Written(words), .. } => Some(language.text(words).to_owned()),
         Question { words: Words::Usual, answer } => {
             let lab = run.session.config().lab();

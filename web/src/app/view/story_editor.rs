@@ -9,6 +9,7 @@ use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, header, node_menu, notice, stage_card};
 use crate::screens::story::{Telling, what_if};
 use crate::screens::story_editor::{course, panel, view};
+use crate::shared::words::tr;
 
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
@@ -21,9 +22,10 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let questions = author.asking.as_ref().map(|asking| panel::panel(author, asking, run, &own));
     let asks = questions.is_some().then_some("asks-class");
     let is_open = author.hides_answers() && telling.asked(run).is_some();
+    let title = telling.has_sheet(run).then(|| tr!(language, "Story editor").to_owned());
     html! {
         <div class={classes!("page", "told", is_open.then_some("asking"))}>
-            { header::bar(model, page) }
+            { header::titled(model, page, title) }
             <main class={classes!("telling", "writing", asks)}>
                 { view::strip(author, run, &own) }
                 <div class="picture">{ stage_card::drawing(model, page) }</div>

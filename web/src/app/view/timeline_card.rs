@@ -9,11 +9,11 @@ use crate::app::features::script;
 use crate::app::model::{Model, PerRun};
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, lab_page};
-use crate::player::playback::view as playback;
+use crate::player::playback::controls::{Player, Steps};
+use crate::player::playback::speed;
 use crate::player::timeline::view::Over;
 use crate::player::timeline::{controls, moments, view as timeline};
-use crate::shared::run::embed::{Control, shows};
-use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::run::embed::Control;
 use crate::shared::words::tr;
 use crate::tools::branches::{compare, notes, view as tree};
 use crate::tools::by_hand;
@@ -51,19 +51,14 @@ fn bar(model: &Model, page: &Context) -> Html {
         true => marked(model, page, folded(model, page)),
         false => lens(model, page),
     };
+    let mut player = Player::of_events(run, speed(model, page));
+    player.deliver = is_manual.then(|| hand.click(|| by_hand::Action::DeliverAll));
+    if model.takes_taps() && !run.player.playing {
+        (player.is_playing, player.steps) = (None, Steps::None);
+    }
     html! {
         <div class="transport">
-            if !model.takes_taps() || run.player.playing {
-                { playback::buttons(run, page) }
-            }
-            if is_manual && shows(run.window.embed, Control::Act) {
-                { by_hand::view::deliver_all(run, &hand) }
-            } else {
-                <div class="pace">
-                    { playback::clock(run, page) }
-                    { speed(model, page) }
-                </div>
-            }
+            { player.draw(run, page) }
             if is_whole_page {
                 { by_hand::view::switch(run, &hand) }
             }
@@ -82,28 +77,19 @@ fn bar(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// Draws the speed, whose menu also steps to an event and leads to the breakpoints. An embedded
-/// page has only the slider, and an exercise's menu has nothing else.
+/// Draws the speed. In the laboratory, its menu also steps to an event and leads to breakpoints.
 pub(crate) fn speed(model: &Model, page: &Context) -> Html {
     let (run, language) = (&model.run, page.language);
-    let slider = playback::speed_slider(run, page);
-    if run.window.embed.is_some() {
-        return slider;
-    }
-    let label = language.decimal(&run.player.speed.text());
     let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
-    let name = language.with_label(&tr!(page.language, "Speed"), &label);
-    html! {
-        <Dropdown class="skip upwards" stays_open=true {name} {label}>
-            { slider }
-            if model.per_run.exercise.is_none() {
-                { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
-                <button class="button" data-closes="" {onclick}>
-                    { tr!(language, "Breakpoints") }
-                </button>
-            }
-        </Dropdown>
-    }
+    let more = html! {
+        if model.per_run.exercise.is_none() && run.window.embed.is_none() {
+            { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
+            <button class="button" data-closes="" {onclick}>
+                { tr!(language, "Breakpoints") }
+            </button>
+        }
+    };
+    speed::of_run(language, run.player.speed, &page.run, more)
 }
 
 /// Lays the marks of the user's moves over a timeline.

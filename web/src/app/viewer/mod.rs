@@ -64,6 +64,12 @@ pub trait Viewer: Sync {
     /// Draws the buttons that show and hide the log table and the map, where there are any.
     fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
 
+    /// Draws a story's player, and the switches of its picture.
+    fn player(&self, model: &Model, telling: &Telling, page: &Context) -> Html;
+
+    /// Draws the invisible copies of a story's steps, which give a phone's sheet its height.
+    fn reserve(&self, model: &Model, telling: &Telling, page: &Context) -> Html;
+
     /// Draws the row below a story's picture: hints, and the actions for the selection.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
 
@@ -196,11 +202,25 @@ impl Viewer for WholeViewer {
     }
 
     fn switches(&self, model: &Model, page: &Context) -> Option<Html> {
-        let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
         let log = crate::labs::raft::log_switch(&model.run, &page.of(Action::from));
-        let log = log.filter(|_| !is_home && !model.run.scene.layout.is_map());
+        let log = log.filter(|_| !model.run.scene.layout.is_map());
         let map = map::view::switch(&model.run, &page.of(Action::Map));
         Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
+    }
+
+    fn player(&self, model: &Model, telling: &Telling, page: &Context) -> Html {
+        let player = story::controls::player(telling, &model.run, &page.of(Action::Story));
+        let switches = self.switches(model, page).unwrap_or_default();
+        html! { <><div class="transport">{ player }</div><div class="views">{ switches }</div></> }
+    }
+
+    fn reserve(&self, model: &Model, telling: &Telling, page: &Context) -> Html {
+        let (run, language) = (&model.run, page.language);
+        let has_offer = tour::view::offer(telling, &page.of(Action::Tour)).is_some()
+            || view::practice::way_back(model, page).is_some();
+        story::reserve::copies(run, language, has_offer, |it| {
+            view::story::worded(run, it, language)
+        })
     }
 
     fn what_if(&self, model: &Model, page: &Context) -> Html {

@@ -4,17 +4,18 @@ use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
 use crate::player::interventions::condition;
+use crate::player::playback::controls::Player;
 use crate::screens::demo::scenes::{self, Scene};
 use crate::screens::demo::{Mode, Show};
 use crate::screens::story::strip::{finger, next_once};
-use crate::screens::story::{Action, Telling};
+use crate::screens::story::{Action, Telling, controls};
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{self, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::sending;
 use crate::shared::words::number::{real, whole};
-use crate::shared::words::{columns, say, text, tr};
+use crate::shared::words::{Language, columns, say, text, tr};
 
 /// The width in columns above which a sentence gets a smaller font, and may take two lines.
 const LONG: usize = 78;
@@ -32,21 +33,21 @@ pub(crate) fn shown_figure(show: &Show, telling: &Telling, run: &Run) -> Option<
     scenes::figure(step).filter(|_| !telling.is_left(run))
 }
 
-/// Draws the strip. After an intervention, `outcome` says what the reader did and what has
-/// followed.
+/// Returns the title and the sentence of the shown step.
+pub(crate) fn texts(show: &Show, telling: &Telling, run: &Run, language: Language) -> [String; 2] {
+    let caption = telling.steps(run)[shown_step(show, telling, run)];
+    let sentence = language.caption(&caption.english, &caption.indonesian);
+    [language.demo_place(Scene::of(caption)), sentence.to_owned()]
+}
+
+/// Draws the strip, with a title above its sentence unless the top bar has that.
 pub(crate) fn strip(
     show: &Show,
     telling: &Telling,
     run: &Run,
     page: &Page<Action>,
-    outcome: Option<[String; 2]>,
+    [above, sentence]: [String; 2],
 ) -> Html {
-    let (language, step) = (page.language, shown_step(show, telling, run));
-    let caption = telling.steps(run)[step];
-    let [above, sentence] = outcome.unwrap_or_else(|| {
-        let sentence = language.caption(&caption.english, &caption.indonesian);
-        [language.demo_place(Scene::of(caption)), sentence.to_owned()]
-    });
     let class = classes!("sentence", (columns(&sentence) > LONG).then_some("long"));
     html! {
         <section class="demo-strip" aria-labelledby="sentence">
@@ -56,7 +57,9 @@ pub(crate) fn strip(
                 onpointerup={finger(page, Action::Lift)}
             >
                 <div class="above">
-                    <p class="asked">{ above }</p>
+                    if !telling.has_sheet(run) {
+                        <p class="asked">{ above }</p>
+                    }
                     if shows(run.window.embed, Control::Act) {
                         { hint(run, page, shown_figure(show, telling, run).is_some()) }
                     }
@@ -119,7 +122,7 @@ fn buttons(show: &Show, telling: &Telling, run: &Run, page: &Page<Action>) -> Ht
     }
 }
 
-/// Draws the bar: the button that plays and pauses, the scenes, and the way into the tour.
+/// Draws the bar: the player, the scenes, and the way into the tour.
 pub(crate) fn bar(
     show: &Show,
     telling: &Telling,
@@ -132,9 +135,13 @@ pub(crate) fn bar(
     let current = Scene::of(steps[step]);
     let played = real(step as u64) + share_of_step(show, telling);
     let can_step = shows(run.window.embed, Control::Step);
-    // With reduced motion this button only steps, so Next replaces it.
-    let can_play =
-        shows(run.window.embed, Control::Play) && !(run.window.reduced_motion && can_step);
+    let is_animated = !run.window.reduced_motion;
+    let player = Player {
+        // With reduced motion Play only steps, so Next replaces it.
+        is_playing: (is_animated || !can_step).then(|| show.is_playing(telling)),
+        speed: if is_animated { controls::tempo(run, page) } else { Html::default() },
+        ..Player::default()
+    };
     let item = |scene: Scene| {
         let own = scene.steps(&steps);
         let share = (played - real(own.start as u64)) / real(own.len() as u64);
@@ -153,23 +160,10 @@ pub(crate) fn bar(
             </li>
         }
     };
-    let (label, picture) = match show.is_playing(telling) {
-        true => (tr!(language, "Pause the demo"), paths::PAUSE),
-        false => (tr!(language, "Play the demo"), paths::PLAY),
-    };
     let part = Story::of_tour(current.part());
     html! {
         <nav class="scenes" aria-label={tr!(language, "Scenes")}>
-            if can_play {
-                <button
-                    class="play"
-                    aria-label={label}
-                    title={label}
-                    onclick={page.on::<MouseEvent>(Action::Halt)}
-                >
-                    { icon(picture) }
-                </button>
-            }
+            <div class="transport">{ player.draw(run, page) }</div>
             <ol>{ for Scene::ALL.into_iter().map(item) }</ol>
             if run.window.embed.is_none() {
                 <button class="more-about" onclick={sending(open, part)}>

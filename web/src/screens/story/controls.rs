@@ -1,54 +1,42 @@
-//! A story's playback controls: speed, replay and pause.
+//! A story's use of the player, and the button that shows it on a phone.
 
 use yew::prelude::*;
 
+use crate::player::playback::controls::{Player, Steps};
+use crate::player::playback::speed;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
-use crate::shared::run::speed::Tempo;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::text;
+use crate::shared::words::tr;
 
-/// Draws the three buttons. One that does not apply keeps its space, so that the layout is stable.
-/// With reduced motion nothing is animated, so there are no controls.
-pub(crate) fn row(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
-    if telling.is_home || run.window.reduced_motion {
-        return Html::default();
+/// Draws the player. With reduced motion nothing is animated, so it has only the time.
+pub(crate) fn player(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    if run.window.reduced_motion {
+        return Player::default().draw(run, page);
     }
-    let tempo = run.player.tempo;
-    let next = if tempo == Tempo::Quarter { Tempo::Usual } else { tempo.slower() };
-    let (halt, picture) = match telling.is_moving() {
-        true => (text!("Stop", context = "button in a story"), paths::PAUSE),
-        false => (text!("Go on"), paths::PLAY),
-    };
-    let button = |label: String, is_of_use: bool, action: Action, content: Html| {
-        html! {
-            <button
-                class={classes!("icon-button", (!is_of_use).then_some("spare"))}
-                aria-label={label.clone()}
-                title={label}
-                onclick={page.on::<MouseEvent>(action)}
-            >
-                { content }
-            </button>
-        }
-    };
-    let word = |word| page.language.translate(word).to_owned();
+    let steps = Steps::Again(telling.way_behind(run).map(|_| page.on(Action::Again)));
+    let is_playing = Some(telling.is_moving());
+    Player { is_playing, steps, speed: tempo(run, page), deliver: None }.draw(run, page)
+}
+
+/// Draws the menu of the speed.
+pub(crate) fn tempo(run: &Run, page: &Page<Action>) -> Html {
+    speed::of_story(page.language, run.player.tempo, &page.dispatch.reform(Action::Tempo))
+}
+
+/// Draws the button that swaps a phone's caption for the timeline and the player, and back.
+pub(crate) fn toggle(telling: &Telling, page: &Page<Action>) -> Html {
+    let (label, is_open) = (tr!(page.language, "Timeline and controls"), telling.shows_controls);
     html! {
-        <div class="tempo">
-            { button(
-                page.language.tempo(tempo),
-                true,
-                Action::Tempo(next),
-                html! { tempo.text() },
-            ) }
-            { button(
-                word(text!("Once more")),
-                telling.way_behind(run).is_some(),
-                Action::Again,
-                icon(paths::AGAIN),
-            ) }
-            { button(word(halt), telling.is_on_its_way(), Action::Halt, icon(picture)) }
-        </div>
+        <button
+            class="icon-button to-controls"
+            aria-label={label}
+            title={label}
+            aria-expanded={is_open.to_string()}
+            onclick={page.on::<MouseEvent>(Action::Controls(!is_open))}
+        >
+            { icon(if is_open { paths::CLOSE } else { paths::UP }) }
+        </button>
     }
 }

@@ -5,18 +5,17 @@
 //! derived from the run's position, so it always matches the picture.
 //!
 //! The page is one sentence and a picture that fills the rest; `app/view/story.rs` assembles it.
-//! The strip above the picture and the row below it have fixed heights, so nothing moves when the
-//! sentence changes.
 //!
-//! `strip` draws the sentence and the navigation, `controls` the playback buttons, `answers` and
+//! `strip` draws the sentence and the navigation, `controls` the player, `answers` and
 //! `marks` the answers to a question, `what_if` the row below the picture, `course` the compact
-//! timeline, and `source` the link to a real outage's report.
+//! timeline, `reserve` the height of a phone's sheet, and `source` the link to an outage's report.
 
 pub(crate) mod answers;
 pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod marks;
 pub mod pace;
+pub(crate) mod reserve;
 pub(crate) mod source;
 pub(crate) mod strip;
 #[cfg(test)]
@@ -27,13 +26,14 @@ mod walk_tests;
 pub(crate) mod what_if;
 pub(crate) mod words;
 
-use lockstep_core::lab::query::{Answers, topic};
+use lockstep_core::lab::query::Answers;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption, Question, Scenario, Wording, Words};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::screens::story::pace::Pace;
+use crate::shared::geometry::Form;
 use crate::shared::run::embed::Control;
 use crate::shared::run::speed::Tempo;
 use crate::shared::run::{Origin, Run};
@@ -61,6 +61,8 @@ pub struct Telling {
     pub is_last_item: bool,
     /// Whether the timeline is expanded.
     pub is_tall: bool,
+    /// Whether a phone's sheet shows the timeline and the player in place of the caption.
+    pub shows_controls: bool,
     /// The playback in progress, if any.
     pub way: Option<Way>,
     /// The reader's pending guess, which is judged at the next step.
@@ -159,6 +161,8 @@ pub enum Action {
     LookInside,
     /// Expands or collapses the timeline.
     Taller(bool),
+    /// Shows or hides the timeline and the player on a phone.
+    Controls(bool),
     /// Runs the timers slowly, until just before the first one expires.
     RunTimers,
     /// A finger touches the sentence at this x coordinate.
@@ -222,6 +226,12 @@ pub fn begins_at_a_step(scenario: &Scenario) -> bool {
 }
 
 impl Telling {
+    /// Tells whether all but the title and the picture stands in a sheet, as on a phone.
+    #[must_use]
+    pub fn has_sheet(&self, run: &Run) -> bool {
+        run.window.form == Form::Narrow && !self.is_home
+    }
+
     /// Tells whether the run has left the story's branch, as it does after an intervention.
     #[must_use]
     pub fn is_left(&self, run: &Run) -> bool {
@@ -365,21 +375,14 @@ impl Telling {
     /// Returns the possible answers, if the current question is a query on the run.
     #[must_use]
     pub fn answers(&self, run: &Run) -> Option<Answers> {
-        let query = self.asked(run)?.query()?;
-        let (lab, names) = (run.session.config().lab(), run.session.names());
-        topic(lab, names, query, true).ok().map(|topic| topic.answers)
+        answers::of_query(self.asked(run)?, run)
     }
 
     /// Returns the answer that tapping `node` gives, if the question asks for such a node.
     #[must_use]
     pub fn answered_by(&self, run: &Run, node: NodeId) -> Option<String> {
         let names = run.session.names();
-        let is_server = node.0 < names.servers;
-        let answers = match self.answers(run)? {
-            Answers::Server => is_server,
-            Answers::Client => !is_server && node.0 < names.servers + names.clients,
-            Answers::OneOf(_) | Answers::Open => false,
-        };
+        let answers = answers::includes(self.answers(run)?, names, node);
         (answers && !self.defers_question(run)).then(|| names.name(node).to_string())
     }
 

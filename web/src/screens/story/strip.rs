@@ -13,9 +13,6 @@ use crate::shared::words::{Language, columns, is_wide, say, text, tr};
 /// height.
 pub(crate) const LONG: usize = 125;
 
-/// The width of a row of answers on a phone. Answers that need more take room from other parts.
-const PHONE_ROW_PX: usize = 366;
-
 #[derive(Clone, Debug)]
 pub(crate) struct Texts {
     pub(crate) title: String,
@@ -50,19 +47,17 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let is_silent = verdict.is_none() && sentence.is_empty();
     let class = classes!("sentence", long, past, failed);
     let asks = question.is_some().then_some("questioning");
-    let stacked = (!telling.is_home).then_some("stacked");
-    let answers = answers::options(telling, run, page.language);
-    let answers_px: usize = answers.iter().map(|(text, _)| 8 * columns(text) + 30).sum();
-    let crowded = (answers_px > PHONE_ROW_PX && !telling.defers_question(run)).then_some("crowded");
     html! {
-        <section class={classes!("strip", asks, stacked, crowded)} aria-labelledby="sentence">
+        <section class={classes!("strip", asks)} aria-labelledby="sentence">
             <div
                 class="saying"
                 onpointerdown={finger(page, Action::Press)}
                 onpointerup={finger(page, Action::Lift)}
             >
                 <div class="above">
-                    <p class="asked">{ above(telling, run, page, title) }</p>
+                    if !telling.has_sheet(run) {
+                        <p class="asked">{ title }</p>
+                    }
                     { for run.source.as_ref().map(|report| source(report, page.language)) }
                     { failure.unwrap_or_default() }
                 </div>
@@ -86,7 +81,6 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                 </div>
             </div>
             <div class="ways">
-                { controls::row(telling, run, page) }
                 { dots(telling, run, page) }
                 { buttons(telling, run, page) }
             </div>
@@ -115,18 +109,18 @@ pub(crate) fn finger(page: &Page<Action>, tell: fn(i32) -> Action) -> Callback<P
     })
 }
 
-/// Draws the line above the sentence: the story's title, the name of another branch, or a note that
-/// the reader has changed the run.
-fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> Html {
+/// Returns the line above the sentence: the story's title, the name of another branch, or a note
+/// that the reader has changed the run.
+pub(crate) fn above(telling: &Telling, run: &Run, page: &Page<Action>, title: String) -> String {
     let is_left = telling.is_left(run);
     let changed = tr!(page.language, "You changed the run. The original story is unchanged.");
     if is_left && run.session.has_acted(Moment::START, Moment::after(LONGEST_RUN_US)) {
-        return html! { changed };
+        return changed.to_owned();
     }
     if is_left || telling.came_from.is_some() {
-        return html! { branch_name(run, page, run.scene.branch) };
+        return branch_name(run, page, run.scene.branch);
     }
-    html! { title }
+    title
 }
 
 /// Returns a branch's label, such as "Branch B".
@@ -229,6 +223,9 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
             >
                 { page.language.translate(next) }
             </button>
+            if telling.has_sheet(run) {
+                { controls::toggle(telling, page) }
+            }
         </div>
     }
 }

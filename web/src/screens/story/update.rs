@@ -48,6 +48,7 @@ pub(crate) fn update(
         Action::Press(at) => telling.pressed = Some(at),
         Action::Lift(at) => return telling.swipe(at).and_then(|swipe| update(story, run, swipe)),
         Action::Taller(on) => telling.is_tall = on,
+        Action::Controls(on) => telling.shows_controls = on,
         Action::LookInside => return Some(Request::LookInside),
         Action::Tell(_) => {}
     }

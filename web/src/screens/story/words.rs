@@ -5,17 +5,9 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 
 use crate::screens::story::Verdict;
-use crate::shared::run::speed::Tempo;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// Labels the speed button.
-    #[must_use]
-    pub fn tempo(self, tempo: Tempo) -> String {
-        let tempo = tempo.text();
-        say!(self, "Speed: {tempo}")
-    }
-
     /// Adds the time of the answer to a question: "Who leads at 2 s?"
     #[must_use]
     pub fn asked_at(self, question: &str, at_us: u64) -> String {

@@ -61,6 +61,10 @@ impl Room {
         let Some(size_px) = self.size_px else { return UPRIGHT };
         let [width, height] = size_px.map(|px| f64::from(px.max(1)));
         let scale = (width / UPRIGHT.0).min(height / UPRIGHT.1);
+        // A picture that has to scroll is no larger than it must be.
+        if scale < LEAST_NARROW_SCALE {
+            return UPRIGHT;
+        }
         (
             (width / scale).min(1.2 * UPRIGHT.0).round(),
             (height / scale).min(GREATEST_HEIGHT).round(),

@@ -71,14 +71,23 @@ impl Speed {
     /// Formats the speed, such as `0.001×` or `20×`.
     #[must_use]
     pub fn text(self) -> String {
-        let thousandths = self.thousandths();
-        let (whole, rest) = (thousandths / 1_000, thousandths % 1_000);
-        if rest == 0 {
-            return format!("{whole}×");
-        }
-        let decimals = format!("{rest:03}");
-        format!("{whole}.{}×", decimals.trim_end_matches('0'))
+        factor(self.thousandths())
     }
+
+    /// Returns the speed in thousandths of the default.
+    pub(crate) fn thousandths_of_default(self) -> u32 {
+        self.thousandths() * 1_000 / Self::default().thousandths()
+    }
+}
+
+/// Formats a factor that is given in thousandths.
+pub(crate) fn factor(thousandths: u32) -> String {
+    let (whole, rest) = (thousandths / 1_000, thousandths % 1_000);
+    if rest == 0 {
+        return format!("{whole}×");
+    }
+    let decimals = format!("{rest:03}");
+    format!("{whole}.{}×", decimals.trim_end_matches('0'))
 }
 
 /// The playback speed of a story.
@@ -115,15 +124,6 @@ impl Tempo {
             Self::Usual => 1.0,
             Self::Half => 0.5,
             Self::Quarter => 0.25,
-        }
-    }
-
-    #[must_use]
-    pub const fn text(self) -> &'static str {
-        match self {
-            Self::Usual => "1×",
-            Self::Half => "½×",
-            Self::Quarter => "¼×",
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The controls of the bottom bar.
+//! The bottom bar's switch.
 
 use yew::prelude::*;
 
@@ -18,26 +18,6 @@ pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Html {
         >
             <i aria-hidden="true" />
             { tr!(page.language, "By hand") }
-        </button>
-    }
-}
-
-/// Draws the button that delivers all waiting messages.
-pub(crate) fn deliver_all(run: &Run, page: &Page<Action>) -> Html {
-    let count = run.session.waiting().len();
-    let all = tr!(page.language, "Deliver all");
-    let label = match count {
-        0 => all.to_owned(),
-        1 => tr!(page.language, "Deliver").to_owned(),
-        _ => format!("{all} {count}"),
-    };
-    html! {
-        <button
-            class="primary deliver-all"
-            aria-disabled={(count == 0).to_string()}
-            onclick={page.click(|| Action::DeliverAll)}
-        >
-            { label }
         </button>
     }
 }

@@ -1,10 +1,10 @@
-//! The bottom bar: the laboratory's player or its "Deliver all", Undo, the moves left, and Check.
+//! The bottom bar: the player, Undo, the moves left, and Check.
 
 use lockstep_core::scenario::exercise::MAX_MOVES;
 use yew::prelude::*;
 
 use super::{CHECK, attempts, button, hand_in};
-use crate::player::playback::view as playback;
+use crate::player::playback::controls::Player;
 use crate::player::timeline::Frame;
 use crate::player::timeline::frame::RULER;
 use crate::screens::exercise::{Action, Solving, Stage, words};
@@ -38,11 +38,11 @@ pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: C
         <div class="timeline folded">
             <div class="transport">
                 if let Some((speed, line)) = player {
-                    { playback::buttons(run, page) }
-                    <div class="pace">{ playback::clock(run, page) }{ speed }</div>
+                    { Player::of_events(run, speed).draw(run, page) }
                     <div class="nudges">{ nudge(page, -NUDGE_MS) }{ nudge(page, NUDGE_MS) }</div>
                     <div class="line-box">{ line }</div>
                 } else if !solving.is_reading() {
+                    { deliver(solving, run, page, &hand) }
                     <div class="line-box">{ attempts::strip(solving, run, page) }</div>
                 }
                 <div class="exercise-actions">
@@ -52,7 +52,6 @@ pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: C
                     } else {
                         { moves::view::buttons(can, &undoing) }
                         { moves_left(solving, page.language) }
-                        { deliver(solving, run, page, &hand) }
                         { check(solving, page) }
                     }
                 </div>
@@ -118,7 +117,10 @@ fn deliver(
     hand: &Page<by_hand::Action>,
 ) -> Html {
     match solving.tap_moment {
-        _ if solving.takes_taps(run.scene.moment) => by_hand::view::deliver_all(run, hand),
+        _ if solving.takes_taps(run.scene.moment) => {
+            let deliver = Some(hand.click(|| by_hand::Action::DeliverAll));
+            Player { deliver, ..Player::default() }.draw(run, page)
+        }
         Some(last) if last != run.scene.moment => {
             let label = tr!(page.language, "Back to your last tap");
             button(page, "button last-tap", label, Action::GoTo(last))

@@ -1,0 +1,52 @@
+//! The frame of a story and of the demo, which gives the picture one size through all steps.
+//!
+//! At a desk, the caption is above the picture and the player below it. A phone has the title in
+//! the top bar, and all else in one sheet: see `web/style/sheet.css`.
+
+use yew::prelude::*;
+
+use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
+use crate::app::view::{Context, header, notice};
+use crate::screens::story::Telling;
+
+/// The contents of the frame.
+pub(crate) struct Parts {
+    /// Further classes of the page.
+    pub(crate) class: Classes,
+    pub(crate) title: String,
+    /// The caption, and the row of answers or actions.
+    pub(crate) head: [Html; 2],
+    pub(crate) picture: Html,
+    /// The player and the timeline.
+    pub(crate) bottom: Html,
+    /// Invisible contents for which the sheet keeps room.
+    pub(crate) reserve: Html,
+}
+
+/// Draws the whole page.
+pub(crate) fn page(model: &Model, telling: &Telling, page: &Context, parts: Parts) -> Html {
+    let Parts { mut class, title, head: [strip, foot], picture, bottom, reserve } = parts;
+    let has_sheet = telling.has_sheet(&model.run);
+    class.push(if has_sheet {
+        Some("sheeted")
+    } else {
+        model.run.window.projector.then_some("large")
+    });
+    let (head, inside, below) = match has_sheet {
+        true => ("sheet", bottom, html! { <div class="reserve">{ reserve }</div> }),
+        false => ("story-head", Html::default(), bottom),
+    };
+    html! {
+        <div class={classes!("page", "told", class)}>
+            { header::titled(model, page, has_sheet.then_some(title)) }
+            <main class="telling">
+                <div class={head}>{ strip }{ foot }{ inside }</div>
+                <div class="picture">{ picture }</div>
+                { below }
+                { notice::shown(model, page) }
+            </main>
+            { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
+        </div>
+    }
+}
