@@ -7,7 +7,7 @@ import { assertAccessible, choose, open, remembered, shoot, state, waitFor, with
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
-const phone = { width: 390, height: 844, hasTouch: true };
+const phone = { width: 390, height: 664, hasTouch: true };
 
 // Presses the timeline of the form at a share of its width.
 async function press(page, share) {

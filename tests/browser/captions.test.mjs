@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseLanguage, open, withPage } from "./harness.mjs";
+import { chooseLanguage, open, show, withPage } from "./harness.mjs";
 import { goToStep, measure, tell } from "./legibility.mjs";
 
 // A story, a step, a selector, and the text that the first such element must have.
@@ -37,7 +37,7 @@ const MARKS = [
 ];
 
 const onPhone = (use) =>
-  withPage({ width: 390, height: 844, hasTouch: true, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, hasTouch: true, fresh: true }, async (page) => {
     await open(page, { told: true });
     const visit = async (story, step) => {
       await tell(page, story);
@@ -50,6 +50,7 @@ test("on a phone, the picture shows what the caption speaks of @quick", () =>
   onPhone(async (page, visit) => {
     for (const [story, step, selector, text] of MARKS) {
       await visit(story, step);
+      if ([".lane-legend", ".phases"].includes(selector)) await show(page, "controls");
       assert.match(await page.locator(selector).first().textContent(), text, `${story}, step ${step}`);
     }
   }));
@@ -82,6 +83,7 @@ test("on a phone, answers stand below their question, are large enough to tap, a
 test("on the timeline, a lock's states have other colours than Raft's roles", () =>
   onPhone(async (page, visit) => {
     await visit("lock-leader-crash", 4);
+    await show(page, "controls");
     const fill = (state) => page.locator(`.thin .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
     const fills = await Promise.all(["waiting", "holding", "candidate", "leader"].map(fill));
     assert.equal(new Set(fills).size, 4);
@@ -101,6 +103,6 @@ test("a cut names its peer in the page's language", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
     await open(page, { fragment: "#story=system-tour-5&step=2", told: true });
     await chooseLanguage(page, "简体中文");
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize({ width: 390, height: 664 });
     await page.locator("[data-node=c1]", { hasText: "数据库" }).waitFor();
   }));

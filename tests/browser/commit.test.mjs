@@ -41,7 +41,7 @@ test("a coordinator that is crashed after the votes blocks the participants, who
   }));
 
 test("on a phone, a story shows every node and judges a guess in the lab's own words", () =>
-  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
     await open(page, { told: true });
     await openStory(page, "commit-replicated");
     await card(page, "a3").waitFor();
@@ -65,7 +65,7 @@ const collisions = (page) =>
   });
 
 test("on a phone, the Indonesian explanations and the partition's label cover nothing", () =>
-  withPage({ width: 390, height: 844, fresh: true, language: "id" }, async (page) => {
+  withPage({ width: 390, height: 664, fresh: true, language: "id" }, async (page) => {
     await open(page, { told: true });
     await openStory(page, "commit-lost-disk");
     await card(page, "n3").waitFor();

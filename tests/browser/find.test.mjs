@@ -179,6 +179,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
     await link(page, "For a course").tap();
     await page.locator("#lock-opposite-order").tap();
     await tells(page, "lock-opposite-order");
+    await button(page, "More").tap();
     await button(page, "Laboratory").tap();
     await page.keyboard.press("?");
     await page.getByRole("dialog").waitFor();

@@ -8,7 +8,7 @@ import { variants } from "./sample.mjs";
 
 const LABS = new Set(STORIES.map((story) => story.lab));
 
-for (const [width, height, language] of variants([[1280, 720, "id"], [360, 640, "en"]], [[1280, 720, "en"], [390, 844, "id"]])) {
+for (const [width, height, language] of variants([[1280, 720, "id"], [360, 640, "en"]], [[1280, 720, "en"], [390, 664, "id"]])) {
   test(`the question and every way in are in sight at ${width} × ${height}: ${language}`, () =>
     withPage({ width, height, language, fresh: true }, async (page) => {
       await open(page, { told: true });

@@ -8,7 +8,7 @@ import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage 
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
-const phone = { width: 390, height: 844, hasTouch: true };
+const phone = { width: 390, height: 664, hasTouch: true };
 
 async function openFile(page, path, told) {
   await open(page, { told });

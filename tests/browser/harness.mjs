@@ -30,9 +30,14 @@ export async function open(page, { fragment = "", url = site.url, told = false }
   await started(page);
   if (!told && !url.includes("?embed")) {
     await waitFor(page, () => !globalThis.lockstep.state().travelling || document.querySelector(".stage-card"));
-    const leave = page.locator(".told .bar .lab").last();
-    if (await leave.isVisible()) await leave.click();
+    if (await page.locator(".told .bar .lab:visible, .bar.titled").count()) await leaveStory(page);
   }
+}
+
+// Takes a story's run to the laboratory. A phone has that button in the bar's menu.
+export async function leaveStory(page) {
+  if (await page.locator(".bar.titled").count()) await show(page, "more");
+  await page.locator(".told .bar :is(.lab, .page-parts button)").last().click();
 }
 
 // Waits until the program has taken the place of the shell, and can do everything.
@@ -141,6 +146,7 @@ const OPENERS = {
   network: ".faults > button",
   view: ".pictures > button",
   speed: ".skip > button",
+  controls: ".to-controls",
   details: "button.details",
   lanes: "button.unfold",
 };

@@ -1,11 +1,10 @@
-// Pictures can be read from the last row and on a phone, and show the thing itself. A sample of the stories:
-// legibility-figures.mjs measures them all.
+// Pictures can be read from the last row and on a phone, and show the thing itself. The steps of stories are measured
+// natively, in web/src/app/view/picture_tests.rs.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, seek, show, withPage } from "./harness.mjs";
 import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
-import { variants } from "./sample.mjs";
 
 // The fullest picture of each lab.
 const SAMPLE = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-leaves", "detector-three-eights", "generals-together"];
@@ -28,16 +27,12 @@ async function atStep(page, name, wanted, read) {
   return found;
 }
 
-test("at 1280 × 720 no text is below 14 px in a story, or below 11 px in the laboratory", () =>
+test("at 1280 × 720 no text is below 11 px in the laboratory", () =>
   inStories(projector, async (page) => {
     const holds = (name, least) => async (where) => {
       const { px, text } = (await measure(page)).smallest;
       assert.ok(px >= least && px < 30, `${name}, ${where}: “${text}” has ${px} px`);
     };
-    for (const name of SAMPLE) {
-      assert.ok(await openStory(page, name), name);
-      await eachStep(page, holds(name, 14));
-    }
     for (const name of SAMPLE) {
       await openStory(page, name);
       await eachMoment(page, [0.5], holds(name, 11));
@@ -54,16 +49,6 @@ test("at 1440 × 900 the laboratory's picture uses its card", () =>
       });
     }
   }));
-
-for (const [width, height] of variants([[390, 844]], [[844, 390]])) {
-  test(`at ${width} × ${height} nobody stands beyond the picture's edge`, () =>
-    inStories({ width, height }, async (page) => {
-      for (const name of [...SAMPLE, "minority-leader"]) {
-        await openStory(page, name);
-        assert.deepEqual((await measure(page)).beyond, [], name);
-      }
-    }));
-}
 
 test("a cut has all who hear each other on one side, and an answer is given in full @quick", () =>
   inStories(projector, async (page) => {
@@ -84,7 +69,7 @@ test("a cut has all who hear each other on one side, and an answer is given in f
   }));
 
 test("on a phone, a story about logs shows them as aligned rows, and the reader can switch them off", () =>
-  inStories({ width: 390, height: 844 }, async (page) => {
+  inStories({ width: 390, height: 664 }, async (page) => {
     await openStory(page, "conflicting-log");
     const rows = await page.locator(".log-row").evaluateAll((rows) =>
       rows.map((row) => [...row.querySelectorAll(".entry-term")].map((term) => [term.textContent.trim(), term.getAttribute("x")])),
@@ -93,6 +78,7 @@ test("on a phone, a story about logs shows them as aligned rows, and the reader 
     assert.deepEqual(terms, ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"]);
     assert.ok(rows.every((row) => row.every(([, x], index) => x === rows[4][index][1])), "each index is one column");
     assert.ok((await measure(page)).smallest.px >= 10);
+    await show(page, "controls");
     await page.getByRole("button", { name: "Log table" }).click();
     await page.locator(".log-table").waitFor({ state: "detached" });
     assert.equal(await page.locator(".server .entry").count(), 7 * 7);

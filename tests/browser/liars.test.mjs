@@ -37,7 +37,7 @@ test("a lying leader splits its followers, and its sides can be changed", () =>
   }));
 
 test("two taps make a server lie in a story @quick", () =>
-  withPage({ width: 390, height: 844, hasTouch: true }, async (page) => {
+  withPage({ width: 390, height: 664, hasTouch: true }, async (page) => {
     await open(page, { fragment: "#story=lying-leader&step=1", told: true });
     await page.locator(".stage [data-node=n1]").tap();
     await button(page, "Make it lie").tap();

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, site, started, withOwnPage, withPage } from "./harness.mjs";
 
-const PHONE = { width: 390, height: 844, fresh: true, hasTouch: true };
+const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const titles = (page) => page.locator(".my-list-item bdi").allInnerTexts();

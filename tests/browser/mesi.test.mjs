@@ -14,7 +14,7 @@ async function isWithin(page, token, selector) {
   return x >= box.x - 1 && x <= box.x + box.width + 1 && y >= box.y && y <= box.y + box.height;
 }
 
-for (const [width, height] of [[1280, 720], [390, 844]]) {
+for (const [width, height] of [[1280, 720], [390, 664]]) {
   test(`a token waits on its arrow, and a tapped state answers the story (${width} px)`, () =>
     withPage({ width, height, fresh: true }, async (page) => {
       await open(page, { fragment: "#story=cache-silent-upgrade&step=5", told: true });

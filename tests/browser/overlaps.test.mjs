@@ -85,7 +85,7 @@ for (const font of ["dejavu", "noto"]) {
         document.querySelector("[data-node=n4] text").firstChild.data = "n…";
         const card = document.querySelector("[data-node=n1] .body");
         document.querySelector("[data-node=n1] text").setAttribute("textLength", card.getBBox().width + 20);
-        Object.assign(document.querySelector(".asked").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
+        Object.assign(document.querySelector(".sentence").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
       });
       for (const kind of [
         /the message “reply: lie” rests on n2/,
@@ -93,7 +93,7 @@ for (const font of ["dejavu", "noto"]) {
         /“n3” is under “backup”/,
         /“n…” is shortened/,
         /“n1” sticks out of its card/,
-        /“A wrong reply.*” is cut off by p\.asked/,
+        /is cut off by h2\.sentence/,
       ]) {
         assert.match(findings.join("\n"), kind);
       }

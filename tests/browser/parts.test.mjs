@@ -16,7 +16,7 @@ const places = (page) =>
     return pieces.map((path) => [path, ...box(document.querySelector(path).getBoundingClientRect())]);
   });
 
-for (const [width, height] of [[1280, 720], [390, 844]]) {
+for (const [width, height] of [[1280, 720], [390, 664]]) {
   test(`nothing moves when the other parts come: ${width} × ${height}`, () =>
     withOwnPage({ width, height, fresh: true }, async (page) => {
       const release = await hold(page, /_split_lazy_ui/);

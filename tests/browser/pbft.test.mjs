@@ -28,7 +28,7 @@ test("a user's request is executed without the crashed backup @quick", () =>
   }));
 
 test("two taps make the primary lie, and the outvoted backup waits", () =>
-  withPage({ width: 390, height: 844, hasTouch: true, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, hasTouch: true, fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.locator(".lab-door", { hasText: "PBFT" }).tap();
     await page.locator(".stage .pbft [data-node=n1]").tap();

@@ -92,7 +92,7 @@ test("cloud regions stand on the land, and a drag from a dot cuts no link", () =
   }));
 
 test("a place loses power by keyboard and is cut off by touch, in a story on a phone", () =>
-  withPage({ width: 390, height: 844, theme: "dark", fresh: true, hasTouch: true }, async (page) => {
+  withPage({ width: 390, height: 664, theme: "dark", fresh: true, hasTouch: true }, async (page) => {
     await openStory(page, "#story=far-leader");
     const singapore = page.locator("[data-place=singapore]");
     await singapore.focus();
@@ -110,7 +110,7 @@ test("a place loses power by keyboard and is cut off by touch, in a story on a p
   }));
 
 test("a crowd of messages on a map is drawn without labels, and a few with them", () =>
-  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
     const counts = () => Promise.all([".message", ".message .says"].map((part) => page.locator(`.stage ${part}`).count()));
     await openStory(page, "#story=five-continents&step=3");
     const [messages, labels] = await counts();

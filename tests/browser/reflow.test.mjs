@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { choose, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
+import { choose, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
 import { STORIES, eachStep, goToStep, measure, tell } from "./legibility.mjs";
 import { IS_ALL, variants } from "./sample.mjs";
 
@@ -27,7 +27,7 @@ async function startExercise(page, name) {
 async function openLaboratory(page) {
   await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "raft", "seed": 3, "until": "2s" }'));
   await settled(page);
-  if (await page.locator(".telling").count()) await page.locator(".told .bar .lab").last().click();
+  if (await page.locator(".telling").count()) await leaveStory(page);
   await page.locator(".stage-card").waitFor();
 }
 
@@ -389,7 +389,7 @@ test("at 400 % zoom a screen is one column that scrolls as a whole @quick", () =
 test("fields, lines and the text in drawings have enough contrast in both themes", () =>
   assertNoFaults(laptop, some(WALKS.story, WALKS.exercise), paleParts));
 
-for (const window of variants([sized(640, 360)], [laptop, sized(390, 844), sized(320, 256)])) {
+for (const window of variants([sized(640, 360)], [laptop, sized(390, 664), sized(320, 256)])) {
   test(`the focus is seen, and wide spacing cuts off no text (${window.width})`, () =>
     assertNoFaults(window, some(WALKS.story), async (page) => [
       ...(await withWideSpacing(page, () => clippedTexts(page))),

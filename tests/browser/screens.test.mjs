@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, inEachLab, open, seek, settled, shoot, show, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, choose, inEachLab, leaveStory, open, seek, settled, shoot, show, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720 };
-const phone = { width: 390, height: 844, hasTouch: true };
+const phone = { width: 390, height: 664, hasTouch: true };
 const sideways = [
-  { ...phone, width: 844, height: 390 },
+  { ...phone, width: 750, height: 340 },
   { ...phone, width: 667, height: 375 },
 ];
 
@@ -23,7 +23,7 @@ async function openFile(page, path) {
 }
 
 async function toLaboratory(page) {
-  await page.locator(".told .bar .lab").last().click();
+  await leaveStory(page);
   await show(page, "lanes");
   await settled(page);
 }
@@ -232,6 +232,7 @@ test("a finger pulls the handles of both timelines where the browser does not sa
     };
     await open(page, { told: true });
     await openFile(page, "labs/raft/stories/first-election");
+    await show(page, "controls");
     await pull(".pull", -80);
     await page.locator(".course.tall").waitFor();
     await pull(".pull", 80);

@@ -4,43 +4,17 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { sampleOf, variants } from "./sample.mjs";
+import { assertAccessible, choose, leaveStory, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const projector = { width: 1280, height: 720 };
-const phone = { width: 390, height: 844, hasTouch: true };
+const phone = { width: 390, height: 664, hasTouch: true };
 
-const gallery = new URL("../../core/src/labs/raft/stories/", import.meta.url);
-const labs = new URL("../../core/src/labs/", import.meta.url);
-
-// The stories whose texts are measured: the classic ones, and those with the largest pictures.
-const told = [
-  "first-election",
-  "split-vote",
-  "leader-crash",
-  "minority-leader",
-  "conflicting-log",
-  "old-term-entry",
-  "old-term-counted",
-  "smallest-cluster",
-  "lost-write",
-].map((name) => new URL(`${name}.json`, gallery));
-told.push(
-  new URL("locks/stories/lock-opposite-order.json", labs),
-  new URL("locks/stories/lock-paused-client.json", labs),
-  new URL("cache/stories/cache-silent-upgrade.json", labs),
-  new URL("locks/stories/lock-phantom.json", labs),
-  new URL("cache/stories/cache-private-data.json", labs),
-  new URL("cache/stories/cache-false-sharing.json", labs),
-  new URL("brokers/stories/queue-fifty-runs.json", labs),
-  new URL("brokers/stories/queue-one-leaves.json", labs),
-  new URL("detectors/stories/detector-dead-slow-cut.json", labs),
-);
+const minorityLeader = new URL("../../core/src/labs/raft/stories/minority-leader.json", import.meta.url);
 
 const next = (page) => page.locator(".next");
 const sentence = (page) => page.locator(".sentence").innerText();
-const name = (file) => file.pathname.split("/").pop().replace(".json", "");
 
 // Goes on to the next step.
 async function goOn(page) {
@@ -48,16 +22,6 @@ async function goOn(page) {
   await next(page).click();
   await waitFor(page, (text) => document.querySelector(".sentence").innerText !== text, before);
 }
-
-// Every text of the picture with its size on the screen, the smallest first.
-const sizes = (page) =>
-  page.evaluate(() => {
-    const texts = [...document.querySelectorAll(".picture text, .picture tspan")];
-    const written = texts.filter((text) => [...text.childNodes].some((node) => node.nodeType === 3 && node.data.trim()));
-    const shown = written.filter((text) => text.getClientRects().length > 0);
-    const size = (text) => text.ownerSVGElement.getScreenCTM().a * Number.parseFloat(getComputedStyle(text).fontSize);
-    return shown.map((text) => [size(text), text.textContent.trim()]).sort(([one], [other]) => one - other);
-  });
 
 async function openStory(page, file) {
   const text = await readFile(file, "utf8");
@@ -91,47 +55,12 @@ for (const [form, window, usual, other] of [["projector", projector, "en", "id"]
         await assertAccessible(page);
       }));
   }
-
-  test(`every text of the stories can be read, and nothing moves but the run (${form})`, () =>
-    withPage({ ...window, fresh: true }, async (page) => {
-      await open(page, { told: true });
-      // A phone shows all of a high picture, rather than a part of it in larger letters.
-      const least = form === "phone" ? 11 : 14;
-      const small = [];
-      for (const file of sampleOf(told, 3)) {
-        await openStory(page, file);
-        const places = new Set();
-        const steps = await page.locator(".dot").count();
-        assert.ok(steps >= 3, name(file));
-        for (let step = 0; step < steps; step += 1) {
-          if (step > 0) {
-            await next(page).click();
-            await waitFor(page, (nth) => document.querySelectorAll(".dot.past").length === nth, step);
-          }
-          await settled(page);
-          // On a phone the strip has no box of its own, so its sentence stands for it.
-          const parts = [form === "phone" ? ".saying" : ".strip", ".picture", ".course", ".next"];
-          const boxes = await page.evaluate((all) => all.map((one) => document.querySelector(one).getBoundingClientRect().top), parts);
-          places.add(JSON.stringify(boxes));
-          const [[size, text] = [least, ""]] = await sizes(page);
-          if (size < least - 0.05) small.push(`${name(file)}, ${step + 1}: ${text} has ${size.toFixed(1)} px`);
-          const { scrollHeight, clientHeight } = await page.evaluate(() => {
-            const { scrollHeight, clientHeight } = document.querySelector(".saying");
-            return { scrollHeight, clientHeight };
-          });
-          assert.ok(scrollHeight <= clientHeight + 1, `${name(file)}, ${step + 1}: the sentence has no room`);
-          await shoot(page, `story-${name(file)}-${step + 1}-${form}`);
-        }
-        assert.equal(places.size, 1, `${name(file)} jumps: ${[...places].join(" ")}`);
-      }
-      assert.deepEqual(small, []);
-    }));
 }
 
 test("a guess is compared with what the run does @quick", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { told: true });
-    await openStory(page, told[3]);
+    await openStory(page, minorityLeader);
     for (let step = 0; step < 3; step += 1) await goOn(page);
     await page.getByRole("button", { name: "yes" }).click();
     await waitFor(page, () => document.querySelector(".sentence .wrong"));
@@ -144,7 +73,7 @@ test("a guess is compared with what the run does @quick", () =>
 test("a shared step opens as a story at this step, and the clipboard holds only its address", () =>
   withPage({ ...projector, fresh: true, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page, { told: true });
-    await openStory(page, told[3]);
+    await openStory(page, minorityLeader);
     await goOn(page);
     const said = await sentence(page);
     await page.locator(".told .bar .primary").click();
@@ -156,7 +85,7 @@ test("a shared step opens as a story at this step, and the clipboard holds only 
     await open(page, { fragment, told: true });
     await waitFor(page, (text) => document.querySelector(".sentence")?.innerText === text, said);
     const { digest } = await state(page);
-    await page.locator(".told .bar .lab").last().click();
+    await leaveStory(page);
     await page.locator(".stage-card").waitFor();
     assert.equal((await state(page)).digest, digest, "the laboratory shows the same moment");
   }));

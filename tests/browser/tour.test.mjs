@@ -16,7 +16,7 @@ test("the demo begins on the first page and leads to the tour, which goes on whe
     await page.locator("[data-node=n1]").first().click();
     await page.locator(".asked", { hasText: "You crashed n1" }).waitFor();
     await page.getByRole("button", { name: "Back to the demo" }).click();
-    await page.getByRole("button", { name: "Pause the demo" }).click();
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
     await assertAccessible(page);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.getByRole("button", { name: "An order", exact: true }).click();

@@ -1,0 +1,66 @@
+// A story's screen gives the picture one room through all steps, at least as large as web/src/app/view/picture_tests.rs assumes.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { assertAccessible, open, settled, show, withPage } from "./harness.mjs";
+import { STORIES, eachStep, tell } from "./legibility.mjs";
+import { IS_ALL } from "./sample.mjs";
+
+// The stories with the longest captions, questions and answers, and with the most buttons.
+const LONGEST = ["pbft-fast-read", "pbft-checkpoint", "system-tour-7", "queue-hot-node", "removed-server"];
+const names = IS_ALL ? STORIES.map(({ name }) => name) : LONGEST;
+
+const ANSWER = "[role=group][aria-label^='Your guess'] .button";
+
+for (const [width, height, least] of [[390, 664, [390, 340]], [360, 640, [360, 340]], [1280, 720, [1248, 436]]]) {
+  test(`at ${width} × ${height} the room keeps its size, and no question scrolls`, () =>
+    withPage({ width, height, fresh: true }, async (page) => {
+      await open(page, { told: true });
+      const faults = [];
+      for (const name of names) {
+        let first;
+        const check = async (step) => {
+          const { size, hidden, asks } = await page.evaluate((answer) => {
+            // At a desk, the lanes of futures take room from the picture.
+            const room = document.querySelector(".telling:not(:has(> * > .story-player + .futures-course)) .room");
+            const { scrollHeight, clientHeight } = document.querySelector(".sheet") ?? document.documentElement;
+            const asks = Boolean(document.querySelector(answer));
+            return { size: room && [room.clientWidth, room.clientHeight], hidden: scrollHeight - clientHeight, asks };
+          }, ANSWER);
+          first ??= size;
+          if (size?.some((px, axis) => px < least[axis] || px !== first[axis])) faults.push(`${name}, ${step}: ${size} after ${first}`);
+          if (asks && hidden > 1) faults.push(`${name}, ${step}: ${hidden} px are hidden`);
+          return asks;
+        };
+        await tell(page, name);
+        await eachStep(page, async (step) => {
+          if (!(await check(step))) return;
+          await page.locator(ANSWER).first().dispatchEvent("click");
+          await settled(page);
+          await check(`${step}, answered`);
+        });
+      }
+      assert.deepEqual(faults, []);
+    }));
+}
+
+test("on a phone, a node's menu and the controls stand below the picture, which stays @quick", () =>
+  withPage({ width: 390, height: 664, fresh: true, reducedMotion: "no-preference" }, async (page) => {
+    await open(page, { told: true, fragment: "#story=first-election&step=3" });
+    const box = (part) => page.locator(part).boundingBox();
+    const room = await box(".room");
+    assert.ok(room.y === 44 && room.height >= 400, JSON.stringify(room));
+    const assertBelow = async (part) => {
+      assert.ok((await box(part)).y >= room.y + room.height, part);
+      assert.deepEqual(await box(".room"), room);
+    };
+    await page.locator("[data-node=n5]").click();
+    await assertBelow(".node-menu");
+    await page.getByRole("button", { name: "Clear selection" }).click();
+    await show(page, "controls");
+    for (const part of [".course", ".play", ".log-switch"]) await assertBelow(part);
+    await assertAccessible(page);
+    await show(page, "speed");
+    await page.getByRole("slider", { name: "Speed" }).fill("1");
+    await page.getByRole("button", { name: "Speed: 0.5×" }).waitFor();
+  }));
