@@ -5,6 +5,7 @@ use lockstep_core::lab::view::MessageKind;
 use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
@@ -44,6 +45,18 @@ fn eventful() -> Model {
     );
     let mut model = page();
     open_file(&mut model, &file);
+    model
+}
+
+fn on_a_phone(name: &str, step: usize) -> Model {
+    let mut model = page();
+    (model.run.window.form, model.run.window.reduced_motion) = (Form::Narrow, true);
+    model.story = Some(story::Telling::default());
+    let story = Story::ALL.into_iter().find(|it| it.name() == name).expect(name);
+    for action in [Action::Open(Open::Story(story)), Action::Story(story::Action::To(step - 1))] {
+        act(&mut model, [action]);
+        settle(&mut model);
+    }
     model
 }
 
@@ -132,19 +145,16 @@ fn the_picture_tells_each_event_in_words() {
 
 #[test]
 fn on_a_phone_the_picture_shows_what_a_caption_says_of_caches_and_copies() {
-    let early = "story=system-bug-home-moves-early";
+    let early = "system-bug-home-moves-early";
     for (story, step, selector, expected) in [
         (early, 1, "[data-node=c1]", "lease: "),
         (early, 1, "[data-node=n2]", "home of book"),
         (early, 2, "[data-node=n1]", "wants 15"),
         (early, 3, "[data-node=n1]", "home of book"),
         (early, 3, "[data-node=c1]", "E 12 stale"),
-        ("demo", 20, ".order-footer", "pen 5"),
+        ("system-demo", 20, ".order-footer", "pen 5"),
     ] {
-        let mut model = page();
-        model.run.window.form = Form::Narrow;
-        act(&mut model, [Action::Open(Open::Visit(None, format!("{story}&step={step}")))]);
-        settle(&mut model);
+        let model = on_a_phone(story, step);
         let text = Rendered::of(&model).text(&format!(".stage {selector}"));
         assert!(text.contains(expected), "{story}, step {step}: {text}");
     }

@@ -33,6 +33,8 @@ pub(super) const TITLE: Font = Font::BOLD.sized(13.0);
 /// The height of a place's name.
 const TITLE_HEIGHT: f64 = 24.0;
 /// The space that stays free round a dot.
+const DOT_CLEARANCE: (f64, f64) = (11.0, 11.0);
+/// The size of a dot for the pointer.
 pub(super) const DOT_SIZE: (f64, f64) = (22.0, 22.0);
 /// The space of the button that switches to the lab's own picture.
 const SWITCH_SIZE: (f64, f64) = (60.0, 32.0);
@@ -54,7 +56,7 @@ struct Sizes {
 const SIZES: [Sizes; 4] = [
     Sizes { radius: 28.0, card: (108.0, 42.0), padding: 14.0, gap: 64.0, max_cover: 0.16 },
     Sizes { radius: 22.0, card: (92.0, 38.0), padding: 10.0, gap: 44.0, max_cover: 0.26 },
-    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 30.0, max_cover: 0.45 },
+    Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 20.0, max_cover: 0.45 },
     Sizes { radius: 21.0, card: (84.0, 36.0), padding: 4.0, gap: 0.0, max_cover: 1.0 },
 ];
 /// The width of a server's role.
@@ -181,7 +183,7 @@ fn attempt(
         return None;
     }
     let width = panel.map_or(area.width, |panel| panel.left + panel.width);
-    let mut taken: Vec<Area> = dots.iter().map(|dot| Area::around(*dot, DOT_SIZE)).collect();
+    let mut taken: Vec<Area> = dots.iter().map(|dot| Area::around(*dot, DOT_CLEARANCE)).collect();
     taken.push(Area::new(width - SWITCH_SIZE.0, 0.0, SWITCH_SIZE.0, SWITCH_SIZE.1));
     let inside = Area::new(3.0, 3.0, area.width - 6.0, area.height - 6.0);
     let spots = pack(&groups, inside, &taken, sizes.gap)?;
@@ -205,10 +207,20 @@ fn attempt(
     };
     let sites: Vec<Site> = groups.iter().zip(&spots).map(site).collect();
     let bends = routes::bends(&layout, &sites, area);
-    taken.extend(sites.iter().map(|site| site.area));
+    taken.extend(sites.iter().flat_map(|site| covered(&layout, site)));
     let chart = Chart { contents: contents.clone(), area, projection, sites, panel, taken, bends };
     (layout.own, layout.router) = (Some(Own::new(chart)), Some(Router(routes::route)));
     Some(layout)
+}
+
+/// Lists the areas that a site covers. Labels may stand close to the disc of a lone server.
+fn covered(layout: &Layout, site: &Site) -> Vec<Area> {
+    let ([_], Body::Disc { centre, radius }) = (&site.nodes[..], layout.body(site.nodes[0])) else {
+        return vec![site.area];
+    };
+    let disc = layout.card(site.nodes[0]).inset(-RING_GAP, -RING_GAP);
+    let role = Area::around(centre.shifted(0.0, radius + LABEL_DROP - 4.0), (ROLE_WIDTH, 14.0));
+    [disc, role].into_iter().chain(site.title).collect()
 }
 
 /// Returns the projection and the dot of each place. If any place has no coordinates, no land is
@@ -266,11 +278,12 @@ fn groups(
 fn target(dot: Point, dots: &[Point], area: Area, is_server: bool) -> Point {
     let moved = |from: Point, to: Point, by: f64| from.towards(to, by / from.distance(to).max(1.0));
     let (centre, reach) = (area.card().centre(), (area.width / 10.0).min(90.0));
-    if !is_server {
-        return moved(dot, Point::new(centre.x, dot.y), 1.2 * reach);
-    }
     let others = dots.iter().filter(|other| (0.1..reach).contains(&other.distance(dot)));
     let nearest = others.min_by(|one, other| one.distance(dot).total_cmp(&other.distance(dot)));
+    if !is_server {
+        let beyond = if nearest.is_some() { 135.0 } else { 0.0 };
+        return moved(dot, Point::new(centre.x, dot.y), 1.2 * reach + beyond).shifted(0.0, 25.0);
+    }
     let aside = |other: &Point| dot.shifted(60.0_f64.copysign(dot.x - other.x), dot.y - other.y);
     nearest.map_or_else(|| moved(dot, centre, -0.6 * reach), aside)
 }

@@ -15,6 +15,8 @@ const CROSSING_COST: f64 = 90.0;
 const FAR: f64 = 90.0;
 /// The share of the wanted gap in each round. Groups first get near their targets, then move apart.
 const ROUNDS: [f64; 4] = [0.0, 0.5, 1.0, 1.0];
+/// The most groups for which each gets a try at choosing first.
+const MAX_COMPARED: usize = 6;
 
 /// A group of nodes that stand in a grid.
 #[derive(Clone, Debug)]
@@ -44,6 +46,12 @@ impl Group {
         (width, self.title.1 + self.cell.1 * real(rows as u64))
     }
 
+    /// Tells whether the group's name or its grid would cover an area.
+    fn covers(&self, Spot { area, columns }: Spot, other: Area) -> bool {
+        let grid = area.inset((area.width - self.cell.0 * real(columns as u64)) / 2.0, 0.0);
+        grid.overlaps(other) || Area { height: self.title.1, ..area }.overlaps(other)
+    }
+
     /// Returns the cell of the group's `index`th node. Each row is centred.
     pub(super) fn cell_at(&self, spot: Spot, index: usize) -> Area {
         let (row, column) = (index / spot.columns, index % spot.columns);
@@ -63,7 +71,25 @@ pub(super) fn pack(
     reserved: &[Area],
     wanted_gap: f64,
 ) -> Option<Vec<Spot>> {
-    let mut order: Vec<usize> = (0..groups.len()).collect();
+    let straying = |spots: &[Spot]| -> f64 {
+        let far = spots.iter().zip(groups).map(|(it, of)| it.area.centre().distance(of.target));
+        far.map(|far| far * far).sum()
+    };
+    let tries = if groups.len() <= MAX_COMPARED { groups.len() } else { 1 };
+    (0..tries)
+        .map_while(|first| pack_from(first, groups, area, reserved, wanted_gap))
+        .min_by(|one, other| straying(one).total_cmp(&straying(other)))
+}
+
+/// Lets the groups choose their spots in turn, beginning with the group `first`.
+fn pack_from(
+    first: usize,
+    groups: &[Group],
+    area: Area,
+    reserved: &[Area],
+    wanted_gap: f64,
+) -> Option<Vec<Spot>> {
+    let mut order: Vec<usize> = (first..groups.len()).chain(0..first).collect();
     'attempts: for _ in 0..groups.len() {
         let mut spots: Vec<Option<Spot>> = vec![None; groups.len()];
         let gaps = ROUNDS.map(|share| share * wanted_gap).into_iter();
@@ -106,7 +132,10 @@ fn best_spot(
                 let centre = Point::new(left + width / 2.0, top + height / 2.0);
                 let far = centre.distance(group.target);
                 let distance = far * (1.0 + far / FAR) + width.max(height) / 2.0;
-                if distance >= best_cost || reserved.iter().any(|it| it.overlaps(spot)) {
+                let is_covered = |it: &Area| {
+                    it.overlaps(spot) && group.covers(Spot { area: spot, columns }, *it)
+                };
+                if distance >= best_cost || reserved.iter().any(is_covered) {
                     continue;
                 }
                 let nuisance = |(other, anchor): &(Area, Point)| {

@@ -148,7 +148,11 @@ impl Plan {
 
     /// Lists the area of each node, in the kernel's order.
     pub(super) fn cards(&self) -> impl Iterator<Item = Area> {
-        let machines = self.machines.iter().map(|machine| machine.front.union(machine.back));
+        // In columns, a fence round both cards would enclose the store.
+        let area = |it: &Machine| {
+            if self.shape == Shape::Columns { it.front } else { it.front.union(it.back) }
+        };
+        let machines = self.machines.iter().map(area);
         machines.chain(self.spots.iter().map(|spot| spot.card))
     }
 }

@@ -106,15 +106,19 @@ impl Picture<'_> {
     /// Marks the end of a failed try with a cross, and in rows with the reason.
     fn failed(&self, failed: FailedTry, end: Point) -> Item {
         let said = self.language.setback(failed.why);
+        let cross = |at| path("failed-cross", "M-3.5-3.5l7 7m0-7l-7 7").at(at);
         let is_on_station =
             self.order.is_some_and(|it| it.route.node(failed.stage) == Some(failed.node));
         if self.plan.shape != Shape::Rows || is_on_station && failed.stage != Stage::Lock {
-            return group("failed-try", [Outage::Down.badge(end)]);
+            return group(
+                "failed-try",
+                [disc("failed-pill", end, 8.0).role(Role::Sign), cross(end)],
+            );
         }
         let pill = Area::around(end, (Font::BOLD.width(said) + 28.0, 19.0));
         let parts = [
             rect("failed-pill", pill, 9.5).role(Role::Sign),
-            Outage::Down.badge(Point::new(pill.left + 9.5, end.y)),
+            cross(Point::new(pill.left + 11.0, end.y)),
             self.word("bad", Point::new(pill.left + 21.0, end.y), Font::BOLD.start(), said),
         ];
         group("failed-try", parts)

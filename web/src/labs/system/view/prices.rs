@@ -51,22 +51,18 @@ impl Picture<'_> {
         pictures::replaces_cache(self.shown.run)
     }
 
-    /// Says that a shop's copy is stale, or for how long its lease lets the shop use it.
+    /// Says that a shop's copy is stale, or for how long a lease lets the only shop use it.
     pub(super) fn validity(&self, node: usize, copy: &CopyView, line: Area) -> Option<Item> {
         let (language, cache, font) = (self.language, &self.system.cache, Font::PLAIN.start());
         if copy.stale.contains(&true) {
             return Some(self.text("bad", line, font, &[tr!(language, "stale")]));
         }
-        let home = cache.lines.get(self.item)?.home.filter(|_| self.is_about_cache())?;
+        let has_lease = self.is_about_cache() && self.shown.run.session.names().producers == 1;
+        let home = cache.lines.get(self.item)?.home.filter(|_| has_lease)?;
         let lease =
             cache.caches[node].leases.iter().find(|it| it.home == home && it.left_us > 0)?;
         let left = language.duration(lease.left_us);
-        Some(self.text(
-            "minor",
-            line,
-            font,
-            &[&say!(language, "lease: {left} left"), tr!(language, "lease")],
-        ))
+        Some(self.text("minor", line, font, &[&say!(language, "lease: {left} left")]))
     }
 
     /// Draws the machine's copies of the first prices and of the order's.

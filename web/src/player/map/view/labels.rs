@@ -17,10 +17,11 @@ impl Labels {
         Self { area: chart.area, taken: chart.taken.clone() }
     }
 
-    /// Takes an area, unless it leaves the map or overlaps a taken one other than `own`.
+    /// Takes an area, unless it leaves the map or overlaps a taken one outside `own`.
     pub(super) fn take(&mut self, area: Area, own: Option<Area>) -> bool {
+        let is_own = |taken: &Area| own.is_some_and(|own| own.contains(*taken));
         let is_free = self.area.contains(area)
-            && self.taken.iter().all(|taken| Some(*taken) == own || !taken.overlaps(area));
+            && self.taken.iter().all(|taken| is_own(taken) || !taken.overlaps(area));
         if is_free {
             self.taken.push(area);
         }
@@ -34,6 +35,7 @@ impl Labels {
     }
 
     /// Takes a free spot near a share of a lane, moved by one of `offsets`, and returns its centre.
+    /// If there is none, it searches in growing squares round the lane.
     pub(super) fn near(
         &mut self,
         lane: Lane,
@@ -44,6 +46,17 @@ impl Labels {
         let shares = SHIFTS.map(|shift| share + shift);
         let points = shares.into_iter().filter(|it| (0.1..0.9).contains(it)).map(|it| lane.at(it));
         let moved = |at: Point| offsets.iter().map(move |(x, y)| Point::new(at.x + x, at.y + y));
-        points.flat_map(moved).find(|at| self.take(Area::around(*at, size), None))
+        let around = |far: f64| {
+            let square = [0.0, far, -far].map(|x| [0.0, far, -far].map(|y| (x, y)));
+            points.clone().flat_map(move |at| {
+                square.into_iter().flatten().map(move |(x, y)| at.shifted(x, y))
+            })
+        };
+        let others = (1..=9).flat_map(|nth| around(8.0 * f64::from(nth)));
+        points
+            .clone()
+            .flat_map(moved)
+            .chain(others)
+            .find(|at| self.take(Area::around(*at, size), None))
     }
 }

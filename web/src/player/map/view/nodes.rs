@@ -42,12 +42,17 @@ pub(super) fn cards(drawn: &Drawn<'_>, interventions: &Interventions) -> Item {
         let outage = Outage::of(state != LaneState::Down, state == LaneState::Paused);
         let outline = Outline::Card(Area::around(Point::ORIGIN, size));
         let lead = (state == LaneState::Leader).then_some(Lead::Current);
-        let line = |class, y, font, said: &str| {
-            fitted(class, Point::new(0.0, y), font, &[said], size.0 - 4.0)
+        let line = |class, y, font, forms: &[&str]| {
+            fitted(class, Point::new(0.0, y), font, forms, size.0 - 4.0)
         };
+        // A card that stands apart from its place's name repeats that name.
+        let site = drawn.chart.sites.iter().find(|site| site.nodes.contains(&node.index()));
+        let place = site.filter(|site| site.title.is_none()).and_then(|site| site.place);
+        let placed =
+            format!("{name} {}", place.map(|it| page.language.place(it)).unwrap_or_default());
         let lines = [
-            line("name", -8.0, Font::BOLD, &name.to_string()),
-            line("state", 8.0, Font::PLAIN, &status),
+            line("name", -8.0, Font::BOLD, &[&placed, &name.to_string()]),
+            line("state", 8.0, Font::PLAIN, &[&status]),
         ];
         Node { id: node, outline, outage, lead }
             .draw(run, interventions, page, lines)
